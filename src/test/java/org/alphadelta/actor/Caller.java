@@ -30,6 +30,10 @@ public final class Caller {
   private int handled;
 
   public Caller(Life life, String name, Consumer<PeerConnection.Event> to) {
+    this(life, name, PeerClass.STRANGER, to);
+  }
+
+  public Caller(Life life, String name, PeerClass peerClass, Consumer<PeerConnection.Event> to) {
     this.heard = life.probe();
     this.to = to;
     this.connection =
@@ -41,7 +45,7 @@ public final class Caller {
             Scope.BOOTSTRAP,
             false,
             name + ":1",
-            new PeerStanding(PeerClass.STRANGER, Optional.empty()));
+            new PeerStanding(peerClass, Optional.empty()));
   }
 
   public Caller connects() {

@@ -184,7 +184,9 @@ public final class TransactionRelay extends AbstractBehavior<TransactionRelay.Co
     switch (event) {
       case PeerConnection.Opened opened -> {
         connections.put(connection.name(), connection);
-        TransactionGossip.batches(List.copyOf(recent)).forEach(connection::send);
+        if (isTold(connection)) {
+          TransactionGossip.batches(List.copyOf(recent)).forEach(connection::send);
+        }
       }
       case PeerConnection.Closed closed -> {
         connections.remove(connection.name(), connection);
@@ -328,11 +330,21 @@ public final class TransactionRelay extends AbstractBehavior<TransactionRelay.Co
     fresh.forEach(
         (source, transactions) -> {
           List<PeerConnection> others =
-              connections.values().stream().filter(c -> !c.name().equals(source)).toList();
+              connections.values().stream()
+                  .filter(c -> isTold(c) && !c.name().equals(source))
+                  .toList();
           TransactionGossip.batches(transactions)
               .forEach(batch -> PeerConnection.broadcast(others, batch));
         });
     fresh.clear();
     timers.startSingleTimer(new PassDue(), PASS_AFTER);
+  }
+
+  /**
+   * Transactions travel towards proposers. A stranger proposes nothing, and would send each one
+   * back to all validators, out of the share that joiners need.
+   */
+  private static boolean isTold(PeerConnection peer) {
+    return peer.peerClass() != PeerClass.STRANGER;
   }
 }

@@ -28,6 +28,7 @@ import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.TransactionPool;
 import org.alphadelta.store.Retention;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,7 +89,11 @@ class MempoolTest {
   }
 
   private Caller peer(String name) {
-    return new Caller(life, name, event -> relay.tell(new TransactionRelay.Event(event)))
+    return peer(name, PeerClass.PINNED);
+  }
+
+  private Caller peer(String name, PeerClass peerClass) {
+    return new Caller(life, name, peerClass, event -> relay.tell(new TransactionRelay.Event(event)))
         .connects();
   }
 
@@ -291,6 +296,18 @@ class MempoolTest {
     gone.hangsUp();
     gone.hearsNothing();
     assertThat(gone.handled()).as("all but the one that the mempool has").isEqualTo(2);
+  }
+
+  @Test
+  void strangersBringTransactionsAndAreToldNone() {
+    Caller follower = peer("follower", PeerClass.STRANGER);
+    Caller member = peer("member", PeerClass.MEMBER);
+
+    peer("wallet", PeerClass.STRANGER).says(gossip(pay(2, 0)));
+
+    assertThat(member.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
+    follower.hearsNothing();
+    peer("newcomer", PeerClass.STRANGER).hearsNothing();
   }
 
   private void awaitWaiting(int transactions) {
