@@ -121,6 +121,7 @@ public final class Samples {
       }
       try {
         Constructor<?> constructor = type.getDeclaredConstructor(types);
+        constructor.setAccessible(true);
         return constructor.newInstance(arguments);
       } catch (InvocationTargetException e) {
         if (!(e.getCause() instanceof IllegalArgumentException)) {
