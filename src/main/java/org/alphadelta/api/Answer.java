@@ -16,15 +16,17 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 
 /**
- * An HTTP answer as a value. {@code etag} is present when the resource never changes; a caller that
- * has it already is answered 304 without a body.
+ * An HTTP answer as a value. It has an entity tag when the resource never changes; a caller that
+ * has it already is answered 304 without a body. One with a {@code sequel} is a part of an event
+ * stream.
  */
 record Answer(
     Status status,
     String contentType,
     Bytes body,
     SequencedMap<String, String> headers,
-    Optional<String> etag) {
+    Optional<EventStream.Sequel> sequel) {
+  private static final String ETAG = "ETag";
   static final String JSON = "application/json";
   static final String PROBLEM_JSON = "application/problem+json";
 
@@ -52,13 +54,17 @@ record Answer(
   /** Like the other, of any type. */
   static Answer immutable(String contentType, Bytes body) {
     String tag = "\"" + Sha256.plain(body).hex().substring(0, 32) + "\"";
-    return new Answer(Status.OK, contentType, body, new LinkedHashMap<>(), Optional.of(tag));
+    return of(Status.OK, contentType, body).with(ETAG, tag);
   }
 
   Answer with(String header, String value) {
     SequencedMap<String, String> all = new LinkedHashMap<>(headers);
     all.put(header, value);
-    return new Answer(status, contentType, body, all, etag);
+    return new Answer(status, contentType, body, all, sequel);
+  }
+
+  Answer followedBy(EventStream.Sequel next) {
+    return new Answer(status, contentType, body, headers, Optional.of(next));
   }
 
   /**
@@ -67,20 +73,21 @@ record Answer(
   Answer unless(Optional<String> ifNoneMatch) {
     boolean known =
         ifNoneMatch.isPresent()
-            && etag.isPresent()
+            && headers.containsKey(ETAG)
             && Stream.of(ifNoneMatch.get().split(","))
                 .map(String::strip)
                 .map(t -> t.startsWith("W/") ? t.substring(2) : t)
-                .anyMatch(t -> t.equals("*") || t.equals(etag.get()));
-    return known ? new Answer(Status.NOT_MODIFIED, contentType, Bytes.EMPTY, headers, etag) : this;
+                .anyMatch(t -> t.equals("*") || t.equals(headers.get(ETAG)));
+    return known
+        ? new Answer(Status.NOT_MODIFIED, contentType, Bytes.EMPTY, headers, sequel)
+        : this;
   }
 
   Map<String, String> allHeaders() {
     SequencedMap<String, String> all = new LinkedHashMap<>(headers);
-    etag.ifPresent(tag -> all.put("ETag", tag));
     // After an upgrade a path may name another chain's block: caches may store, but must
     // revalidate.
-    all.put("Cache-Control", etag.isPresent() ? "no-cache" : "no-store");
+    all.put("Cache-Control", headers.containsKey(ETAG) ? "no-cache" : "no-store");
     return all;
   }
 
@@ -92,7 +99,9 @@ record Answer(
     head.append("Connection: ").append(isKept ? "keep-alive" : "close").append("\r\n");
     if (status != Status.NOT_MODIFIED) {
       head.append("Content-Type: ").append(contentType).append("\r\n");
-      head.append("Content-Length: ").append(body.length()).append("\r\n");
+      if (sequel.isEmpty()) {
+        head.append("Content-Length: ").append(body.length()).append("\r\n");
+      }
     }
     allHeaders().forEach((name, value) -> field(head, name, value));
     HttpGateway.SECURITY_HEADERS.forEach((name, value) -> field(head, name, value));

@@ -132,8 +132,12 @@ final class HttpConnection implements Runnable {
     try {
       Answer answer = gateway.answer(head, exchange);
       exchange.finish();
-      boolean isKept = head.isKept() && body.isAtEnd();
-      send(answer, head.method().equals("HEAD"), isKept);
+      boolean isKept = head.isKept() && body.isAtEnd() && answer.sequel().isEmpty();
+      boolean isHeadOnly = head.method().equals("HEAD");
+      send(answer, isHeadOnly, isKept);
+      if (answer.sequel().isPresent() && !isHeadOnly) {
+        new EventStream(gateway, exchange, timed).follow(head, answer.sequel().get());
+      }
       return isKept;
     } finally {
       exchange.whenSent.run();
@@ -165,6 +169,12 @@ final class HttpConnection implements Runnable {
 
     void abort() {
       HttpConnection.this.abort();
+    }
+
+    /** Sends more of an answer without an end. */
+    void write(Bytes part) throws IOException {
+      HttpConnection.this.write(new byte[0], part);
+      whenSent.run();
     }
 
     /** Runs when the client has the answer or has gone. */
@@ -236,9 +246,11 @@ final class HttpConnection implements Runnable {
   }
 
   private void send(Answer answer, boolean isHeadOnly, boolean isKept) throws IOException {
+    write(answer.head(isKept), isHeadOnly ? Bytes.EMPTY : answer.body());
+  }
+
+  private void write(byte[] head, Bytes body) throws IOException {
     now(Activity.CLIENTS_TURN);
-    byte[] head = answer.head(isKept);
-    Bytes body = isHeadOnly ? Bytes.EMPTY : answer.body();
     long limit = deadlines.take().toMillis() + 1_000L * body.length() / deadlines.bytesPerSecond();
     ScheduledFuture<?> end = TIMER.schedule(this::abort, limit, TimeUnit.MILLISECONDS);
     try {

@@ -27,11 +27,11 @@ final class JournalRoutes {
   private static final String EVENT_STREAM = "text/event-stream";
   private static final int MOST_STREAMS = 32;
 
-  /** Records of one answer of the event stream; the next request goes on. */
+  /** Records of one part of the event stream. */
   private static final int MOST_EVENTS = 200;
 
-  /** When a reader asks again, in milliseconds. */
-  private static final int RETRY = 1_000;
+  /** The id before the first event of every stream. */
+  private static final String BEGINNING = "0";
 
   private final NodePort node;
   private final EventCodecs codecs;
@@ -96,9 +96,8 @@ final class JournalRoutes {
   }
 
   /**
-   * What was journaled since {@code Last-Event-ID}, at once; without it, the place to go on from.
-   * The answer ends, so that no reader holds a place, and readers of event streams ask again by
-   * themselves.
+   * A part of the event stream: what was journaled since {@code Last-Event-ID}; without it, the
+   * place to go on from.
    */
   private CompletionStage<Answer> news(Call call) {
     String topics = call.text("topics").orElse("");
@@ -124,10 +123,16 @@ final class JournalRoutes {
         "an id of this stream",
         text -> {
           Map<String, Long> positions = new TreeMap<>();
+          if (text.equals(BEGINNING)) {
+            return positions;
+          }
           for (String part : text.split(",", MOST_STREAMS)) {
             int sign = part.indexOf('=');
-            positions.put(
-                part.substring(0, Math.max(0, sign)), Digits.toLong(part.substring(sign + 1)));
+            long sequence = Digits.toLong(part.substring(sign + 1));
+            if (sign < 1 || sequence == Long.MAX_VALUE) {
+              throw new IllegalArgumentException("no position in a stream");
+            }
+            positions.put(part.substring(0, sign), sequence);
           }
           return positions;
         });
@@ -149,7 +154,7 @@ final class JournalRoutes {
                 return both;
               });
     }
-    return all.thenApply(records -> ordered(records, from));
+    return all.thenApply(records -> JournalPage.bounded(ordered(records, from)));
   }
 
   private static List<JournalRecord> ordered(
@@ -168,18 +173,27 @@ final class JournalRoutes {
   }
 
   private Answer answer(SortedMap<String, Long> seen, List<JournalRecord> records) {
-    StringBuilder text = new StringBuilder("retry: " + RETRY + "\nid: " + id(seen) + "\n\n");
+    StringBuilder text = new StringBuilder(records.isEmpty() ? "id: " + id(seen) + "\n\n" : "");
     for (JournalRecord record : records) {
       seen.put(record.stream(), record.sequence());
       text.append("event: journal\nid: ").append(id(seen)).append("\ndata: ");
       text.append(NodeJson.event(codecs(), record).put("stream", record.stream())).append("\n\n");
     }
-    return Answer.of(Status.OK, EVENT_STREAM, Bytes.utf8(text.toString()));
+    return Answer.of(Status.OK, EVENT_STREAM, Bytes.utf8(text.toString()))
+        .followedBy(new EventStream.Sequel(id(seen), () -> hasNews(seen)));
+  }
+
+  private boolean hasNews(Map<String, Long> seen) {
+    return node.journalStates().stream()
+        .map(Journaled::chain)
+        .anyMatch(end -> end.sequence() > seen.getOrDefault(end.stream(), 0L));
   }
 
   private static String id(SortedMap<String, Long> seen) {
-    return seen.entrySet().stream()
-        .map(position -> position.getKey() + "=" + position.getValue())
-        .collect(Collectors.joining(","));
+    return seen.isEmpty()
+        ? BEGINNING
+        : seen.entrySet().stream()
+            .map(position -> position.getKey() + "=" + position.getValue())
+            .collect(Collectors.joining(","));
   }
 }

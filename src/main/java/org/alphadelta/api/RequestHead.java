@@ -3,6 +3,7 @@ package org.alphadelta.api;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -133,5 +134,12 @@ record RequestHead(
     } catch (IllegalArgumentException e) {
       throw malformed("an incomplete % in the address", "two hexadecimal digits after it");
     }
+  }
+
+  /** The same request of a reader of events that has seen this one. */
+  RequestHead after(String lastEventId) {
+    Map<String, String> all = new HashMap<>(headers);
+    all.put("last-event-id", lastEventId);
+    return new RequestHead(method, segments, query, all, isHttp11);
   }
 }

@@ -1,6 +1,7 @@
 package org.alphadelta.api;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +56,10 @@ final class FakeNode implements NodePort {
   final List<String> wishes = new ArrayList<>();
   volatile boolean genesisAccepted = true;
   volatile boolean silent;
+
+  /** How many votes stream {@code governor} has after its proposal. */
+  volatile int votes = 1;
+
   volatile Optional<CommandResult.Refused> refusal = Optional.empty();
 
   /** Forgets its orders, and is a running node again. */
@@ -188,10 +193,12 @@ final class FakeNode implements NodePort {
 
   List<JournalRecord> records(String stream) {
     Hash chain = world.pair.alpha().hash();
-    List<GovernorEvent> events =
-        List.of(
-            new GovernorEvent.ProposalRecorded(chain, world.proposal),
-            new GovernorEvent.VoteCast(chain, world.proposal.id(), Ballot.YES));
+    List<GovernorEvent> events = new ArrayList<>();
+    events.add(new GovernorEvent.ProposalRecorded(chain, world.proposal));
+    events.addAll(
+        Collections.nCopies(
+            stream.equals(Streams.GOVERNOR) ? votes : 1,
+            new GovernorEvent.VoteCast(chain, world.proposal.id(), Ballot.YES)));
     List<JournalRecord> records = new ArrayList<>();
     LinkChain links = LinkChain.start(stream);
     for (GovernorEvent event : events) {

@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The examples of {@code docs/rest.md}, fetched from a running node and compared with what the
@@ -170,7 +171,9 @@ public final class RestDocExamples {
     return found;
   }
 
-  private static void compare(Example example, HttpResponse<String> answer, List<String> found) {
+  private static void compare(
+      Example example, HttpResponse<Stream<String>> answer, List<String> found) {
+    String body = body(answer);
     if (answer.statusCode() != example.status()) {
       found.add(
           example
@@ -179,10 +182,10 @@ public final class RestDocExamples {
               + ", documented "
               + example.status()
               + ": "
-              + answer.body());
+              + body);
     } else if (example.kind().equals("text")) {
       Set<String> documented = new TreeSet<>(metrics(example.answer()));
-      Set<String> actual = new TreeSet<>(metrics(answer.body()));
+      Set<String> actual = new TreeSet<>(metrics(body));
       documented.removeAll(example.places("nullable"));
       actual.removeAll(example.places("nullable"));
       if (!documented.equals(actual)) {
@@ -191,12 +194,12 @@ public final class RestDocExamples {
     } else {
       example
           .shape()
-          .differences(json(example, example.answer()), json(example, answer.body()))
+          .differences(json(example, example.answer()), json(example, body))
           .forEach(difference -> found.add(example + ": " + difference));
     }
   }
 
-  private static HttpResponse<String> fetch(
+  private static HttpResponse<Stream<String>> fetch(
       HttpClient client,
       URI base,
       Optional<String> token,
@@ -219,12 +222,20 @@ public final class RestDocExamples {
       request.method(example.method(), BodyPublishers.noBody());
     }
     try {
-      return client.send(request.build(), BodyHandlers.ofString());
+      return client.send(request.build(), BodyHandlers.ofLines());
     } catch (IOException e) {
       throw new UncheckedIOException(example + " at " + base, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted at " + example, e);
+    }
+  }
+
+  /** An event stream has no end to wait for: its first lines stand for it. */
+  private static String body(HttpResponse<Stream<String>> answer) {
+    boolean isEndless = answer.headers().allValues("content-type").contains("text/event-stream");
+    try (Stream<String> lines = answer.body()) {
+      return lines.limit(isEndless ? 3 : Long.MAX_VALUE).collect(Collectors.joining("\n"));
     }
   }
 

@@ -338,27 +338,6 @@ class RestServerTest {
   }
 
   @Test
-  void aReaderOfEventsGoesOnWhereItWas() {
-    String target = "/v1/events?topics=journal";
-    assertThat(servers.get(target).body()).isEqualTo("retry: 1000\nid: governor=2\n\n");
-    HttpResponse<String> since = eventsAfter("governor=1,genesis=2");
-    assertThat(since.headers().firstValue("content-type")).contains("text/event-stream");
-    assertThat(since.body())
-        .contains("event: journal\nid: genesis=2,governor=2\ndata: {")
-        .contains("\"correlation\":\"proposal ", "\"stream\":\"governor\"")
-        .containsOnlyOnce("data: ");
-    assertThat(eventsAfter("governor=2,genesis=2").body()).doesNotContain("data: ");
-    assertThat(eventsAfter("yesterday").statusCode()).isEqualTo(400);
-    assertThat(servers.get("/v1/events").statusCode()).isEqualTo(400);
-  }
-
-  private static HttpResponse<String> eventsAfter(String id) {
-    return servers.send(
-        HttpRequest.newBuilder(servers.open.resolve("/v1/events?topics=journal"))
-            .header("Last-Event-ID", id));
-  }
-
-  @Test
   void showsEachChainInItsMetrics() {
     String text = servers.get("/metrics").body();
     assertThat(text)

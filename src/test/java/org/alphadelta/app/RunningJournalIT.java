@@ -6,15 +6,12 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.EventClient;
 import org.alphadelta.cli.Typed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +29,7 @@ class RunningJournalIT {
       Thread tail =
           Thread.startVirtualThread(
               () -> Main.run(followed.shell(), "journal", "tail", "-f", "--home", home(sole)));
+      EventReader reader = new EventReader(sole);
       String proposal = sole.propose(sole.draft("terms", 400)).path("proposal_id").asText();
       sole.vote(proposal, "no");
       sole.until(
@@ -54,11 +52,11 @@ class RunningJournalIT {
       }
       replayGivesTheStatesOfTheLiveActors(sole);
 
-      EventReader reader = new EventReader(sole);
+      reader.catchUpAndLeave();
       sole.stop();
       sole.start();
-      await().atMost(SoleValidator.PATIENCE).until(reader::hasSeenTheStart);
-      reader.saw(run(sole, "show", "-o", "json"));
+      reader.connect();
+      reader.catchUpAndLeave();
       await()
           .atMost(SoleValidator.PATIENCE)
           .until(() -> followed.out().split("Started version", -1).length == 3);
@@ -89,60 +87,39 @@ class RunningJournalIT {
     assertThat(compared).contains("genesis", "governor", "node");
   }
 
-  /** A reader of the event stream, which asks again with the last id that it has seen. */
+  /** A reader of the event stream, which connects again with the last id that it has seen. */
   private static final class EventReader {
     private static final List<String> SAME =
         List.of("sequence", "manifest", "payload", "link", "correlation", "cause", "sentence");
 
     private final SoleValidator sole;
-    private final String begin;
-    private final List<JsonNode> seen = new ArrayList<>();
-    private String last;
+    private final List<String> seen = new ArrayList<>();
+    private EventClient client;
+    private String last = "0";
 
     private EventReader(SoleValidator sole) throws Exception {
       this.sole = sole;
-      ask("");
-      this.begin = last;
+      connect();
     }
 
-    private void ask(String id) throws Exception {
-      URI stream = URI.create(sole.node().rest() + "/v1/events?topics=journal");
-      HttpRequest request = HttpRequest.newBuilder(stream).header("Last-Event-ID", id).build();
-      try (HttpClient http = HttpClient.newHttpClient()) {
-        for (String line : http.send(request, BodyHandlers.ofString()).body().split("\n")) {
-          if (line.startsWith("id: ")) {
-            last = line.substring(4);
-          } else if (line.startsWith("data: ")) {
-            seen.add(new JsonMapper().readTree(line.substring(6)));
-          }
-        }
-      }
+    private void connect() throws Exception {
+      client = new EventClient(URI.create(sole.node().rest() + "/").getPort(), last);
     }
 
-    private boolean hasSeenTheStart() throws Exception {
-      ask(last);
-      return seen.stream().anyMatch(e -> e.path("manifest").asText().equals("node.started.1"));
-    }
-
-    /** Each record that is new since the beginning, once, and as 'adn journal' has it. */
-    private void saw(String shown) throws Exception {
-      ask(last);
+    /** Each record comes once, and as 'adn journal' has it. */
+    private void catchUpAndLeave() throws Exception {
+      JsonMapper json = new JsonMapper();
       List<String> expected = new ArrayList<>();
-      for (JsonNode record : new JsonMapper().readTree(shown).path("records")) {
-        String stream = record.path("stream").asText();
-        long known =
-            Arrays.stream(begin.split(","))
-                .filter(position -> position.startsWith(stream + "="))
-                .mapToLong(position -> Long.parseLong(position.substring(stream.length() + 1)))
-                .findFirst()
-                .orElse(0);
-        if (record.path("sequence").asLong() > known) {
-          expected.add(told(record));
-        }
+      json.readTree(run(sole, "show", "-o", "json"))
+          .path("records")
+          .forEach(record -> expected.add(told(record)));
+      while (!seen.containsAll(expected)) {
+        client.next("event: ");
+        last = client.next("id: ");
+        seen.add(told(json.readTree(client.next("data: "))));
       }
-      assertThat(seen.stream().map(EventReader::told).toList())
-          .containsAll(expected)
-          .doesNotHaveDuplicates();
+      client.close();
+      assertThat(seen).doesNotHaveDuplicates();
     }
 
     private static String told(JsonNode record) {
