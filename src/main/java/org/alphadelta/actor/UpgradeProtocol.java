@@ -20,9 +20,9 @@ import org.alphadelta.governance.Proposal;
  * Protocol between a node and the code that carries out an approved upgrade, which some builds do
  * not have. Commands go to a cluster singleton, so each of them can be serialized.
  *
- * <p>Nothing is said once. Every command and every notification names a state, not a change, and is
- * repeated by whoever owns that state until its effect is seen; each may come late, twice, or
- * before one that was sent earlier.
+ * <p>Any message may be repeated. Every command and every notification names a state, not a change,
+ * and is repeated by whoever owns that state until its effect is seen; each may come late, twice,
+ * or before one that was sent earlier.
  */
 public final class UpgradeProtocol {
   private UpgradeProtocol() {}

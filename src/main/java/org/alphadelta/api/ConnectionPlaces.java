@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.alphadelta.wire.AddressBlock;
 
 /**
- * Who has to leave when a newcomer finds no free connection. A newcomer always gets in, so that
- * nobody can shut others out by keeping connections: first leaves who keeps the server waiting, at
- * the address with the most connections. Sockets are not its concern.
+ * Chooses the client that has to leave when a newcomer finds no free connection. A newcomer always
+ * gets in, so that nobody can shut others out by keeping connections: first leaves who keeps the
+ * server waiting, at the address with the most connections. Sockets are not its concern.
  *
  * @param total connections of one port
  * @param perAddress connections from one address

@@ -48,7 +48,7 @@ final class ClusteredNode {
   private final NodeConfig holding;
   private final NodeConfig following;
   private final Database database;
-  private final Candidate candidate;
+  private final SeatCandidate candidate;
   private final Machines machines;
   private volatile boolean stopping;
 
@@ -73,7 +73,7 @@ final class ClusteredNode {
     database.requireUsable(keys.validator().orElseThrow().publicKey());
     this.machines = new Machines(database, home, keys.node().publicKey(), this::say);
     this.candidate =
-        new Candidate(
+        new SeatCandidate(
             home, disk, database, machines, keys.validator().orElseThrow().publicKey(), this::say);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stopping = true));
   }
@@ -86,9 +86,9 @@ final class ClusteredNode {
 
   private int run() throws IOException {
     while (true) {
-      AtomicReference<Candidate.@Nullable Taken> taken = new AtomicReference<>();
+      AtomicReference<SeatCandidate.@Nullable Taken> taken = new AtomicReference<>();
       Optional<Node.Stop> end = unlessStopping(follow(taken));
-      Candidate.Taken now = taken.get();
+      SeatCandidate.Taken now = taken.get();
       if (end.isEmpty() && now != null) {
         try (HeldSeat seat = now.seat()) {
           end = unlessStopping(hold(now));
@@ -109,7 +109,7 @@ final class ClusteredNode {
   }
 
   /** Follows until this machine has taken the seat, or has to ask its peers anew. */
-  private Optional<Node.Stop> follow(AtomicReference<Candidate.@Nullable Taken> taken)
+  private Optional<Node.Stop> follow(AtomicReference<SeatCandidate.@Nullable Taken> taken)
       throws IOException {
     HomeLayout own = home.follower();
     if (disk.list(own.journal()).isEmpty() && !disk.exists(own.journalAnchor())) {
@@ -139,7 +139,7 @@ final class ClusteredNode {
   }
 
   /** Signs until the seat is lost. */
-  private Optional<Node.Stop> hold(Candidate.Taken taken) throws IOException {
+  private Optional<Node.Stop> hold(SeatCandidate.Taken taken) throws IOException {
     HeldSeat seat = taken.seat();
     SharedHome shared = taken.shared();
     change = Optional.empty();
@@ -168,7 +168,7 @@ final class ClusteredNode {
     change = Optional.of(new NodeEvent.SeatLost(database.machine(), epoch, why));
   }
 
-  private NodeProcess validator(Candidate.Taken taken) {
+  private NodeProcess validator(SeatCandidate.Taken taken) {
     Seat seat = taken.seat().seat();
     return new NodeProcess(
         context,

@@ -15,8 +15,8 @@ public final class ClusterCommand extends Group {
 
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new ClusterCommand())
-        .addSubcommand(new InitCommand(context))
-        .addSubcommand(new StatusCommand(context))
+        .addSubcommand(new ClusterInitCommand(context))
+        .addSubcommand(new ClusterStatusCommand(context))
         .addSubcommand(SeatCommand.tree(context))
         .addSubcommand(new MigrateCommand(context))
         .addSubcommand(new RecoverCommand(context));

@@ -22,7 +22,7 @@ final class SeatCommand extends Group {
 
   /** The same as {@code adn cluster status}. */
   private static CommandLine show(CliContext context) {
-    CommandLine show = new CommandLine(new StatusCommand(context)).setCommandName("show");
+    CommandLine show = new CommandLine(new ClusterStatusCommand(context)).setCommandName("show");
     show.getCommandSpec()
         .usageMessage()
         .footer("Examples:", "  adn cluster seat show --home node1", "");

@@ -184,7 +184,7 @@ public final class RecordedGovernance {
                 objections.add(new Objection(approval.at(), "rules that the votes do not give")));
   }
 
-  /** Who voted Yes, is of the new committee and, where the terms ask for it, ready. */
+  /** Validators that voted Yes, are of the new committee and, where the terms ask for it, ready. */
   private static SortedSet<PublicKey> committed(Story story, ProposalTerms terms) {
     SortedSet<PublicKey> committed = new TreeSet<>(story.yes());
     committed.retainAll(terms.successor().keys());

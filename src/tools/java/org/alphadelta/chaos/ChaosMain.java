@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
       SimulateCommand.class,
       TwinsCommand.class,
       KillCommand.class,
-      ClusterCommand.class,
+      ClusterFaultsCommand.class,
       FloodCommand.class,
       UpgradeMatrixCommand.class
     })

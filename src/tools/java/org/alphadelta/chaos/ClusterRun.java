@@ -23,7 +23,7 @@ final class ClusterRun {
 
   private final ClusterPlan plan;
   private final Consumer<String> talk;
-  private final Findings findings = new Findings(PATIENCE);
+  private final ClusterFindings findings = new ClusterFindings(PATIENCE);
   private final ReportedBlocks reported = new ReportedBlocks();
   private final List<MachineFault> done = new ArrayList<>();
   private final List<Long> takeovers = new ArrayList<>();

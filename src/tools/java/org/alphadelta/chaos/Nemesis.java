@@ -26,11 +26,11 @@ final class Nemesis {
   private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
   private final LiveCluster cluster;
-  private final Findings findings;
+  private final ClusterFindings findings;
   private final Random random;
   private final Duration pause;
 
-  Nemesis(LiveCluster cluster, Findings findings, Random random, Duration pause) {
+  Nemesis(LiveCluster cluster, ClusterFindings findings, Random random, Duration pause) {
     this.cluster = cluster;
     this.findings = findings;
     this.random = random;

@@ -220,7 +220,7 @@ final class VoteStep {
     run.runLog().check(VoteAssertions.ballots(found, wanted));
   }
 
-  /** Who votes Yes attests on the chain what its node has computed; without that it counts not. */
+  /** A Yes counts only when its validator attests on the chain what its node has computed. */
   private static Check ready(JsonNode tally) {
     int ready = tally.path("committed").size();
     int divergent = tally.path("divergent").size();

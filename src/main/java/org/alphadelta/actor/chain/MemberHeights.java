@@ -37,7 +37,7 @@ public final class MemberHeights {
    * The highest height that any validator may have signed at: members of more than two thirds of
    * the weight have told their newest block, and this node stores it. One of them is honest and was
    * there when the block before this validator's last signature was certified, so that signature is
-   * not above the next height. Who tells of blocks that nobody has does not count.
+   * not above the next height. A member that tells of blocks that nobody has does not count.
    */
   public synchronized OptionalLong lastSigned(ChainId id) {
     Heard chain = chains.getOrDefault(id, new Heard());

@@ -12,8 +12,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 
 /**
- * Who knows of a chain's upgrade. A node is stale when the upgrade is certain and it does not know
- * its height: it is behind, or runs something else than the others.
+ * The nodes that know of a chain's upgrade. A node is stale when the upgrade is certain and it does
+ * not know its height: it is behind, or runs something else than the others.
  *
  * @param own the height that this node's own chain state makes certain
  * @param members the chain's committee

@@ -61,7 +61,7 @@ final class WorkBudget {
     private final Map<CostAccount, Long> paid = new HashMap<>();
     private Optional<Long> all = Optional.empty();
 
-    /** Who waits for its class wants more too, so its time counts as paid up to then. */
+    /** A holder that waits for its class wants more too, so its time counts as paid up to then. */
     long shared(CostAccount holder, long slice, long now) {
       long until = Math.max(all(slice, now), of(holder, slice * sharers(holder, now), now));
       paid.put(holder, until);
@@ -75,7 +75,7 @@ final class WorkBudget {
     }
 
     long of(CostAccount holder, long slice, long now) {
-      // Who has saved all that can be saved is as good as unknown.
+      // A holder that has saved all that can be saved is as good as unknown.
       paid.values().removeIf(until -> until <= now - BURST_NANOS);
       return paid.merge(holder, now - BURST_NANOS + slice, (until, fresh) -> until + slice);
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         "Brings faults upon a validator that runs on three machines, and checks that it never signs"
             + " twice, loses nothing and goes on.",
     mixinStandardHelpOptions = true)
-final class ClusterCommand implements Callable<Integer> {
+final class ClusterFaultsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * A machine that follows and asks for the seat: takes it when nobody holds it, and helps a database
  * that has forgotten something before anybody does.
  */
-final class Candidate {
+final class SeatCandidate {
   private static final Duration CATCH_UP = Duration.ofMillis(100);
 
   /** After so many looks no peer has the missing block. */
@@ -57,7 +57,7 @@ final class Candidate {
    */
   record Taken(HeldSeat seat, SharedHome shared, String reason) {}
 
-  Candidate(
+  SeatCandidate(
       HomeLayout home,
       Disk disk,
       Database database,

@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
         "Show which machine signs and which ones run. Exit code 3 when one of them does not, 5 when"
             + " the database does not answer.",
     footer = {"Examples:", "  adn cluster status --home node1", ""})
-final class StatusCommand extends DatabaseCommand {
-  StatusCommand(CliContext context) {
+final class ClusterStatusCommand extends DatabaseCommand {
+  ClusterStatusCommand(CliContext context) {
     super(context);
   }
 

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** What a run found wrong, as sentences. Safe for many threads. */
-final class Findings {
+final class ClusterFindings {
   private final Duration patience;
   private final List<String> all = new ArrayList<>();
 
   /** {@code patience}: for everything that has to become true. */
-  Findings(Duration patience) {
+  ClusterFindings(Duration patience) {
     this.patience = patience;
   }
 

@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
       "  adn cluster init --home node1 --machine m1 --database 127.0.0.1:5432 --no-tls",
       ""
     })
-final class InitCommand extends AdnCommand {
+final class ClusterInitCommand extends AdnCommand {
   private final CliContext context;
 
   @Mixin private final HomeOption home = new HomeOption();
@@ -91,7 +91,7 @@ final class InitCommand extends AdnCommand {
   @Option(names = "--no-tls", description = "The server is on this machine.")
   private boolean plain;
 
-  InitCommand(CliContext context) {
+  ClusterInitCommand(CliContext context) {
     super(context.shell());
     this.context = context;
   }
