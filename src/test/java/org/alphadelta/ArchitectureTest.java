@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.constructors;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -67,6 +68,19 @@ public class ArchitectureTest {
           .because("a package outside the table has no direction to hold");
 
   @ArchTest static final ArchRule importsGoToLowerRowsOnly = importsGoToLowerRows();
+
+  @ArchTest
+  static final ArchRule constructorsTakeFiveParametersAtMost =
+      constructors()
+          .that()
+          .areDeclaredInClassesThat(
+              DescribedPredicate.describe(
+                  "are written out, and neither records nor tables",
+                  type -> type.isTopLevelClass() && !type.isRecord() && !type.isEnum()))
+          .should()
+          .haveRawParameterTypes(
+              DescribedPredicate.describe("five at most", types -> types.size() <= 5))
+          .because("what belongs together is a record with a name");
 
   @ArchTest
   static final ArchRule whatShellsShareKnowsNoSubpackage =

@@ -23,6 +23,7 @@ import org.alphadelta.cluster.SharedJournal;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.inspect.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
@@ -74,7 +75,11 @@ final class ClusteredNode {
     this.machines = new Machines(database, home, keys.node().publicKey(), this::say);
     this.candidate =
         new SeatCandidate(
-            home, disk, database, machines, keys.validator().orElseThrow().publicKey(), this::say);
+            NodeStorage.local(disk, home, config),
+            database,
+            machines,
+            keys.validator().orElseThrow().publicKey(),
+            this::say);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stopping = true));
   }
 
@@ -120,11 +125,10 @@ final class ClusteredNode {
     Turn turn =
         new Turn(
             new NodeProcess(
-                context,
-                following,
-                pins,
+                new NodeProcess.Definition(context, following, pins),
                 new NodeProcess.Keys(keys.node(), Optional.empty(), keys.self()),
                 NodeStorage.local(disk, own, following).on(report(change), heights),
+                Ed25519.verifier(),
                 journaling -> (node, environment) -> Optional.empty()));
     return turn.run(
         recovered,
@@ -171,9 +175,7 @@ final class ClusteredNode {
   private NodeProcess validator(SeatCandidate.Taken taken) {
     Seat seat = taken.seat().seat();
     return new NodeProcess(
-        context,
-        holding,
-        pins,
+        new NodeProcess.Definition(context, holding, pins),
         keys,
         new NodeStorage(
             taken.shared().disk(),
@@ -183,6 +185,7 @@ final class ClusteredNode {
                 Optional.of(
                     new NodeEvent.SeatTaken(database.machine(), seat.epoch(), taken.reason()))),
             new MemberHeights()),
+        Ed25519.verifier(),
         journaling -> Upgrades.succession(journaling, context::runs));
   }
 

@@ -39,7 +39,6 @@ import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
-import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.VerifiedSignatures;
@@ -95,37 +94,27 @@ final class NodeProcess {
     }
   }
 
-  /** A node that checks signatures itself. */
-  NodeProcess(
-      CliContext context,
-      NodeConfig config,
-      Pins pins,
-      Keys keys,
-      NodeStorage storage,
-      Function<Journaling, UpgradeProtocol.Upgrades> upgrades) {
-    this(context, config, pins, keys, storage, Ed25519.verifier(), upgrades);
-  }
+  /** Which node runs: its build, its configuration, and the governors that it trusts. */
+  record Definition(CliContext context, NodeConfig config, Pins pins) {}
 
   /**
    * @param verifier checks a signature; the node remembers the valid ones
    * @param upgrades who carries them out
    */
   NodeProcess(
-      CliContext context,
-      NodeConfig config,
-      Pins pins,
+      Definition definition,
       Keys keys,
       NodeStorage storage,
       SignatureVerifier verifier,
       Function<Journaling, UpgradeProtocol.Upgrades> upgrades) {
-    this.context = context;
+    this.context = definition.context();
     this.upgrades = upgrades;
     this.storage = storage;
     this.disk = storage.disk();
     this.home = storage.home();
     this.verifier = new VerifiedSignatures(verifier);
-    this.config = config;
-    this.pins = pins;
+    this.config = definition.config();
+    this.pins = definition.pins();
     this.network = pins.network();
     this.nodeKey = keys.node();
     this.settings = new StartSettings(context, config, nodeKey);

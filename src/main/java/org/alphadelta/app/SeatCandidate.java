@@ -58,14 +58,13 @@ final class SeatCandidate {
   record Taken(HeldSeat seat, SharedHome shared, String reason) {}
 
   SeatCandidate(
-      HomeLayout home,
-      Disk disk,
+      NodeStorage local,
       Database database,
       Machines machines,
       PublicKey validator,
       Consumer<String> say) {
-    this.home = home;
-    this.disk = disk;
+    this.home = local.home();
+    this.disk = local.disk();
     this.database = database;
     this.machines = machines;
     this.validator = validator;

@@ -101,9 +101,7 @@ final class StartCommand extends AdnCommand {
       Pins pins =
           handedOver.map(pair -> takeover(layout).run(pinned, pair, validator)).orElse(pinned);
       return new NodeProcess(
-              context,
-              config,
-              pins,
+              new NodeProcess.Definition(context, config, pins),
               new NodeProcess.Keys(nodeKey, validator),
               NodeStorage.local(disk, layout, config),
               verifier,
@@ -188,9 +186,7 @@ final class StartCommand extends AdnCommand {
               .map(pair -> takeover(layout).pins(pinned, pair))
               .orElse(pinned);
       return new NodeProcess(
-              context,
-              config,
-              pins,
+              new NodeProcess.Definition(context, config, pins),
               new NodeProcess.Keys(KeyPair.generate(context.shell().random()), Optional.empty()),
               NodeStorage.local(disk, layout, config),
               verifier,

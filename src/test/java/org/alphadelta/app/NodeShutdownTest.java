@@ -26,6 +26,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.store.FileDisk;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -118,11 +119,10 @@ class NodeShutdownTest {
     CliContext context = Main.context(new Typed().shell());
     NodeConfig config = HomeFiles.config(home, context);
     return new NodeProcess(
-        context,
-        config,
-        HomeFiles.pins(config),
+        new NodeProcess.Definition(context, config, HomeFiles.pins(config)),
         new NodeProcess.Keys(HomeFiles.nodeKey(config), Optional.empty()),
         NodeStorage.local(new FileDisk(), HomeFiles.layout(home), config),
+        Ed25519.verifier(),
         journaling -> upgrades);
   }
 

@@ -26,9 +26,7 @@ class RecoveryTest {
           SimulationPlan.of(6, 1),
           SimulatedGenesis.quiet(ALL, 0),
           head -> false,
-          new VerificationCache(true),
-          Engines.REAL,
-          EventLog.NONE);
+          new World.Instruments(new VerificationCache(true), Engines.REAL, EventLog.NONE));
   private final HonestNode node =
       new HonestNode(
           world,

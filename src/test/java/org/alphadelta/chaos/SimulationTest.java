@@ -32,7 +32,8 @@ class SimulationTest {
   @Test
   void bothChainsSplitOnceAndNobodySignsPastHisMark() {
     Campaign.Result result =
-        new Campaign(1, SEEDS, HEIGHTS, Engines.REAL, true, EventLog.NONE).run();
+        new Campaign(new Campaign.Seeds(1, SEEDS), HEIGHTS, Engines.REAL, true, EventLog.NONE)
+            .run();
     assertThat(result.bad()).isEmpty();
     assertThat(result.splits()).as("approved upgrades").isGreaterThan(SEEDS * 9 / 10);
   }
@@ -102,12 +103,18 @@ class SimulationTest {
     Locale locale = Locale.getDefault();
     TimeZone zone = TimeZone.getDefault();
     String here = new Campaign(7, 3, 5, Engines.REAL).run().traceHash();
-    String split = new Campaign(7, 1, 5, Engines.REAL, true, EventLog.NONE).run().traceHash();
+    String split =
+        new Campaign(new Campaign.Seeds(7, 1), 5, Engines.REAL, true, EventLog.NONE)
+            .run()
+            .traceHash();
     try {
       Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
       TimeZone.setDefault(TimeZone.getTimeZone("Pacific/Apia"));
       assertThat(new Campaign(7, 3, 5, Engines.REAL).run().traceHash()).isEqualTo(here);
-      assertThat(new Campaign(7, 1, 5, Engines.REAL, true, EventLog.NONE).run().traceHash())
+      assertThat(
+              new Campaign(new Campaign.Seeds(7, 1), 5, Engines.REAL, true, EventLog.NONE)
+                  .run()
+                  .traceHash())
           .isEqualTo(split);
     } finally {
       Locale.setDefault(locale);

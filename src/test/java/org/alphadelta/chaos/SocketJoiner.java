@@ -56,9 +56,8 @@ final class SocketJoiner implements AutoCloseable {
             "genesis-store");
     kit.spawn(
         GenesisFetcher.create(
-            environment,
-            new FollowRule(true, Optional.empty(), network -> true),
-            snapshots,
+            new GenesisFetcher.Joiner(
+                environment, new FollowRule(true, Optional.empty(), network -> true), snapshots),
             Life.JOURNALING,
             new GenesisFetcher.Links(node.getRef(), connections, store)),
         "genesis");

@@ -46,25 +46,28 @@ final class FloorRound {
   private long stored;
   private long syncs;
 
+  /** What this validator proposes: a block of transactions of one size. */
+  record Load(Bytes block, int transactionBytes) {}
+
+  /** Where votes and blocks become durable. */
+  record Files(DiskFile votes, DiskFile blocks) {}
+
   /**
    * @param self this validator's number among {@code validators}
-   * @param block what this validator proposes, of transactions of that size
    * @param broadcast sends to all others, and proposals to this validator, too
    */
   FloorRound(
       int self,
       List<KeyPair> validators,
-      Bytes block,
-      int transactionBytes,
-      DiskFile votes,
-      DiskFile blocks,
+      Load load,
+      Files files,
       Consumer<FloorMessage> broadcast) {
     this.self = self;
     this.validators = List.copyOf(validators);
-    this.block = block;
-    this.transactionBytes = transactionBytes;
-    this.votes = votes;
-    this.blocks = blocks;
+    this.block = load.block();
+    this.transactionBytes = load.transactionBytes();
+    this.votes = files.votes();
+    this.blocks = files.blocks();
     this.broadcast = broadcast;
   }
 

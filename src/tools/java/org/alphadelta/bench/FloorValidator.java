@@ -45,10 +45,10 @@ final class FloorValidator {
         new FloorRound(
             self,
             keys,
-            block,
-            transactionBytes,
-            disk.create(directory.resolve("votes" + self)),
-            disk.create(directory.resolve("blocks" + self)),
+            new FloorRound.Load(block, transactionBytes),
+            new FloorRound.Files(
+                disk.create(directory.resolve("votes" + self)),
+                disk.create(directory.resolve("blocks" + self))),
             message -> {
               links.broadcast(message);
               if (message.step() == FloorMessage.Step.PROPOSE) {

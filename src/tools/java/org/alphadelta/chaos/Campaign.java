@@ -31,6 +31,9 @@ final class Campaign {
       double seconds,
       List<Simulation.Outcome> bad) {}
 
+  /** So many seeds in a row. */
+  record Seeds(long first, int count) {}
+
   private final long firstSeed;
   private final int seeds;
   private final int heights;
@@ -39,7 +42,7 @@ final class Campaign {
   private final EventLog events;
 
   Campaign(long firstSeed, int seeds, int heights, Engines engines) {
-    this(firstSeed, seeds, heights, engines, false, EventLog.NONE);
+    this(new Seeds(firstSeed, seeds), heights, engines, false, EventLog.NONE);
   }
 
   /**
@@ -47,12 +50,11 @@ final class Campaign {
    *
    * @param events of a campaign of one seed; of more they would be mixed
    */
-  Campaign(
-      long firstSeed, int seeds, int heights, Engines engines, boolean split, EventLog events) {
+  Campaign(Seeds seeds, int heights, Engines engines, boolean split, EventLog events) {
     this.split = split;
     this.events = events;
-    this.firstSeed = firstSeed;
-    this.seeds = seeds;
+    this.firstSeed = seeds.first();
+    this.seeds = seeds.count();
     this.heights = heights;
     this.engines = engines;
   }

@@ -51,9 +51,8 @@ final class FloodBurst implements AutoCloseable {
     return new FloodVisit(
         victim,
         arena.pair(),
-        InetAddress.getByAddress(from),
-        KeyPair.generate(RANDOM),
-        validator,
+        new FloodVisit.Attacker(
+            InetAddress.getByAddress(from), KeyPair.generate(RANDOM), validator),
         over,
         handled);
   }

@@ -39,19 +39,20 @@ final class FloodVisit {
   private final AtomicLong handled;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
+  /** The address from which an attacker dials, and the keys that it proves. */
+  record Attacker(InetAddress from, KeyPair nodeKey, Optional<Signer> validator) {}
+
   FloodVisit(
       LiveMember victim,
       GenesisPairId pair,
-      InetAddress from,
-      KeyPair nodeKey,
-      Optional<Signer> validator,
+      Attacker attacker,
       CountDownLatch over,
       AtomicLong handled) {
     this.victim = victim;
     this.pair = pair;
-    this.from = from;
-    this.nodeKey = nodeKey;
-    this.validator = validator;
+    this.from = attacker.from();
+    this.nodeKey = attacker.nodeKey();
+    this.validator = attacker.validator();
     this.over = over;
     this.handled = handled;
   }

@@ -89,8 +89,7 @@ final class SimulateCommand implements Callable<Integer> {
   private int run(EventLog events) {
     Campaign campaign =
         new Campaign(
-            seed.orElse(firstSeed),
-            seed.isPresent() ? 1 : seeds,
+            new Campaign.Seeds(seed.orElse(firstSeed), seed.isPresent() ? 1 : seeds),
             heights,
             Engines.REAL,
             split,

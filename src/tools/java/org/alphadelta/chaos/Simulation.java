@@ -92,7 +92,11 @@ final class Simulation implements Listener {
       SimulationPlan plan, VerificationCache cache, Engines engines, EventLog events) {
     SimulatedGenesis genesis = SimulatedGenesis.quiet(World.committee(plan.validators()), 0);
     world =
-        new World(plan, genesis, head -> head.height() >= plan.heights(), cache, engines, events);
+        new World(
+            plan,
+            genesis,
+            head -> head.height() >= plan.heights(),
+            new World.Instruments(cache, engines, events));
     if (plan.darkness()) {
       world.tap = this::darken;
     }

@@ -19,9 +19,7 @@ final class SplitWorlds {
             plan.faults(),
             genesis,
             head -> head.height() >= last || head.split().isPresent() && !trusted(plan, head),
-            cache,
-            engines,
-            events);
+            new World.Instruments(cache, engines, events));
     delta =
         new World(
             alpha,

@@ -58,6 +58,9 @@ final class World {
   /** Called with every message of agreement as it leaves a node. */
   BiConsumer<PublicKey, ConsensusMessage> tap = (author, message) -> {};
 
+  /** What a run is made with, whatever its seed. */
+  record Instruments(VerificationCache cache, Engines engines, EventLog events) {}
+
   /**
    * A world with Alpha alone.
    *
@@ -67,19 +70,17 @@ final class World {
       SimulationPlan plan,
       SimulatedGenesis genesis,
       Predicate<ChainHead> enough,
-      VerificationCache cache,
-      Engines engines,
-      EventLog events) {
+      Instruments instruments) {
     this.plan = plan;
-    this.cache = cache;
-    this.engines = engines;
+    this.cache = instruments.cache();
+    this.engines = instruments.engines();
     this.genesis = genesis;
     this.enough = enough;
     this.kind = ChainKind.ALPHA;
     this.time = new VirtualTime();
     this.trace = new Trace();
     this.random = new Random(plan.seed() * 0x2545F4914F6CDD1DL + 7);
-    this.events = events;
+    this.events = instruments.events();
     this.network = new SimNetwork(plan, time, new Random(random.nextLong()), events);
     this.clocks = new WallClocks(plan, time, events);
     this.chain = genesis.origin(kind).chain();

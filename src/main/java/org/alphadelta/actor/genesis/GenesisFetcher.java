@@ -127,35 +127,32 @@ public final class GenesisFetcher
     return Journaled.start(Streams.GENESIS, GenesisState.EMPTY, GenesisState::after);
   }
 
-  /** {@code snapshots}: whether chains begin with a snapshot of peers, when there is one. */
-  public static Behavior<Command> create(
-      NodeEnvironment environment,
-      FollowRule rule,
-      boolean snapshots,
-      Journaling journaling,
-      Links links) {
+  /**
+   * The node that looks for a genesis, and where it wants to begin.
+   *
+   * @param snapshots whether chains begin with a snapshot of peers, when there is one
+   */
+  public record Joiner(NodeEnvironment environment, FollowRule rule, boolean snapshots) {}
+
+  public static Behavior<Command> create(Joiner joiner, Journaling journaling, Links links) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers ->
-                    new GenesisFetcher(
-                        context, timers, environment, rule, snapshots, journaling, links)));
+                timers -> new GenesisFetcher(context, timers, joiner, journaling, links)));
   }
 
   private GenesisFetcher(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      NodeEnvironment environment,
-      FollowRule rule,
-      boolean snapshots,
+      Joiner joiner,
       Journaling journaling,
       Links links) {
     super(start(), journaling);
     this.context = context;
     this.timers = timers;
     this.links = links;
-    this.environment = environment;
-    this.succession = new FollowedSuccession(environment, rule);
+    this.environment = joiner.environment();
+    this.succession = new FollowedSuccession(environment, joiner.rule());
     this.search =
         new GenesisSearch(
             environment.pins(), new ChunkFiles(environment.disk(), environment.home()), HEAP_BYTES);
@@ -166,7 +163,7 @@ public final class GenesisFetcher
     this.state =
         new AwaitedState(
             environment,
-            snapshots,
+            joiner.snapshots(),
             context.messageAdapter(StateFetcher.Fetched.class, StateFetched::new));
     links
         .genesisStore()

@@ -92,9 +92,8 @@ record NodeChildren(
     onDisk(
         node,
         GenesisFetcher.create(
-            setup.environment(),
-            setup.follow(),
-            setup.chains().retention().blocks() > 0,
+            new GenesisFetcher.Joiner(
+                setup.environment(), setup.follow(), setup.chains().retention().blocks() > 0),
             setup.journaling(),
             links),
         "genesis");

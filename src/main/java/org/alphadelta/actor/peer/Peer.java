@@ -95,36 +95,35 @@ public final class Peer extends AbstractBehavior<Peer.Command> {
   private Optional<Handshake> handshake = Optional.empty();
   private HandshakeState state = new HandshakeState.AwaitsHello();
 
-  static Behavior<Command> create(
-      HandshakeFactory handshakes,
-      PeerBudgets budgets,
-      PeerSocket.Connection socket,
-      ActorRef<Peers.Command> peers) {
+  /** What all connections of a node have in common. */
+  record Shared(HandshakeFactory handshakes, PeerBudgets budgets, ActorRef<Peers.Command> peers) {}
+
+  static Behavior<Command> create(Shared shared, PeerSocket.Connection socket) {
     return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new Peer(context, timers, handshakes, budgets, socket, peers)));
+        context -> Behaviors.withTimers(timers -> new Peer(context, timers, shared, socket)));
   }
 
   private Peer(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      HandshakeFactory handshakes,
-      PeerBudgets budgets,
-      PeerSocket.Connection socket,
-      ActorRef<Peers.Command> peers) {
+      Shared shared,
+      PeerSocket.Connection socket) {
     super(context);
     this.timers = timers;
-    this.handshakes = handshakes;
+    this.handshakes = shared.handshakes();
     this.settings = handshakes.settings();
     this.origin = socket.origin();
-    this.peers = peers;
+    this.peers = shared.peers();
     ActorRef<Command> self = context.getSelf();
     this.other = new OtherSide(origin, self);
     this.log = new ConnectionLog(context::getLog, other);
     this.reader =
         new PeerReader(
-            other, new Read(), budgets, settings.ticks(), () -> self.tell(new RoomFound()));
+            other,
+            new Read(),
+            shared.budgets(),
+            settings.ticks(),
+            () -> self.tell(new RoomFound()));
     this.writer =
         new FrameWriter(
             PeerSocket.run(
@@ -134,7 +133,7 @@ public final class Peer extends AbstractBehavior<Peer.Command> {
                 reader::spend,
                 self,
                 FromSocket::new),
-            budgets.memory(),
+            shared.budgets().memory(),
             other);
     timers.startSingleTimer(new HandshakeLate(), settings.handshakeTimeout());
     timers.startTimerWithFixedDelay(new Quiet(), settings.silence().dividedBy(2));

@@ -309,10 +309,11 @@ public final class Peers extends AbstractBehavior<Peers.Command> {
         getContext()
             .spawnAnonymous(
                 Peer.create(
-                    new HandshakeFactory(settings, environment, served.admission()),
-                    budgets,
-                    new PeerSocket.Connection(origin, tcp, dispatcher),
-                    getContext().getSelf()),
+                    new Peer.Shared(
+                        new HandshakeFactory(settings, environment, served.admission()),
+                        budgets,
+                        getContext().getSelf()),
+                    new PeerSocket.Connection(origin, tcp, dispatcher)),
                 DispatcherSelector.fromConfig(dispatcher));
     alive++;
     getContext().watchWith(peer, new Ended(peer, attempt));

@@ -73,9 +73,8 @@ class GenesisFetcherTest extends RestartedActorTest {
     fetcher =
         life.kit.spawn(
             GenesisFetcher.create(
-                environment,
-                new FollowRule(true, Optional.empty(), network -> true),
-                false,
+                new GenesisFetcher.Joiner(
+                    environment, new FollowRule(true, Optional.empty(), network -> true), false),
                 Life.JOURNALING,
                 new GenesisFetcher.Links(node.getRef(), dialer.getRef(), store.getRef())),
             "genesis");

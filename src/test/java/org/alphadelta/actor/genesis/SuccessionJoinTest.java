@@ -67,9 +67,8 @@ class SuccessionJoinTest extends RestartedActorTest {
     fetcher =
         life.kit.spawn(
             GenesisFetcher.create(
-                environment,
-                new FollowRule(follows, Optional.empty(), network -> true),
-                false,
+                new GenesisFetcher.Joiner(
+                    environment, new FollowRule(follows, Optional.empty(), network -> true), false),
                 Life.JOURNALING,
                 new GenesisFetcher.Links(node.getRef(), peers, store)),
             "genesis");
