@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.actor.chain.Activity;
 import org.alphadelta.actor.genesis.GenesisSource;
 import org.alphadelta.actor.node.NodePhase;
 import org.alphadelta.consensus.SigningStep;
+import org.alphadelta.consensus.TimeoutKind;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.Numbered;
 import org.alphadelta.core.Role;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.journal.Correlation;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.RefusalCode;
 import org.alphadelta.wire.Scope;
@@ -76,6 +80,32 @@ class LabelsTest {
             "unexpected-message",
             "busy",
             "banned");
+  }
+
+  @Test
+  void theNumbersInBytesStay() {
+    assertThat(numbers(Correlation.Subject.values())).isEqualTo("PROPOSAL=1 UPGRADE=2 JOIN=3");
+    assertThat(numbers(TimeoutKind.values())).isEqualTo("PROPOSE=1 PREVOTE=2 PRECOMMIT=3 REPAIR=4");
+    assertThat(numbers(ProposalStatus.values()))
+        .isEqualTo("OPEN=1 WITHDRAWN=2 REJECTED=3 LAPSED=4 APPROVED=5");
+    assertThat(numbers(Ballot.values())).isEqualTo("YES=1 NO=2 ABSTAIN=3");
+    assertThat(numbers(UpgradeProtocol.Occasion.values()))
+        .isEqualTo("TIME=1 OPERATOR=2 PARAMETERS=3");
+    assertThat(numbers(GoodbyeReason.values()))
+        .isEqualTo(
+            "STOPPING=1 DUPLICATE=2 TOO_SLOW=3 SILENT=4 MALFORMED=5 OUT_OF_SCOPE=6 "
+                + "MISBEHAVED=7 CHAIN_CHANGED=8 PLACE_NEEDED=9");
+    assertThat(numbers(RefusalCode.values()))
+        .isEqualTo(
+            "WRONG_NETWORK=1 WRONG_PROTOCOL=2 WRONG_GENESIS=3 WRONG_NODE_KEY=4 "
+                + "SELF_CONNECTION=5 BAD_PROOF=6 UNEXPECTED_MESSAGE=7 BUSY=8 BANNED=9");
+    assertThat(numbers(ChainKind.values())).isEqualTo("ALPHA=1 DELTA=2");
+    assertThat(numbers(Role.values())).isEqualTo("GOVERNOR=1 PUBLIC=2");
+  }
+
+  private static <E extends Enum<E> & Numbered> String numbers(E[] family) {
+    return String.join(
+        " ", Arrays.stream(family).map(one -> one.name() + "=" + one.number()).toList());
   }
 
   private static List<String> labels(Labeled[] family) {

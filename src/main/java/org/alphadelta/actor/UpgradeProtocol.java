@@ -77,24 +77,13 @@ public final class UpgradeProtocol {
   /** Why a blocked upgrade is tried again. Numbers are part of the journal's format. */
   public enum Occasion implements Numbered, Labeled {
     /** Time has passed; the pause between two attempts grows. */
-    TIME(1),
-    OPERATOR(2),
+    TIME,
+    OPERATOR,
     /** A missing parameter file was fetched. */
-    PARAMETERS(3);
+    PARAMETERS;
 
     /** As a field of a value. */
     public static final FieldType<Occasion> TYPE = Numbered.type("occasion", Occasion.class);
-
-    private final int number;
-
-    Occasion(int number) {
-      this.number = number;
-    }
-
-    @Override
-    public int number() {
-      return number;
-    }
   }
 
   /**

@@ -4,7 +4,13 @@ import java.util.Optional;
 
 /** A member of a closed family that a number stands for in bytes. */
 public interface Numbered {
-  int number();
+  /** The place in the source, which an enum has. */
+  int ordinal();
+
+  /** From 1, in the order of the source. A test lists the numbers: a new member comes last. */
+  default int number() {
+    return ordinal() + 1;
+  }
 
   /** The member with this number. */
   static <E extends Enum<E> & Numbered> Optional<E> of(Class<E> family, long number) {

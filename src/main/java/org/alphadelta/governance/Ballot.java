@@ -7,23 +7,12 @@ import org.alphadelta.core.Numbered;
 
 /** A validator's vote on a proposal. Yes is final; the others may become Yes until voting ends. */
 public enum Ballot implements Numbered, Labeled {
-  YES(1),
-  NO(2),
-  ABSTAIN(3);
+  YES,
+  NO,
+  ABSTAIN;
 
   /** As a field of a value. */
   public static final FieldType<Ballot> TYPE = Numbered.type("ballot", Ballot.class);
-
-  private final int number;
-
-  Ballot(int number) {
-    this.number = number;
-  }
-
-  @Override
-  public int number() {
-    return number;
-  }
 
   public static Optional<Ballot> ofLabel(String label) {
     return Labeled.of(Ballot.class, label);

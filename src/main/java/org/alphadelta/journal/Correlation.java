@@ -17,23 +17,12 @@ import org.alphadelta.core.Numbered;
 public record Correlation(Subject subject, Hash id) implements Canonical {
   /** The kinds of what is told as one story. */
   public enum Subject implements Numbered, Labeled {
-    PROPOSAL(1),
-    UPGRADE(2),
-    JOIN(3);
+    PROPOSAL,
+    UPGRADE,
+    JOIN;
 
     /** As a field of a value. */
     public static final FieldType<Subject> TYPE = Numbered.type("subject", Subject.class);
-
-    private final int number;
-
-    Subject(int number) {
-      this.number = number;
-    }
-
-    @Override
-    public int number() {
-      return number;
-    }
 
     @Override
     public String toString() {
