@@ -104,15 +104,9 @@ public record GenesisParameters(
 
   /** The same parameters with accounts that do not stand in them. */
   public GenesisParameters with(AccountsRoot others) {
+    Optional<AccountsRoot> root = Optional.of(others);
     return new GenesisParameters(
-        network,
-        generation,
-        kind,
-        chain,
-        deltaMinAlphaBlocks,
-        committee,
-        List.of(),
-        Optional.of(others));
+        network, generation, kind, chain, deltaMinAlphaBlocks, committee, List.of(), root);
   }
 
   public Cid cid() {

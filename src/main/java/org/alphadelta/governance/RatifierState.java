@@ -83,6 +83,8 @@ public final class RatifierState {
             .orElseThrow(() -> new IllegalStateException("a closure without its proposal: " + id));
     Optional<Decision> decided =
         Optional.of(Decision.of(Approval.evaluate(proposal, state, committee), committee));
+    BallotCount governors = proposal.governors();
+    BallotCount publics = proposal.publics();
     return switch (proposal.status()) {
       case APPROVED ->
           new RatifierEvent.ProposalApproved(
@@ -90,20 +92,13 @@ public final class RatifierState {
               id,
               height,
               block,
-              proposal.governors(),
-              proposal.publics(),
+              governors,
+              publics,
               Split.stayers(committee, state.yesVoters(id)),
               decided);
       case WITHDRAWN, REJECTED, LAPSED ->
           new RatifierEvent.ProposalClosed(
-              chain,
-              id,
-              height,
-              block,
-              proposal.governors(),
-              proposal.publics(),
-              proposal.status(),
-              decided);
+              chain, id, height, block, governors, publics, proposal.status(), decided);
       case OPEN -> throw new IllegalStateException("a closed proposal that is open: " + id);
     };
   }

@@ -2,7 +2,6 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -10,13 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.testnet.Postgres;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.alphadelta.cluster.OnPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,29 +23,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What an operator types to bring a validator onto several machines, on a real PostgreSQL. */
 @Tag("slow")
 @NotInMainnetBuild
-class ClusterCommandsTest {
-  private static Optional<Postgres> server = Optional.empty();
+class ClusterCommandsTest extends OnPostgres {
 
   @TempDir private Path directory;
 
-  @BeforeAll
-  static void start() throws IOException {
-    assumeTrue(Postgres.programs().isPresent(), "no PostgreSQL is installed");
-    server = Optional.of(Postgres.start());
-  }
-
-  @AfterAll
-  static void stop() {
-    server.ifPresent(Postgres::close);
-  }
-
   @BeforeEach
   void empty() throws IOException {
-    database().renew();
-  }
-
-  private static Postgres database() {
-    return server.orElseThrow();
+    server().renew();
   }
 
   private record Outcome(int exitCode, String out, String err) {}
@@ -64,7 +44,7 @@ class ClusterCommandsTest {
     List<String> all =
         new ArrayList<>(
             List.of("cluster", "init", "--home", home.toString(), "--machine", machine));
-    all.addAll(List.of("--database", "127.0.0.1:" + database().port(), "--no-tls"));
+    all.addAll(List.of("--database", "127.0.0.1:" + server().port(), "--no-tls"));
     all.addAll(List.of(more));
     return type(all.toArray(String[]::new));
   }
@@ -140,7 +120,7 @@ class ClusterCommandsTest {
   private static Change sql(String... commands) {
     return (test, home) -> {
       for (String command : commands) {
-        database().sql("adn", "-c", command);
+        server().sql("adn", "-c", command);
       }
       return List.of();
     };
@@ -228,14 +208,14 @@ class ClusterCommandsTest {
   @Test
   void aServerThatForgetsAtAPowerLossIsRefused() throws IOException {
     Path home = found("one").home();
-    database().sql("adn", "-c", "ALTER SYSTEM SET fsync = off", "-c", "SELECT pg_reload_conf()");
+    server().sql("adn", "-c", "ALTER SYSTEM SET fsync = off", "-c", "SELECT pg_reload_conf()");
     try {
-      await().until(() -> database().sql("adn", "-c", "SHOW fsync").equals("off"));
+      await().until(() -> server().sql("adn", "-c", "SHOW fsync").equals("off"));
       Outcome outcome = init(home, "m1");
       assertThat(outcome.exitCode()).isEqualTo(ExitCodes.USAGE);
       assertThat(outcome.err()).hasLineCount(1).contains("found fsync off, expected fsync on");
     } finally {
-      database().sql("adn", "-c", "ALTER SYSTEM RESET fsync", "-c", "SELECT pg_reload_conf()");
+      server().sql("adn", "-c", "ALTER SYSTEM RESET fsync", "-c", "SELECT pg_reload_conf()");
     }
   }
 }

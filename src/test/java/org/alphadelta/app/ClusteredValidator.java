@@ -75,13 +75,7 @@ final class ClusteredValidator implements AutoCloseable {
     Path genesis = directory.resolve("genesis");
     genesis(genesis, validator, second);
     for (Path home : List.of(other, homes.get(0), homes.get(1), homes.get(2))) {
-      SoleValidator.pin(genesis, home);
-      SoleValidator.command(
-          "genesis",
-          "import",
-          genesis.resolve("genesis.pair").toString(),
-          "--home",
-          home.toString());
+      SoleValidator.pinAndImport(genesis, home);
     }
     SoleValidator.command("cluster", "migrate", "--home", homes.get(0).toString());
     ClusteredValidator started =

@@ -132,12 +132,7 @@ class DamageTableIT {
   @Test
   void everyDamageIsRefusedRestoredOrHarmless() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
-      sole.start();
-      sole.stop();
-      Path older = directory.resolve("older");
-      HomeTree.copy(sole.home(), older);
-      sole.start();
-      sole.propose(sole.draft("terms", 400));
+      Path older = sole.backUpAndPropose(directory.resolve("older"));
       sole.until(LATEST, answer -> answer.body().path("height").asLong() >= 20);
       Path admin = new HomeLayout(sole.home()).admin();
       byte[] left = Files.readAllBytes(admin);

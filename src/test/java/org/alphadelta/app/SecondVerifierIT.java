@@ -56,12 +56,7 @@ class SecondVerifierIT {
   @Test
   void bothVerifiersAgreeOnEveryDamageOfAJournal() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
-      sole.start();
-      sole.stop();
-      Path older = directory.resolve("older");
-      HomeTree.copy(sole.home(), older);
-      sole.start();
-      sole.propose(sole.draft("terms", 400));
+      Path older = sole.backUpAndPropose(directory.resolve("older"));
       sole.stop();
       for (Path sound : List.of(older, sole.home())) {
         SecondVerifier.Judgement first = SecondVerifier.first(sound);

@@ -95,13 +95,7 @@ class SignStateIT {
     addresses.forEach(address -> create.addAll(List.of("--governor", address)));
     SoleValidator.command(create.toArray(String[]::new));
     for (Path home : homes) {
-      SoleValidator.pin(genesis, home);
-      SoleValidator.command(
-          "genesis",
-          "import",
-          genesis.resolve("genesis.pair").toString(),
-          "--home",
-          home.toString());
+      SoleValidator.pinAndImport(genesis, home);
     }
     return homes;
   }

@@ -126,6 +126,23 @@ final class SoleValidator implements AutoCloseable {
     }
   }
 
+  /** Gives a home the genesis in a folder, and its pins. */
+  static void pinAndImport(Path genesis, Path home) {
+    pin(genesis, home);
+    command(
+        "genesis", "import", genesis.resolve("genesis.pair").toString(), "--home", home.toString());
+  }
+
+  /** Runs once, copies the home as it is then, and runs again with a proposal; the copy. */
+  Path backUpAndPropose(Path backup) throws IOException {
+    start();
+    stop();
+    HomeTree.copy(home(), backup);
+    start();
+    propose(draft("terms", 400));
+    return backup;
+  }
+
   /** A command that has to succeed, run in this process; what it prints. */
   static JsonNode command(String... arguments) {
     Typed typed = new Typed();

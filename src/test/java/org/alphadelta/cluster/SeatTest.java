@@ -5,7 +5,6 @@ import static org.alphadelta.cluster.Machine.sign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,8 +24,6 @@ import org.alphadelta.store.Disk;
 import org.alphadelta.store.FileConsensusLog;
 import org.alphadelta.store.FileSignState;
 import org.alphadelta.testnet.Postgres;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The seat and what it guards, on a real PostgreSQL. */
 @Tag("slow")
-class SeatTest {
+class SeatTest extends OnPostgres {
   private static final long SEED = 13;
   private static final int ROUNDS = 10;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -47,28 +43,15 @@ class SeatTest {
 
   private static final String TAKE = "UPDATE seat SET epoch = epoch + 1, token = 'other'";
 
-  private static Optional<Postgres> server = Optional.empty();
-
   @TempDir private Path directory;
 
-  @BeforeAll
-  static void start() throws IOException {
-    assumeTrue(Postgres.programs().isPresent(), "no PostgreSQL is installed");
-    server = Optional.of(Postgres.start());
-  }
-
-  @AfterAll
-  static void stop() {
-    server.ifPresent(Postgres::close);
-  }
-
   private Machine machine(String name) {
-    return new Machine(directory, name, server.orElseThrow().port());
+    return new Machine(directory, name, server().port());
   }
 
   @BeforeEach
   void empty() throws Exception {
-    server.orElseThrow().renew();
+    server().renew();
     machine("m0").fill();
   }
 
@@ -150,8 +133,7 @@ class SeatTest {
       await()
           .until(
               () ->
-                  server
-                      .orElseThrow()
+                  server()
                       .sql("adn", "-c", "SELECT count(*) FROM pg_locks WHERE NOT granted")
                       .equals("1"));
       other.createStatement().execute("COMMIT");
@@ -165,9 +147,9 @@ class SeatTest {
     FileSignState signer = one.signs(one.take());
     signer.create();
     sign(signer, 1);
-    server.orElseThrow().save();
+    server().save();
     sign(one.signs(one.take()), 2);
-    server.orElseThrow().restore();
+    server().restore();
     assertThatThrownBy(() -> one.signs(one.take()))
         .isInstanceOf(SeatLost.class)
         .hasMessageContaining("was it restored from an older copy?");
@@ -181,13 +163,13 @@ class SeatTest {
     Machine one = machine("m1");
     Machine two = machine("m2");
     one.signs(one.take()).create();
-    server.orElseThrow().save();
+    server().save();
     try (Machines first = one.looks("01");
         Machines second = two.looks("02")) {
       sign(one.signs(one.take()), 2);
       seen(first, one);
       seen(second, one);
-      server.orElseThrow().restore();
+      server().restore();
       Machines.Remind call = (Machines.Remind) until(first, Machines.Remind.class);
       new SharedHome(one.home(), one.database().take(Machine.VALIDATOR, call.epoch())).remind();
       Machines.Free free = (Machines.Free) until(second, Machines.Free.class);
@@ -202,14 +184,14 @@ class SeatTest {
     Machine one = machine("m1");
     Machine two = machine("m2");
     one.signs(one.take()).create();
-    server.orElseThrow().save();
+    server().save();
     try (Machines second = two.looks("02")) {
       try (Machines first = one.looks("01")) {
         sign(one.signs(one.take()), 2);
         seen(first, one);
         seen(second, one);
       }
-      server.orElseThrow().restore();
+      server().restore();
       until(second, Machines.Doubted.class);
       Recollection known = two.database().recollection();
       assertThat(known.silent()).contains("m1");
@@ -254,7 +236,7 @@ class SeatTest {
 
   @Test
   void aDatabaseThatCannotTakeAValidatorIsAMistakeOfTheOperator() throws Exception {
-    Postgres running = server.orElseThrow();
+    Postgres running = server();
     Machine machine = machine("m1");
     assertThat(machine.mayFill()).as("another validator").isEqualTo(ExitCodes.USAGE);
     running.renew();
@@ -418,8 +400,7 @@ class SeatTest {
   @ParameterizedTest
   @MethodSource("mistakes")
   void everyMistakeInTheSchemaIsNoticed(Mistake mistake) throws Exception {
-    server
-        .orElseThrow()
+    server()
         .renew(
             schema -> {
               assertThat(schema).contains(mistake.right());

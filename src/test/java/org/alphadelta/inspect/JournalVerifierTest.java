@@ -82,16 +82,7 @@ class JournalVerifierTest {
             "but the governor's last tally is",
             "ratifier",
             h ->
-                h.ratifier.set(
-                    0,
-                    new RatifierEvent.ProposalApproved(
-                        Histories.CHAIN,
-                        Histories.PROPOSAL,
-                        50,
-                        Histories.hash("block"),
-                        new BallotCount(4, 0, 0),
-                        Histories.PUBLICS,
-                        Histories.STAYERS))),
+                h.ratifier.set(0, approved(50, Histories.hash("block"), new BallotCount(4, 0, 0)))),
         told(
             "but the governor recorded",
             "ratifier",
@@ -134,17 +125,7 @@ class JournalVerifierTest {
         told(
             "an approval at height 49, expected 50",
             "ratifier",
-            h ->
-                h.ratifier.set(
-                    0,
-                    new RatifierEvent.ProposalApproved(
-                        Histories.CHAIN,
-                        Histories.PROPOSAL,
-                        49,
-                        Histories.hash("block 50"),
-                        Histories.GOVERNORS,
-                        Histories.PUBLICS,
-                        Histories.STAYERS))),
+            h -> h.ratifier.set(0, approved(49, Histories.hash("block 50"), Histories.GOVERNORS))),
         told(
             "after its yes, which is final",
             "governor",
@@ -403,5 +384,16 @@ class JournalVerifierTest {
     List<JournalRecord> list = new ArrayList<>(records);
     list.set(at, record);
     return list;
+  }
+
+  private static RatifierEvent approved(long height, Hash block, BallotCount governors) {
+    return new RatifierEvent.ProposalApproved(
+        Histories.CHAIN,
+        Histories.PROPOSAL,
+        height,
+        block,
+        governors,
+        Histories.PUBLICS,
+        Histories.STAYERS);
   }
 }

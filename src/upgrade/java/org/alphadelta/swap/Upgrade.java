@@ -80,15 +80,12 @@ public record Upgrade(
   }
 
   Upgrade at(UpgradeStep next) {
+    return at(next, Optional.empty());
+  }
+
+  private Upgrade at(UpgradeStep next, Optional<Obstacle> blocked) {
     return new Upgrade(
-        proposal,
-        source,
-        target,
-        activationHeight,
-        next,
-        Optional.empty(),
-        certificate,
-        sourceClosed);
+        proposal, source, target, activationHeight, next, blocked, certificate, sourceClosed);
   }
 
   /** What blocked it is gone; the next step is still to be done. */
@@ -97,15 +94,7 @@ public record Upgrade(
   }
 
   Upgrade blockedBy(Obstacle why) {
-    return new Upgrade(
-        proposal,
-        source,
-        target,
-        activationHeight,
-        step,
-        Optional.of(why),
-        certificate,
-        sourceClosed);
+    return at(step, Optional.of(why));
   }
 
   Upgrade closed() {

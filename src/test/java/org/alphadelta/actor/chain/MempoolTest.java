@@ -121,6 +121,14 @@ class MempoolTest {
     life.time.timePasses(TransactionRelay.PASS_AFTER);
   }
 
+  /** Another relay, whose mempool is the test. */
+  private TestProbe<Mempool.Command> relayToProbe() {
+    TestProbe<Mempool.Command> pool = life.probe();
+    SignatureChecks checks = new SignatureChecks(TestChains.VERIFIER, MonotonicClock.system());
+    relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), pool.getRef(), checks));
+    return pool;
+  }
+
   private TransactionGossip gossip(SignedTransaction... transactions) {
     return new TransactionGossip(List.of(transactions));
   }
@@ -212,13 +220,7 @@ class MempoolTest {
   /** A frame that is too large would end the connection of every newcomer. */
   @Test
   void aNewcomerHearsInFramesWhatIsNewHoweverLargeItIs() {
-    TestProbe<Mempool.Command> pool = life.probe();
-    relay =
-        life.kit.spawn(
-            TransactionRelay.create(
-                chains.alpha.chain(),
-                pool.getRef(),
-                new SignatureChecks(TestChains.VERIFIER, MonotonicClock.system())));
+    TestProbe<Mempool.Command> pool = relayToProbe();
     Payload large =
         new Payload.SubmitProposal(
             Pairs.terms(SOURCE, Pairs.testnet(Actors.committee(24, 0), 1000), 40));
@@ -262,13 +264,7 @@ class MempoolTest {
 
   @Test
   void theMempoolIsAskedOneThingAtATimeHoweverManyPeersSend() {
-    TestProbe<Mempool.Command> busy = life.probe();
-    relay =
-        life.kit.spawn(
-            TransactionRelay.create(
-                chains.alpha.chain(),
-                busy.getRef(),
-                new SignatureChecks(TestChains.VERIFIER, MonotonicClock.system())));
+    TestProbe<Mempool.Command> busy = relayToProbe();
     busy.expectMessageClass(Mempool.Listen.class);
     for (int i = 0; i < 50; i++) {
       peer("flood " + i).says(gossip(pay(2, 0))).says(gossip(pay(2, 1)));
@@ -284,13 +280,7 @@ class MempoolTest {
 
   @Test
   void whatAPeerThatHungUpHadWaitingIsHandled() {
-    TestProbe<Mempool.Command> busy = life.probe();
-    relay =
-        life.kit.spawn(
-            TransactionRelay.create(
-                chains.alpha.chain(),
-                busy.getRef(),
-                new SignatureChecks(TestChains.VERIFIER, MonotonicClock.system())));
+    TestProbe<Mempool.Command> busy = relayToProbe();
     Caller gone = peer("gone");
     gone.says(gossip(pay(2, 0))).says(gossip(pay(2, 1))).says(gossip(pay(2, 2)));
     gone.hangsUp();

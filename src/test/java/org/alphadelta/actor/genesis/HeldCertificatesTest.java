@@ -1,5 +1,9 @@
 package org.alphadelta.actor.genesis;
 
+import static org.alphadelta.actor.genesis.Generations.FIRST;
+import static org.alphadelta.actor.genesis.Generations.ONE;
+import static org.alphadelta.actor.genesis.Generations.TWO;
+import static org.alphadelta.actor.genesis.Generations.after;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -24,21 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates that peers send to a node that pins the first of three generations. */
 class HeldCertificatesTest {
-  private static final GenesisPair FIRST = Pairs.testnet(Actors.committee(4, 0), 1000);
-  private static final GenesisPair SECOND = after(FIRST, 1, 1000);
-  private static final GenesisPair THIRD = after(SECOND, 2, 1000);
-  private static final UpgradeCertificate ONE =
-      Pairs.certificate(FIRST, SECOND, 40, List.of(1, 2, 3));
-  private static final UpgradeCertificate TWO =
-      Pairs.certificate(SECOND, THIRD, 40, List.of(1, 2, 3));
 
   @TempDir private Path home;
   private final AtomicInteger checks = new AtomicInteger();
-
-  private static GenesisPair after(GenesisPair source, int generation, long balance) {
-    return Pairs.pair(
-        generation, Actors.committee(3, 0), balance, Optional.of(source.alpha().hash()));
-  }
 
   private NodeEnvironment environment() {
     SignatureVerifier counting =

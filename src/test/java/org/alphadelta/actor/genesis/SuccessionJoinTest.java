@@ -1,5 +1,11 @@
 package org.alphadelta.actor.genesis;
 
+import static org.alphadelta.actor.genesis.Generations.FIRST;
+import static org.alphadelta.actor.genesis.Generations.ONE;
+import static org.alphadelta.actor.genesis.Generations.SECOND;
+import static org.alphadelta.actor.genesis.Generations.THIRD;
+import static org.alphadelta.actor.genesis.Generations.TWO;
+import static org.alphadelta.actor.genesis.Generations.after;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -17,7 +23,6 @@ import org.alphadelta.core.Role;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.store.CertificateStore;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
@@ -34,13 +39,7 @@ import org.junit.jupiter.api.Test;
  * node, among peers that know the later generations or conceal them.
  */
 class SuccessionJoinTest extends RestartedActorTest {
-  private static final GenesisPair FIRST = Pairs.testnet(Actors.committee(4, 0), 1000);
-  private static final GenesisPair SECOND = after(FIRST, 1, 1000);
-  private static final GenesisPair THIRD = after(SECOND, 2, 1000);
-  private static final UpgradeCertificate ONE =
-      Pairs.certificate(FIRST, SECOND, 40, List.of(1, 2, 3));
-  private static final UpgradeCertificate TWO =
-      Pairs.certificate(SECOND, THIRD, 40, List.of(1, 2, 3));
+
   private static final UpgradeCertificate RIVAL =
       Pairs.certificate(FIRST, after(FIRST, 1, 999), 40, List.of(1, 2, 3));
 
@@ -50,11 +49,6 @@ class SuccessionJoinTest extends RestartedActorTest {
   private TestProbe<GenesisStore.Notification> alarms;
   private ActorRef<GenesisFetcher.Command> fetcher;
   private ActorRef<GenesisStore.Command> store;
-
-  private static GenesisPair after(GenesisPair source, int generation, long balance) {
-    return Pairs.pair(
-        generation, Actors.committee(3, 0), balance, Optional.of(source.alpha().hash()));
-  }
 
   @Override
   protected void live() {

@@ -57,13 +57,15 @@ class PeersTest {
   }
 
   private void serve() {
-    peers.tell(
-        new Peers.Serve(
-            PAIR.id(),
-            Scope.FULL,
-            true,
-            MEMBERS,
-            List.of(Recipient.of(Destination.BLOCK_FETCHER, all.getRef(), event -> event))));
+    serve(List.of(all.getRef().narrow()));
+  }
+
+  private void serve(List<ActorRef<PeerConnection.Event>> fetchers) {
+    List<Recipient<?>> recipients =
+        fetchers.stream()
+            .<Recipient<?>>map(one -> Recipient.of(Destination.BLOCK_FETCHER, one, e -> e))
+            .toList();
+    peers.tell(new Peers.Serve(PAIR.id(), Scope.FULL, true, MEMBERS, recipients));
   }
 
   private PeerConnection established() {
@@ -128,15 +130,7 @@ class PeersTest {
     PeerConnection connection = established();
     hearsOf(connection);
     TestProbe<PeerConnection.Event> delta = life.probe();
-    peers.tell(
-        new Peers.Serve(
-            PAIR.id(),
-            Scope.FULL,
-            true,
-            MEMBERS,
-            List.of(
-                Recipient.of(Destination.BLOCK_FETCHER, all.getRef(), event -> event),
-                Recipient.of(Destination.BLOCK_FETCHER, delta.getRef(), event -> event))));
+    serve(List.of(all.getRef().narrow(), delta.getRef()));
     assertThat(delta.receiveMessage(Life.PATIENCE))
         .isEqualTo(new PeerConnection.Opened(connection));
     assertThat(all.receiveMessage(Life.PATIENCE))
