@@ -33,7 +33,7 @@
       Older JDKs refuse the last option, hence the first. LevelDB's native code and Akka's use of Unsafe would otherwise
       print warnings into every test log on 24 and newer.
     -->
-    <adn.test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</adn.test.jvm>
+    <adn.test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</adn.test.jvm>
     <adn.test.heap>-Xmx1g</adn.test.heap>
     <adn.test.log>WARN</adn.test.log>
     <!-- Processes that run test classes; 2 where Maven's own JVM can load our classes to share them out. -->
@@ -587,29 +587,20 @@
           <release>21</release>
           <fork>true</fork>
           <parameters>true</parameters>
-          <proc>full</proc>
+          <proc>none</proc>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <arg>-Aproject=${project.groupId}/${project.artifactId}</arg>
+            <!-- Otherwise each place that joins texts generates code when it first runs, which a start pays for. -->
+            <arg>-XDstringConcat=inline</arg>
             <!-- A compiler ends before the optimizing one pays: half of its processor time. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms1g</arg>
+            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+            <arg>-J-XX:+UseTransparentHugePages</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>info.picocli</groupId>
-              <artifactId>picocli-codegen</artifactId>
-              <version>${picocli.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
         <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <proc>none</proc>
-            </configuration>
-          </execution>
           <execution>
             <id>tools</id>
             <phase>process-classes</phase>
@@ -621,7 +612,6 @@
                 <compileSourceRoot>${project.basedir}/src/tools/java</compileSourceRoot>
               </compileSourceRoots>
               <outputDirectory>${adn.tools.classes}</outputDirectory>
-              <generatedSourcesDirectory>${project.build.directory}/generated-sources/tools-annotations</generatedSourcesDirectory>
             </configuration>
           </execution>
         </executions>
@@ -898,7 +888,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <annotationProcessorPaths combine.children="append">
+              <annotationProcessorPaths>
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
@@ -924,7 +914,6 @@
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
                 <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
               </compilerArgs>
             </configuration>
@@ -936,7 +925,6 @@
                   <goal>compile</goal>
                 </goals>
                 <configuration>
-                  <proc>none</proc>
                   <!-- The plugin writes a class for each package-info.java, and those of the tools belong in no node's jar. -->
                   <outputDirectory>${project.build.directory}/checked/classes</outputDirectory>
                   <compileSourceRoots>
@@ -958,7 +946,6 @@
                   <goal>testCompile</goal>
                 </goals>
                 <configuration>
-                  <proc>none</proc>
                   <!-- Without classes nothing is up to date: what failed is checked again. -->
                   <outputDirectory>${project.build.directory}/checked/test-classes</outputDirectory>
                   <compileSourceRoots>

@@ -12,6 +12,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
@@ -37,6 +38,7 @@ import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.NetworkId;
 
 /** Holds the directions between packages; knows nothing of what the packages do. */
+@ArchTag("slow")
 @AnalyzeClasses(locations = ArchitectureTest.Built.class)
 public class ArchitectureTest {
 

@@ -11,10 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.alphadelta.FewDescriptorsProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process with {@code ulimit -n} that runs out of file descriptors. */
+@Tag("slow")
 class FewDescriptorsTest {
   private static final int PATIENCE_MILLIS = 20_000;
 

@@ -21,10 +21,12 @@ import org.alphadelta.inspect.SignedNote;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A journal whose beginning an operator deleted, whole and with parts of that changed. */
+@Tag("slow")
 class PrunedJournalTest {
   @TempDir private Path directory;
 

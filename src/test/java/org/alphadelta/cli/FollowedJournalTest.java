@@ -13,10 +13,12 @@ import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.HomeLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code adn journal tail -f} beside a node that starts, restarts and is gone for a while. */
+@Tag("slow")
 class FollowedJournalTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String RECORDS = "GET /v1/admin/journal/streams/ratifier/records";

@@ -20,10 +20,12 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.crypto.QuickKeys;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A genesis whose accounts come from a file, from its making into a home and out of it again. */
+@Tag("slow")
 class GenesisAccountsTest {
   private static final int ACCOUNTS = 5_000;
 

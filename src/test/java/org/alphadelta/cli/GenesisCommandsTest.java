@@ -28,12 +28,14 @@ import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.HomeLock;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** From keys to an imported genesis, and every way in which one is refused. */
+@Tag("slow")
 class GenesisCommandsTest {
   /** Two homes with keys, made once: what a passphrase goes through is slow on purpose. */
   @TempDir static Path template;

@@ -28,12 +28,14 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Timeout(60)
+@Tag("slow")
 class NodeTlsTest {
   private static final KeyPair SERVER = KeyPair.ofSeed(Bytes.ofHex("11".repeat(32)));
   private static final KeyPair CLIENT = KeyPair.ofSeed(Bytes.ofHex("22".repeat(32)));

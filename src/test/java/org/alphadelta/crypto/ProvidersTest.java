@@ -29,6 +29,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * a provider's order.
  */
 @AnalyzeClasses(locations = ArchitectureTest.Built.class)
+@Tag("slow")
 class ProvidersTest {
   private static final String HASHES_IN_CORE = "hashes are made in core alone";
   private static final String[] TOOLS = {

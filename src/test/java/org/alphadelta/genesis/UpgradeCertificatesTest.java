@@ -51,6 +51,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.Transaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -77,6 +78,7 @@ class UpgradeCertificatesTest {
 
   /** One byte in each place, over its whole length. */
   @Test
+  @Tag("slow")
   void everySingleByteThatIsChangedIsRefused() {
     byte[] bytes = UPGRADE.certificate().canonical().toArray();
     SignatureVerifier remembers = new VerifiedSignatures(VERIFIER);

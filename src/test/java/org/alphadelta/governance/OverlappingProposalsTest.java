@@ -13,12 +13,14 @@ import java.util.Random;
 import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Several proposals at once, whose activation heights lie close together: members vote on all of
  * them, change their votes, attest readiness, and proposers withdraw, each up to the last height.
  */
+@Tag("slow")
 class OverlappingProposalsTest {
   private static final int STORIES = 300;
   private static final int LAST = 110;

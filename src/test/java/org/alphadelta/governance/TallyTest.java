@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,7 @@ class TallyTest {
    * can, some future does.
    */
   @Test
+  @Tag("slow")
   void canStillPassIsNeverWrong() {
     int impossible = 0;
     for (long seed = 0; seed < 400; seed++) {

@@ -14,10 +14,12 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.ledger.StateNode.Leaf;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class StateDivisionTest {
   private final Map<StatePart, StateChunk> chunks = new HashMap<>();
 

@@ -39,6 +39,7 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -203,6 +204,7 @@ class SignerOnAFailingDiskTest {
 
   @ParameterizedTest
   @EnumSource(names = {"FULL", "IO_ERROR"})
+  @Tag("slow")
   void stopsAtEveryFailureAndSignsNothingAfterIt(Fault fault) {
     FaultyDisk whole = prepared();
     long first = whole.operations() + 1;

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes are ended by their id, and only those that were started here. */
 @Timeout(60)
+@Tag("slow")
 class ProcessesTest {
   private static final List<String> SLEEP = List.of("sleep", "600");
 

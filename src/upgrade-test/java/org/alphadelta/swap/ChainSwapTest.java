@@ -61,6 +61,7 @@ import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -274,6 +275,7 @@ class ChainSwapTest {
   }
 
   @Test
+  @Tag("slow")
   void aParameterFileThatIsLostAfterAGoodPreflightIsNoticed() throws Exception {
     life.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
     life.progress("preflighted");
@@ -295,6 +297,7 @@ class ChainSwapTest {
   }
 
   @Test
+  @Tag("slow")
   void anOrderWhoseEffectIsNotSeenIsRepeated() {
     assertThat(life.order()).isInstanceOf(Recovered.class);
     life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));

@@ -17,6 +17,7 @@ import org.alphadelta.cli.JournalHome;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.Passphrase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Every command in {@code docs/reading-the-journal.md} prints what stands there. Run with {@code
  * -Dadn.docs.write=true} to write the outputs anew.
  */
+@Tag("slow")
 class ReadingTheJournalTest {
   private static final Path PAGE =
       Path.of(System.getProperty("adn.basedir", "."), "docs/reading-the-journal.md");

@@ -46,6 +46,7 @@ import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Both chains of the only validator, in real time, with its real agreement, stores and sign-states;
  * the test is its node and its peers.
  */
+@Tag("slow")
 class ValidatorPairTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(1, 0), 1000);
   private static final Hash NOTHING = Sha256.plain(Bytes.EMPTY);

@@ -47,9 +47,11 @@ import org.alphadelta.wire.GenesisMessage.GenesisChunk;
 import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Samples;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A joiner that pins seven governors, five of whom must agree, and the peers that it meets. */
+@Tag("slow")
 class GenesisFetcherTest extends RestartedActorTest {
   private static final GenesisPair RIGHT = Pairs.ofChunks(Actors.committee(7, 0), 1000);
   private static final GenesisPair WRONG = Pairs.ofChunks(Actors.committee(7, 0), 999);

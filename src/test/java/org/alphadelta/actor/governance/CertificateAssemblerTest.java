@@ -22,6 +22,7 @@ import org.alphadelta.governance.BallotCount;
 import org.alphadelta.governance.RatifierEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,6 +107,7 @@ class CertificateAssemblerTest {
   }
 
   @Test
+  @Tag("slow")
   void asksOthersForTheCertificateThatItCannotAssemble() {
     opened();
     assembler.tell(approval());

@@ -25,6 +25,7 @@ import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A whole node, whose upgrade is the test and whose disk is slow when told. It was activated by a
  * certificate, far behind the height at which it leaves.
  */
+@Tag("slow")
 class LeavingOrderTest {
   private static final long LAST = 1_000;
   private static final GenesisPair OLD = Pairs.testnet(Actors.committee(1, 0), 1000);

@@ -25,10 +25,12 @@ import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.ParameterStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node does for its upgrade, from devnet to testnet. */
+@Tag("slow")
 class UpgradeOrdersTest {
   private static final GenesisPair OLD = Pairs.first(NetworkId.DEVNET, Actors.committee(1, 0));
   private static final GenesisPair NEW =

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.FewDescriptorsProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process with {@code ulimit -n} whose peer port runs out of file descriptors. */
+@Tag("slow")
 class FewDescriptorsPeerPortTest {
   private static final String HERE = "127.0.0.1";
 

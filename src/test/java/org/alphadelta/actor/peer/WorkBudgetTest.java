@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.alphadelta.wire.PeerClass;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Everybody works as soon as it may, in pieces of a tenth of a millisecond. */
@@ -110,6 +111,7 @@ class WorkBudgetTest {
 
   /** Half a second of work at once, a long time after the last. */
   @Test
+  @Tag("slow")
   void whatIsNotUsedIsSavedForAMomentOnly() {
     budget.spend(PeerClass.STRANGER, CostAccount.single("first"), WORK, 0);
     budget.spend(PeerClass.MEMBER, CostAccount.single("member"), WORK, 0);
