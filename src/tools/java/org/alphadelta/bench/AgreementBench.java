@@ -5,13 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import org.alphadelta.cli.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code adn bench agreement}: a network of real validators under load, beside its floor. */
 @Command(
@@ -22,11 +18,10 @@ import picocli.CommandLine.Spec;
       "is measured first, in the same run: compare ratios, not seconds."
     },
     mixinStandardHelpOptions = true)
-final class AgreementBench implements Callable<Integer> {
+final class AgreementBench extends Benchmark {
   private static final int MOST_WINDOW = 50_000;
   private static final int MOST_ACCOUNTS = 1_000_000;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final LoadOptions load = new LoadOptions();
 
   @Option(names = "--window", description = "Transfers outstanding (default: ${DEFAULT-VALUE}).")
@@ -51,28 +46,23 @@ final class AgreementBench implements Callable<Integer> {
               + " ${DEFAULT-VALUE}).")
   private Via via = Via.REST;
 
-  @Option(
-      names = {"-o", "--output"},
-      description = "text or json (default: text).")
-  private OutputFormat format = OutputFormat.TEXT;
-
   @Override
-  public Integer call() throws IOException {
-    Optional<String> mistake = load.mistake().or(this::mistake);
-    if (mistake.isPresent()) {
-      spec.commandLine().getErr().println(mistake.get());
-      return 2;
-    }
+  ObjectNode measure() throws IOException {
+
     int transactions = Math.min(window, FloorBench.TRANSACTIONS);
     FloorResult floor = Floor.measure(load, transactions, bytes);
     ObjectNode json =
         json(new LoadedNetwork(load, window, accounts, via).measure(), load.validators);
     json.set("floor", floor.json(load.validators, transactions, bytes));
-    Figures.print(spec, format, json);
-    return 0;
+    return json;
   }
 
-  private Optional<String> mistake() {
+  @Override
+  Optional<String> mistake() {
+    return load.mistake().or(this::ownMistake);
+  }
+
+  private Optional<String> ownMistake() {
     if (window < 1 || window > MOST_WINDOW) {
       return LoadOptions.wrong("--window", window, "1 to " + MOST_WINDOW);
     }

@@ -27,6 +27,8 @@ final class Figures {
               String name = prefix + figure.getKey().replace('_', ' ');
               if (figure.getValue() instanceof ObjectNode inner) {
                 print(out, name + ": ", inner);
+              } else if (figure.getValue().path(0).isObject()) {
+                figure.getValue().forEach(each -> print(out, prefix, (ObjectNode) each));
               } else {
                 out.println(name + ": " + figure.getValue());
               }

@@ -3,13 +3,9 @@ package org.alphadelta.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import org.alphadelta.cli.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code adn bench floor}: the bare round on this machine, which no chain can beat. */
 @Command(
@@ -20,7 +16,7 @@ import picocli.CommandLine.Spec;
       "every transaction verified on every node. No ledger, no mempool."
     },
     mixinStandardHelpOptions = true)
-final class FloorBench implements Callable<Integer> {
+final class FloorBench extends Benchmark {
   /** As many as a network of four gets into a block under much load. */
   static final int TRANSACTIONS = 500;
 
@@ -30,7 +26,6 @@ final class FloorBench implements Callable<Integer> {
   private static final int MOST_TRANSACTIONS = 10_000;
   private static final int MOST_BYTES = 36 * 1024;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final LoadOptions load = new LoadOptions();
 
   @Option(
@@ -43,25 +38,18 @@ final class FloorBench implements Callable<Integer> {
       description = "Bytes of each, with key and signature (default: ${DEFAULT-VALUE}).")
   private int bytes = TRANSACTION_BYTES;
 
-  @Option(
-      names = {"-o", "--output"},
-      description = "text or json (default: text).")
-  private OutputFormat format = OutputFormat.TEXT;
-
   @Override
-  public Integer call() throws IOException {
-    Optional<String> mistake = load.mistake().or(this::mistake);
-    if (mistake.isPresent()) {
-      spec.commandLine().getErr().println(mistake.get());
-      return 2;
-    }
-    ObjectNode json =
-        Floor.measure(load, transactions, bytes).json(load.validators, transactions, bytes);
-    Figures.print(spec, format, json);
-    return 0;
+  ObjectNode measure() throws IOException {
+
+    return Floor.measure(load, transactions, bytes).json(load.validators, transactions, bytes);
   }
 
-  private Optional<String> mistake() {
+  @Override
+  Optional<String> mistake() {
+    return load.mistake().or(this::ownMistake);
+  }
+
+  private Optional<String> ownMistake() {
     if (transactions < 1 || transactions > MOST_TRANSACTIONS) {
       return LoadOptions.wrong("--transactions", transactions, "1 to " + MOST_TRANSACTIONS);
     }

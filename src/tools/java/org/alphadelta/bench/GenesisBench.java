@@ -7,22 +7,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.app.Main;
 import org.alphadelta.chaos.LiveMember;
 import org.alphadelta.chaos.LiveNetwork;
-import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.testnet.Memory;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code adn bench genesis}: how long nodes need until they have a genesis with many accounts. */
 @Command(
@@ -32,7 +29,7 @@ import picocli.CommandLine.Spec;
       "have it, a joiner that fetches it from them, and the joiner's next start."
     },
     mixinStandardHelpOptions = true)
-final class GenesisBench implements Callable<Integer> {
+final class GenesisBench extends Benchmark {
   private static final int VALIDATORS = 4;
   private static final int MOST_ACCOUNTS = 5_000_000;
 
@@ -45,40 +42,26 @@ final class GenesisBench implements Callable<Integer> {
   /** As {@code adn start}; test networks leave out the second compiler. */
   private static final List<String> JAVA = List.of("-XX:TieredStopAtLevel=4");
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   @Option(names = "--accounts", split = ",", description = "Each number (default: 1000,1000000).")
   private List<Integer> accounts = List.of(1_000, 1_000_000);
-
-  @Option(
-      names = {"-o", "--output"},
-      description = "text or json (default: text).")
-  private OutputFormat format = OutputFormat.TEXT;
 
   private final MonotonicClock clock = MonotonicClock.system();
 
   @Override
-  public Integer call() throws IOException {
-    for (int count : accounts) {
-      if (count < 1 || count > MOST_ACCOUNTS) {
-        LoadOptions.wrong("--accounts", count, "1 to " + MOST_ACCOUNTS)
-            .ifPresent(spec.commandLine().getErr()::println);
-        return 2;
-      }
-    }
+  Optional<String> mistake() {
+    return outside("--accounts", accounts, 1, MOST_ACCOUNTS);
+  }
+
+  @Override
+  ObjectNode measure() throws IOException {
+
     ObjectNode json = new JsonMapper().createObjectNode();
     ArrayNode all = json.putArray("genesis");
     for (int count : accounts) {
       ObjectNode one = all.addObject().put("accounts", count);
       measure(count, one);
-      if (format == OutputFormat.TEXT) {
-        Figures.print(spec, format, one);
-      }
     }
-    if (format == OutputFormat.JSON) {
-      Figures.print(spec, format, json);
-    }
-    return 0;
+    return json;
   }
 
   private void measure(int count, ObjectNode json) throws IOException {

@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.consensus.Driver;
 import org.alphadelta.consensus.DriverInput;
 import org.alphadelta.consensus.SignedVote;
@@ -29,9 +27,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.ledger.TransactionPool;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code adn bench micro}: what the parts of agreement and of a block cost, without a network. */
 @Command(
@@ -42,13 +38,11 @@ import picocli.CommandLine.Spec;
       "execution, its share of the new state root, and its bytes written and read in a block."
     },
     mixinStandardHelpOptions = true)
-final class MicroBench implements Callable<Integer> {
+final class MicroBench extends Benchmark {
   private static final List<Integer> COMMITTEES = List.of(4, 100);
   private static final int ACCOUNTS = 100_000;
   private static final int TRANSFERS = 1_000;
   private static final int MOST_MILLIS = 60_000;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--millis",
@@ -57,18 +51,14 @@ final class MicroBench implements Callable<Integer> {
               + " ${DEFAULT-VALUE}).")
   private int millis = 2_000;
 
-  @Option(
-      names = {"-o", "--output"},
-      description = "text or json (default: text).")
-  private OutputFormat format = OutputFormat.TEXT;
+  @Override
+  Optional<String> mistake() {
+    return outside("--millis", List.of(millis), 1, MOST_MILLIS);
+  }
 
   @Override
-  public Integer call() {
-    if (millis < 1 || millis > MOST_MILLIS) {
-      LoadOptions.wrong("--millis", millis, "1 to " + MOST_MILLIS)
-          .ifPresent(spec.commandLine().getErr()::println);
-      return 2;
-    }
+  ObjectNode measure() {
+
     ObjectNode json = new JsonMapper().createObjectNode();
     Stopwatch watch = new Stopwatch(millis);
     for (int size : COMMITTEES) {
@@ -76,8 +66,7 @@ final class MicroBench implements Callable<Integer> {
     }
     signature(watch, json);
     block(watch, json);
-    Figures.print(spec, format, json);
-    return 0;
+    return json;
   }
 
   private static void agreement(Stopwatch watch, BenchHeight height, ObjectNode json) {

@@ -6,9 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.Callable;
-import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.consensus.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -25,9 +24,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.store.LevelBlockStore;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code adn bench state}: what a block, a proof, a start and the memory cost with so many
@@ -37,14 +34,14 @@ import picocli.CommandLine.Spec;
     name = "state",
     description = "Measures blocks, proofs, start and memory by the number of accounts.",
     mixinStandardHelpOptions = true)
-final class StateBench implements Callable<Integer> {
+final class StateBench extends Benchmark {
   private static final List<Integer> TRANSFERS = List.of(1, 100, 1_000);
+  private static final int MOST_ACCOUNTS = 5_000_000;
+  private static final int MOST_PROPOSALS = 10_000;
   private static final int WARM_UP = 5;
   private static final int BLOCKS = 20;
   private static final int PROOFS = 1_000;
   private static final double MILLI = 1e6;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(names = "--accounts", split = ",", description = "Each number (default: 1000,100000).")
   private List<Integer> accounts = List.of(1_000, 100_000);
@@ -54,31 +51,26 @@ final class StateBench implements Callable<Integer> {
       description = "Rejected proposals in the state (default: ${DEFAULT-VALUE}).")
   private int proposals;
 
-  @Option(
-      names = {"-o", "--output"},
-      description = "text or json (default: text).")
-  private OutputFormat format = OutputFormat.TEXT;
-
   private final MonotonicClock clock = MonotonicClock.system();
   private final Random random = new Random(1);
 
   @Override
-  public Integer call() throws IOException {
+  Optional<String> mistake() {
+    return outside("--accounts", accounts, 1, MOST_ACCOUNTS)
+        .or(() -> outside("--proposals", List.of(proposals), 0, MOST_PROPOSALS));
+  }
+
+  @Override
+  ObjectNode measure() throws IOException {
     ObjectNode json = new JsonMapper().createObjectNode();
     ArrayNode states = json.putArray("states");
     for (int count : accounts) {
       try (TemporaryFolder folder = TemporaryFolder.create()) {
         ObjectNode state = states.addObject().put("accounts", count).put("proposals", proposals);
         measure(count, folder.path(), state);
-        if (format == OutputFormat.TEXT) {
-          Figures.print(spec, format, state);
-        }
       }
     }
-    if (format == OutputFormat.JSON) {
-      Figures.print(spec, format, json);
-    }
-    return 0;
+    return json;
   }
 
   private void measure(int count, Path home, ObjectNode json) {
