@@ -17,9 +17,10 @@ import org.alphadelta.ledger.StateTree;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * The state of a chain in its LevelDB. Nodes are numbered in the order in which they were written
- * and never change. Each block's batch holds the roots of its trees and the numbers of the nodes
- * that it replaced; when the heights that had those are no longer kept, a later batch deletes both.
+ * The state of a chain in its LevelDB. Records of nodes ({@link StateNodes}) are numbered in the
+ * order in which they were written and never change. Each block's batch holds the roots of its
+ * trees and the numbers of the nodes that it replaced; when the heights that had those are no
+ * longer kept, a later batch deletes both.
  */
 final class LevelState {
   /** A batch deletes what at most so many heights leave, so that it stays small. */
@@ -70,7 +71,7 @@ final class LevelState {
     List<StateTree> before = height == 0 ? List.of() : trees(height - 1);
     for (int mapping = 0; mapping < state.trees().size(); mapping++) {
       long last = before.isEmpty() ? 0 : number(before.get(mapping).root());
-      roots.add(new Writing(mapping, last).put(batch, state.trees().get(mapping).root()));
+      roots.add(new Writing(mapping, last).put(batch, state.trees().get(mapping).root(), 0));
     }
     batch.put(BlockKeys.stateRoots(height), StateNodes.roots(roots));
     byte[] replaced = replaced(state);
@@ -91,8 +92,10 @@ final class LevelState {
    */
   StateTree load(int mapping, StateOutline outline, Function<StatePart, StateNode> nodes, To to) {
     Writing writing = new Writing(mapping, 0);
-    StateNode top = outline.tree(part -> to.write(batch -> writing.put(batch, nodes.apply(part))));
-    StateNode root = to.write(batch -> writing.put(batch, top));
+    StateNode top =
+        outline.tree(
+            part -> to.write(batch -> writing.put(batch, nodes.apply(part), part.depth())));
+    StateNode root = to.write(batch -> writing.put(batch, top, 0));
     return StateTree.stored(root, stored -> read(mapping, stored));
   }
 
@@ -128,16 +131,29 @@ final class LevelState {
       this.last = last;
     }
 
-    StateNode put(WriteBatch batch, StateNode node) {
+    /** Gives a node at this depth a record of its own, unless it has one. */
+    StateNode put(WriteBatch batch, StateNode node, int depth) {
       return switch (node) {
         case Stored stored -> stored;
         case Empty empty -> empty;
         case Leaf leaf -> add(batch, leaf);
-        case Branch branch ->
-            add(
-                batch,
-                new Branch(put(batch, branch.zero()), put(batch, branch.one()), branch.hash()));
+        case Branch branch -> add(batch, page(batch, branch, depth));
       };
+    }
+
+    /** A branch down to the end of its page; what is below that is written. */
+    private Branch page(WriteBatch batch, Branch branch, int depth) {
+      return new Branch(
+          child(batch, branch.zero(), depth + 1),
+          child(batch, branch.one(), depth + 1),
+          branch.hash());
+    }
+
+    private StateNode child(WriteBatch batch, StateNode node, int depth) {
+      if (node instanceof Branch branch && depth % StateNodes.PAGE_LEVELS != 0) {
+        return page(batch, branch, depth);
+      }
+      return node instanceof Leaf leaf && StateNodes.isSmall(leaf) ? leaf : put(batch, node, depth);
     }
 
     private Stored add(WriteBatch batch, StateNode node) {

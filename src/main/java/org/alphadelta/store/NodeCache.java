@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * Nodes of state trees that were read or written lately. Nodes are numbered in the order in which
  * they were written, so the newest have places of their own, and an older one that is read again
  * takes the place of another. Any thread may use it, without a lock: reading one account looks up
- * as many nodes as its way has.
+ * as many pages as its way has.
  */
 final class NodeCache {
-  /** Places, a power of two; about 300 bytes each. */
-  private static final int PLACES = 32_768;
+  /** Places, a power of two; a full page takes 3 to 6 KB, most take less. */
+  private static final int PLACES = 4_096;
 
   private record Entry(int mapping, long number, StateNode node) {}
 

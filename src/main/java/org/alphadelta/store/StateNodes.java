@@ -1,7 +1,9 @@
 package org.alphadelta.store;
 
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -13,13 +15,33 @@ import org.alphadelta.ledger.StateNode.Stored;
 import org.alphadelta.ledger.StateTree;
 
 /**
- * How the nodes of state trees are stored. A reference is a number of eight bytes and a hash, both
- * zero for nothing; a branch is two of them, a leaf its key, with the length in two bytes, and its
- * value.
+ * How the nodes of state trees are stored. A record is a large leaf, or a page: a few levels of a
+ * tree in preorder, which end in nothing, in small leaves or in references to other records. A
+ * reference is a number of eight bytes and a hash, both zero for nothing.
  */
 final class StateNodes {
+  /** The length of the key in two bytes, the key, and the value up to the end of the record. */
   private static final byte LEAF = 0;
-  private static final byte BRANCH = 1;
+
+  /** A branch of two references. */
+  private static final byte REFERENCES = 1;
+
+  /** A branch, followed by both children. */
+  private static final byte BRANCH = 2;
+
+  /** Key and value, each after its length in one byte. */
+  private static final byte SMALL_LEAF = 3;
+
+  private static final byte STORED = 4;
+  private static final byte EMPTY = 5;
+
+  /** Levels of branches in a page, which so has sixteen children at most. */
+  static final int PAGE_LEVELS = 4;
+
+  /** Key and value of a leaf in a page, which is written again with each neighbour. Bytes. */
+  private static final int SMALL_BYTES = 128;
+
+  private static final int PAGE_BYTES = (SMALL_BYTES + 4) << PAGE_LEVELS;
   private static final int REFERENCE = Long.BYTES + Hash.LENGTH;
 
   /** Reads a stored node of the tree of a mapping, which is named by its place among all. */
@@ -47,25 +69,43 @@ final class StateNodes {
     return trees;
   }
 
-  /** The bytes of a leaf, or of a branch whose children are stored. */
+  /** Whether a leaf may be part of a page; every account may. */
+  static boolean isSmall(Leaf leaf) {
+    return leaf.key().length() + leaf.value().length() <= SMALL_BYTES;
+  }
+
+  /** The bytes of a leaf, or of the top of a page. */
   static byte[] encode(StateNode node) {
-    return switch (node) {
-      case Leaf leaf ->
-          ByteBuffer.allocate(1 + Short.BYTES + leaf.key().length() + leaf.value().length())
-              .put(LEAF)
-              .putShort((short) leaf.key().length())
-              .put(leaf.key().toArray())
-              .put(leaf.value().toArray())
-              .array();
-      case Branch branch -> {
-        ByteBuffer bytes = ByteBuffer.allocate(1 + 2 * REFERENCE).put(BRANCH);
-        put(bytes, branch.zero());
-        put(bytes, branch.one());
-        yield bytes.array();
+    if (node instanceof Leaf leaf) {
+      return ByteBuffer.allocate(1 + Short.BYTES + leaf.key().length() + leaf.value().length())
+          .put(LEAF)
+          .putShort((short) leaf.key().length())
+          .put(leaf.key().toArray())
+          .put(leaf.value().toArray())
+          .array();
+    }
+    ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES);
+    write(page, node);
+    return Arrays.copyOf(page.array(), page.position());
+  }
+
+  private static void write(ByteBuffer page, StateNode node) {
+    switch (node) {
+      case Branch branch when branch.zero() instanceof Stored && branch.one() instanceof Stored -> {
+        put(page.put(REFERENCES), branch.zero());
+        put(page, branch.one());
       }
-      case Empty empty -> throw new IllegalStateException("nothing is not stored");
-      case Stored stored -> throw new IllegalStateException("stored twice: " + stored);
-    };
+      case Branch branch -> {
+        write(page.put(BRANCH), branch.zero());
+        write(page, branch.one());
+      }
+      case Leaf leaf -> {
+        page.put(SMALL_LEAF).put((byte) leaf.key().length()).put(leaf.key().toArray());
+        page.put((byte) leaf.value().length()).put(leaf.value().toArray());
+      }
+      case Stored stored -> put(page.put(STORED), stored);
+      case Empty empty -> page.put(EMPTY);
+    }
   }
 
   /**
@@ -75,9 +115,12 @@ final class StateNodes {
    *     {@code expected} names
    */
   static StateNode decode(byte[] node, Stored expected) {
-    ByteBuffer bytes = ByteBuffer.wrap(node);
-    StateNode read =
-        bytes.get() == LEAF ? leaf(node, bytes) : Branch.of(reference(bytes), reference(bytes));
+    StateNode read;
+    try {
+      read = read(ByteBuffer.wrap(node));
+    } catch (BufferUnderflowException e) {
+      throw new IllegalArgumentException("node " + expected.number() + " ends too early", e);
+    }
     if (!read.hash().equals(expected.hash())) {
       throw new IllegalArgumentException(
           "node "
@@ -90,11 +133,28 @@ final class StateNodes {
     return read;
   }
 
-  private static Leaf leaf(byte[] node, ByteBuffer bytes) {
-    int length = Short.toUnsignedInt(bytes.getShort());
-    int key = bytes.position();
-    return Leaf.of(
-        Bytes.between(node, key, key + length), Bytes.between(node, key + length, node.length));
+  private static StateNode read(ByteBuffer bytes) {
+    byte kind = bytes.get();
+    return switch (kind) {
+      case LEAF ->
+          Leaf.of(
+              take(bytes, Short.toUnsignedInt(bytes.getShort())), take(bytes, bytes.remaining()));
+      case REFERENCES -> Branch.of(reference(bytes), reference(bytes));
+      case BRANCH -> Branch.of(read(bytes), read(bytes));
+      case SMALL_LEAF ->
+          Leaf.of(
+              take(bytes, Byte.toUnsignedInt(bytes.get())),
+              take(bytes, Byte.toUnsignedInt(bytes.get())));
+      case STORED -> reference(bytes);
+      case EMPTY -> StateTree.EMPTY.root();
+      default -> throw new IllegalArgumentException("found a node of kind " + kind);
+    };
+  }
+
+  private static Bytes take(ByteBuffer bytes, int length) {
+    int from = bytes.position();
+    bytes.position(from + length); // refuses what is beyond the end
+    return Bytes.between(bytes.array(), from, from + length);
   }
 
   private static void put(ByteBuffer bytes, StateNode child) {
@@ -110,8 +170,7 @@ final class StateNodes {
 
   private static StateNode reference(ByteBuffer bytes) {
     long number = bytes.getLong();
-    byte[] hash = new byte[Hash.LENGTH];
-    bytes.get(hash);
-    return number == 0 ? new Empty() : new Stored(number, Hash.of(hash));
+    Hash hash = new Hash(take(bytes, Hash.LENGTH));
+    return number == 0 ? new Empty() : new Stored(number, hash);
   }
 }

@@ -17,13 +17,18 @@ class StateNodesTest {
 
   /** Numbers of children are no part of a hash; a wrong one leads to a node with another hash. */
   private static boolean isNumber(StateNode node, int index) {
-    return node instanceof Branch && (index - 1) % 40 < Long.BYTES;
+    return node instanceof Branch branch
+        && branch.zero() instanceof Stored
+        && (index - 1) % 40 < Long.BYTES;
   }
 
   @Test
   void aNodeComesBackAndNoChangedBitIsTakenForIt() {
     for (StateNode node :
-        List.of(LEAF, Branch.of(STORED_LEAF, new Stored(8, STORED_LEAF.hash())))) {
+        List.of(
+            LEAF,
+            Branch.of(LEAF, Branch.of(new StateNode.Empty(), LEAF)),
+            Branch.of(STORED_LEAF, new Stored(8, STORED_LEAF.hash())))) {
       Stored expected = new Stored(9, node.hash());
       byte[] bytes = StateNodes.encode(node);
       assertThat(StateNodes.decode(bytes, expected)).isEqualTo(node);
