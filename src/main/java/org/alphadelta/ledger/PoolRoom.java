@@ -52,6 +52,10 @@ final class PoolRoom {
         : Optional.of(LedgerRejections.poolFull(what, found, most));
   }
 
+  int taken() {
+    return transfers + governance;
+  }
+
   void added(PooledTransaction one) {
     count(one, 1);
   }

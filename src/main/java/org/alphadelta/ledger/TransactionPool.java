@@ -64,8 +64,9 @@ public final class TransactionPool {
     this.governance = opening();
   }
 
-  public boolean isEmpty() {
-    return queues.isEmpty();
+  /** How many transactions wait. */
+  public int size() {
+    return room.taken();
   }
 
   /** The sequence number that a sender's next transaction must carry. */
@@ -82,7 +83,7 @@ public final class TransactionPool {
             ? queue.at(transaction.sequence())
             : Optional.empty();
     if (twin.isPresent()) {
-      return twin.get().signed().id().equals(signed.id())
+      return twin.get().signed().transaction().equals(transaction)
           ? new Check.Known()
           : new Check.Refused(LedgerRejections.sequenceTaken(transaction.sequence()));
     }
@@ -128,7 +129,7 @@ public final class TransactionPool {
     for (SignedTransaction signed : batch) {
       Check check = check(signed, source);
       checks.add(check);
-      if (check instanceof Check.Applies) {
+      if (check instanceof Check.Applies && checks.size() < batch.size()) {
         held.add(hold(signed, source));
       }
     }

@@ -131,7 +131,7 @@ class TransactionPoolTest {
       assertThat(pool.check(batch, STRANGER).stream().map(TransactionPoolTest::code))
           .containsExactly(
               "applies", "insufficient-balance", "applies", "applies", "yes-is-final", "applies");
-      assertThat(pool.isEmpty()).isTrue();
+      assertThat(pool.size()).isZero();
     }
     assertThat(checked).hasValue(0);
   }

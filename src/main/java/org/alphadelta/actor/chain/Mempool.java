@@ -28,7 +28,9 @@ import org.alphadelta.ledger.TransactionPool.Source;
 /**
  * One chain's transactions that wait for a block, for its proposer. It also signs this validator's
  * own, and determines when a proposer builds: at once when a transaction waits, otherwise after a
- * rest.
+ * rest. Under load it lingers for as many as there were, as a database does for a group commit:
+ * senders answer a block with new transactions, and a second block for them costs more than
+ * waiting.
  *
  * <p>Peers do not reach it: {@link TransactionRelay} hands over what they send, a little at a time.
  */
@@ -80,7 +82,10 @@ public final class Mempool extends AbstractBehavior<Mempool.Command> {
 
   private record GatherDue() implements Command {}
 
-  private static final Source OWN = new Source("own", true);
+  static final Source OWN = new Source("own", true);
+
+  /** A proposer lingers for half of the time that the last block took, and no longer than this. */
+  static final Duration MOST_LINGER = Duration.ofMillis(100);
 
   private final SignatureVerifier verifier;
   private final Optional<Signer> self;
@@ -93,6 +98,10 @@ public final class Mempool extends AbstractBehavior<Mempool.Command> {
   private Optional<Gather> gathering = Optional.empty();
   private Duration rest;
   private long advancedAtMillis;
+  private long lingerMillis;
+
+  /** The transactions of the last block and those that it left. */
+  private int expected;
 
   /** {@code rest}: the time between a block and an empty one. */
   static Behavior<Command> create(ChainEnvironment environment, Duration rest) {
@@ -187,16 +196,17 @@ public final class Mempool extends AbstractBehavior<Mempool.Command> {
     }
     if (!fresh.isEmpty()) {
       listener.ifPresent(to -> to.tell(new Fresh(fresh, source)));
-      deliver();
+      gathering.ifPresent(this::gather);
     }
     return checks;
   }
 
   private void gather(Gather gather) {
     gathering = Optional.of(gather);
-    long pause = advancedAtMillis + rest.toMillis() - clock.millis();
-    boolean waiting = pool.filter(p -> !p.isEmpty()).isPresent();
-    if (waiting || pause <= 0 || gather.round() > 0) {
+    int waiting = pool.map(TransactionPool::size).orElse(0);
+    long most = waiting == 0 ? rest.toMillis() : Math.min(rest.toMillis(), lingerMillis);
+    long pause = advancedAtMillis + most - clock.millis();
+    if (waiting >= Math.max(1, expected) || pause <= 0 || gather.round() > 0) {
       deliver();
     } else {
       timers.startSingleTimer(new GatherDue(), Duration.ofMillis(pause));
@@ -221,6 +231,7 @@ public final class Mempool extends AbstractBehavior<Mempool.Command> {
       return;
     }
     next = Optional.of(advanced.next());
+    lingerMillis = Math.min(MOST_LINGER.toMillis(), (clock.millis() - advancedAtMillis) / 2);
     advancedAtMillis = clock.millis();
     gathering = gathering.filter(g -> g.height() >= advanced.next().height());
     pool.ifPresentOrElse(
@@ -229,5 +240,6 @@ public final class Mempool extends AbstractBehavior<Mempool.Command> {
             pool =
                 Optional.of(
                     new TransactionPool(maxTransactions, advanced.state(), advanced.next())));
+    expected = advanced.included().size() + pool.orElseThrow().size();
   }
 }

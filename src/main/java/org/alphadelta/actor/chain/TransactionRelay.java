@@ -131,8 +131,8 @@ public final class TransactionRelay extends AbstractBehavior<TransactionRelay.Co
   /** Offers whose turn has come; the mempool is asked about the first. */
   private final Deque<Offer> due = new ArrayDeque<>();
 
-  /** New transactions by the name of their source, which is not told. */
-  private final Map<String, List<SignedTransaction>> fresh = new LinkedHashMap<>();
+  /** New transactions by their source. */
+  private final Map<Source, List<SignedTransaction>> fresh = new LinkedHashMap<>();
 
   /** The newest of them, for newcomers. */
   private final Deque<SignedTransaction> recent = new ArrayDeque<>();
@@ -311,12 +311,12 @@ public final class TransactionRelay extends AbstractBehavior<TransactionRelay.Co
   }
 
   private void collect(Mempool.Fresh news) {
-    fresh
-        .computeIfAbsent(news.source().name(), key -> new ArrayList<>())
-        .addAll(news.transactions());
     recent.addAll(news.transactions());
     while (recent.size() > Limits.MAX_GOSSIPED_TRANSACTIONS) {
       recent.removeFirst();
+    }
+    if (!listeners(news.source()).isEmpty()) {
+      fresh.computeIfAbsent(news.source(), key -> new ArrayList<>()).addAll(news.transactions());
     }
     if (!timers.isTimerActive(new PassDue())) {
       pass();
@@ -329,10 +329,7 @@ public final class TransactionRelay extends AbstractBehavior<TransactionRelay.Co
     }
     fresh.forEach(
         (source, transactions) -> {
-          List<PeerConnection> others =
-              connections.values().stream()
-                  .filter(c -> isTold(c) && !c.name().equals(source))
-                  .toList();
+          List<PeerConnection> others = listeners(source);
           TransactionGossip.batches(transactions)
               .forEach(batch -> PeerConnection.broadcast(others, batch));
         });
@@ -346,5 +343,14 @@ public final class TransactionRelay extends AbstractBehavior<TransactionRelay.Co
    */
   private static boolean isTold(PeerConnection peer) {
     return peer.peerClass() != PeerClass.STRANGER;
+  }
+
+  /** A member tells the other members itself, and proposes in its turn what they have missed. */
+  private List<PeerConnection> listeners(Source source) {
+    boolean ofOtherMember = source.member() && !source.equals(Mempool.OWN);
+    return connections.values().stream()
+        .filter(peer -> isTold(peer) && !peer.name().equals(source.name()))
+        .filter(peer -> !ofOtherMember || peer.peerClass() != PeerClass.MEMBER)
+        .toList();
   }
 }

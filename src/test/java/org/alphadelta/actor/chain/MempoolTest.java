@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.CommandResult;
@@ -46,6 +47,7 @@ class MempoolTest {
 
   @TempDir private Path home;
   private final TestChains chains = Pairs.chains(SOURCE);
+  private final AtomicLong nanos = new AtomicLong();
   private Life life;
   private TestProbe<CommandResult> sender;
   private TestProbe<Mempool.Gathered> agreement;
@@ -65,7 +67,7 @@ class MempoolTest {
             Retention.STANDARD,
             Actors.v(1),
             InstantSource.fixed(Instant.ofEpochMilli(1_000)),
-            () -> 0,
+            nanos::get,
             new MemberHeights());
     mempool = life.kit.spawn(Mempool.create(new ChainEnvironment(node, settings), INTERVAL));
     relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node.checks()));
@@ -176,6 +178,31 @@ class MempoolTest {
     assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).containsExactly(pay(2, 0));
   }
 
+  /** A slow block had two transactions, one waits for the next, and its proposer asks. */
+  private void linger() {
+    add(pay(2, 0));
+    nanos.set(Duration.ofSeconds(10).toNanos());
+    block(pay(2, 0), pay(3, 0));
+    add(pay(2, 1));
+    mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
+    assertThat(add(pay(2, 99))).as("the question is handled").isEqualTo("wrong-sequence");
+    agreement.expectNoMessage(Life.SILENCE);
+  }
+
+  @Test
+  void aProposerLingersForAsManyTransactionsAsThereWere() {
+    linger();
+    add(pay(3, 1));
+    assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).hasSize(2);
+  }
+
+  @Test
+  void aProposerLingersForAMomentOnly() {
+    linger();
+    life.time.timePasses(Mempool.MOST_LINGER);
+    assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).hasSize(1);
+  }
+
   @Test
   void aShorterRestEndsThePauseOfAProposerThatWaits() {
     mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
@@ -215,6 +242,20 @@ class MempoolTest {
     other.hearsNothing();
     assertThat(peer("newcomer").hears(TransactionGossip.class))
         .isEqualTo(gossip(pay(2, 0), pay(2, 1)));
+  }
+
+  @Test
+  void membersHearWhatThisValidatorSignsButNothingThatAnotherMemberBrought() {
+    Caller member = peer("member", PeerClass.MEMBER);
+    Caller pinned = peer("pinned");
+
+    peer("from", PeerClass.MEMBER).says(gossip(pay(2, 0)));
+    assertThat(pinned.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
+    mempool.tell(new Mempool.Submit(TestChains.pay(Actors.v(4), 1), Optional.empty()));
+    awaitWaiting(2);
+    settle();
+
+    assertThat(member.hears(TransactionGossip.class)).isEqualTo(gossip(pay(1, 0)));
   }
 
   /** A frame that is too large would end the connection of every newcomer. */
