@@ -71,9 +71,15 @@ public final class Bech32m {
 
   /** The decoded text, or empty when it is not valid bech32m. */
   public static Optional<Decoded> decode(String text) {
-    boolean lower = text.chars().anyMatch(c -> c >= 'a' && c <= 'z');
-    boolean upper = text.chars().anyMatch(c -> c >= 'A' && c <= 'Z');
-    boolean printable = text.chars().allMatch(c -> c >= 33 && c <= 126);
+    boolean lower = false;
+    boolean upper = false;
+    boolean printable = true;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      lower |= c >= 'a' && c <= 'z';
+      upper |= c >= 'A' && c <= 'Z';
+      printable &= c >= 33 && c <= 126;
+    }
     int separator = text.lastIndexOf('1');
     if (!printable
         || (lower && upper)

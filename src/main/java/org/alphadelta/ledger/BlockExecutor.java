@@ -62,7 +62,8 @@ public final class BlockExecutor {
     };
   }
 
-  private Verdict judge(Candidate candidate, Block block, ChainHead head, long nowMillis) {
+  /** Like the other, of a candidate whose body was decoded to {@code block}. */
+  public Verdict judge(Candidate candidate, Block block, ChainHead head, long nowMillis) {
     waiting.removeIf(held -> held.id().equals(candidate.id()));
     long least = head.timeMillis() + 1; // valid whatever the clock says
     if (candidate.fresh()

@@ -1,7 +1,9 @@
 package org.alphadelta.wire;
 
-import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.consensus.ConsensusMessage;
 import org.alphadelta.core.Codec;
@@ -157,6 +159,19 @@ public enum FrameKind {
       StateMessage.SnapshotResponse.CODEC,
       StateMessage.SnapshotResponse.class);
 
+  /** Asked for every frame. */
+  private static final Map<Long, FrameKind> BY_NUMBER = new HashMap<>();
+
+  private static final Map<FrameKind, Integer> ANSWER_BYTES = new EnumMap<>(FrameKind.class);
+
+  static {
+    for (FrameKind kind : values()) {
+      BY_NUMBER.put((long) kind.number, kind);
+      kind.question()
+          .ifPresent(asked -> ANSWER_BYTES.putIfAbsent(asked, kind.handling.size().answer()));
+    }
+  }
+
   private final int number;
   private final FrameHandling handling;
   private final Class<? extends WireMessage> type;
@@ -222,11 +237,7 @@ public enum FrameKind {
 
   /** Most bytes of an answer to this kind; 0 when it is no question. */
   public int answerBytes() {
-    return Arrays.stream(values())
-        .filter(kind -> kind.question().equals(Optional.of(this)))
-        .mapToInt(kind -> kind.handling.size().answer())
-        .findFirst()
-        .orElse(0);
+    return ANSWER_BYTES.getOrDefault(this, 0);
   }
 
   /** Time of one processor that such a message of so many items costs its receiver at most. */
@@ -254,7 +265,7 @@ public enum FrameKind {
   }
 
   public static Optional<FrameKind> ofNumber(long number) {
-    return Arrays.stream(values()).filter(k -> k.number == number).findFirst();
+    return Optional.ofNullable(BY_NUMBER.get(number));
   }
 
   /** "blocks-request", for people and metrics. */

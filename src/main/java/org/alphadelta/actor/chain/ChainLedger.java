@@ -179,8 +179,8 @@ public final class ChainLedger extends AbstractBehavior<ChainLedger.Command> {
         take(block);
         replyTo.tell(new Taken(head));
       }
-      case AlphaAdvanced advanced -> executor.held().forEach(this::judge);
-      case RetryDue due -> executor.held().forEach(this::judge);
+      case AlphaAdvanced advanced -> judgeHeld();
+      case RetryDue due -> judgeHeld();
     }
     return this;
   }
@@ -193,15 +193,20 @@ public final class ChainLedger extends AbstractBehavior<ChainLedger.Command> {
     if (block.checkSome(verifier)) {
       getContext().getSelf().tell(new CheckDue(block));
     } else {
-      judge(block.candidate());
+      judge(block);
     }
   }
 
-  private void judge(BlockExecutor.Candidate candidate) {
+  private void judgeHeld() {
+    executor.held().forEach(candidate -> judge(new ProposedBlock(candidate)));
+  }
+
+  private void judge(ProposedBlock block) {
+    BlockExecutor.Candidate candidate = block.candidate();
     if (candidate.height() != head.nextHeight()) {
       return;
     }
-    switch (executor.judge(candidate, head, clock.millis())) {
+    switch (block.judge(executor, head, clock.millis())) {
       case BlockExecutor.Verdict.Valid valid -> judged(candidate, Optional.empty());
       case BlockExecutor.Verdict.Invalid invalid ->
           judged(candidate, Optional.of(invalid.reason()));

@@ -1,10 +1,12 @@
 package org.alphadelta.actor.chain;
 
 import java.util.List;
-import org.alphadelta.core.Decoded;
+import java.util.Optional;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.BlockExecutor.Candidate;
+import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
@@ -17,15 +19,12 @@ final class ProposedBlock {
   static final int STEP = 32;
 
   private final Candidate candidate;
-  private final List<SignedTransaction> transactions;
+  private final Optional<Block> block;
   private int checked;
 
   ProposedBlock(Candidate candidate) {
     this.candidate = candidate;
-    this.transactions =
-        Block.CODEC.decode(candidate.body()) instanceof Decoded.Ok<Block>(Block block)
-            ? block.transactions()
-            : List.of();
+    this.block = Block.CODEC.decode(candidate.body()).toOptional();
   }
 
   Candidate candidate() {
@@ -38,10 +37,18 @@ final class ProposedBlock {
    * further check.
    */
   boolean checkSome(SignatureVerifier verifier) {
+    List<SignedTransaction> transactions = block.map(Block::transactions).orElse(List.of());
     int end = Math.min(checked + STEP, transactions.size());
     boolean valid = areSigned(transactions.subList(checked, end), verifier);
     checked = end;
     return valid && checked < transactions.size();
+  }
+
+  /** Executes the block, which is not decoded again. */
+  BlockExecutor.Verdict judge(BlockExecutor executor, ChainHead head, long nowMillis) {
+    return block
+        .map(decoded -> executor.judge(candidate, decoded, head, nowMillis))
+        .orElseGet(() -> executor.judge(candidate, head, nowMillis));
   }
 
   /** Whether all are signed by their senders; they are checked on all processors. */
