@@ -71,7 +71,9 @@ final class LevelState {
     List<StateTree> before = height == 0 ? List.of() : trees(height - 1);
     for (int mapping = 0; mapping < state.trees().size(); mapping++) {
       long last = before.isEmpty() ? 0 : number(before.get(mapping).root());
-      roots.add(new Writing(mapping, last).put(batch, state.trees().get(mapping).root(), 0));
+      roots.add(
+          new Writing(mapping, last, Optional.of(cache))
+              .put(batch, state.trees().get(mapping).root(), 0));
     }
     batch.put(BlockKeys.stateRoots(height), StateNodes.roots(roots));
     byte[] replaced = replaced(state);
@@ -91,7 +93,8 @@ final class LevelState {
    * batch for each part, and one for the nodes above them.
    */
   StateTree load(int mapping, StateOutline outline, Function<StatePart, StateNode> nodes, To to) {
-    Writing writing = new Writing(mapping, 0);
+    // Nobody reads these soon, and the collector would copy each one that a cache holds.
+    Writing writing = new Writing(mapping, 0, Optional.empty());
     StateNode top =
         outline.tree(
             part -> to.write(batch -> writing.put(batch, nodes.apply(part), part.depth())));
@@ -122,11 +125,13 @@ final class LevelState {
   }
 
   /** Writes the new nodes of one tree. */
-  private final class Writing {
+  private static final class Writing {
     private final int mapping;
+    private final Optional<NodeCache> cache;
     private long last;
 
-    Writing(int mapping, long last) {
+    Writing(int mapping, long last, Optional<NodeCache> cache) {
+      this.cache = cache;
       this.mapping = mapping;
       this.last = last;
     }
@@ -159,7 +164,7 @@ final class LevelState {
     private Stored add(WriteBatch batch, StateNode node) {
       last++;
       batch.put(BlockKeys.stateNode(mapping, last), StateNodes.encode(node));
-      cache.put(mapping, last, node);
+      cache.ifPresent(recent -> recent.put(mapping, last, node));
       return new Stored(last, node.hash());
     }
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeCache {
   /** Places, a power of two; a full page takes 3 to 6 KB, most take less. */
-  private static final int PLACES = 4_096;
+  private static final int PLACES = 2_048;
 
   private record Entry(int mapping, long number, StateNode node) {}
 
