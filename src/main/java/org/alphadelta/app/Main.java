@@ -2,6 +2,7 @@ package org.alphadelta.app;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.node.JournaledActors;
 import org.alphadelta.cli.CliContext;
@@ -14,6 +15,7 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.store.Disk;
+import org.alphadelta.store.FileDisk;
 import picocli.CommandLine;
 
 /** Entry point of the process: runs one command and exits with its code. */
@@ -26,7 +28,14 @@ public final class Main {
 
   /** Runs one command and returns its exit code. */
   public static int run(Shell shell, String... args) {
-    return commands(context(shell), List.of()).execute(args);
+    CliContext context = context(shell);
+    // To read the options of all commands takes longer than to run most of them.
+    String name = args.length == 0 ? "" : args[0];
+    Optional<CommandLine> named =
+        name.equals("start")
+            ? Optional.of(node(context, new FileDisk()))
+            : Commands.named(context, name);
+    return named.orElseGet(() -> commands(context, List.of())).execute(args);
   }
 
   /** The context of this build's commands. */
@@ -48,7 +57,7 @@ public final class Main {
 
   /** Like the other, with a verifier that may count what it is asked. */
   public static CommandLine node(CliContext context, Disk disk, SignatureVerifier verifier) {
-    return Commands.root(context, List.of(new StartCommand(context, disk, verifier)));
+    return Commands.of(context, List.of(new StartCommand(context, disk, verifier)));
   }
 
   /**

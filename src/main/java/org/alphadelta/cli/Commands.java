@@ -3,9 +3,13 @@ package org.alphadelta.cli;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.alphadelta.core.Address;
 import org.alphadelta.core.Bech32m;
 import org.alphadelta.core.ChainKind;
@@ -27,21 +31,40 @@ public final class Commands {
    * @param extra commands of other packages: instances of classes annotated as picocli commands
    */
   public static CommandLine root(CliContext context, List<Object> extra) {
+    return of(
+        context,
+        Stream.concat(byName(context).values().stream().map(Supplier::get), extra.stream())
+            .toList());
+  }
+
+  /** A tree of the command of this name alone, if it is one of this package. */
+  public static Optional<CommandLine> named(CliContext context, String name) {
+    return Optional.ofNullable(byName(context).get(name))
+        .map(command -> of(context, List.of(command.get())));
+  }
+
+  /** A tree of these commands alone. */
+  public static CommandLine of(CliContext context, List<Object> commands) {
     CommandLine root = new CommandLine(new Root());
-    root.addSubcommand(new InitCommand(context));
-    root.addSubcommand(new StatusCommand(context));
-    root.addSubcommand(new VersionCommand(context));
-    root.addSubcommand(ConfigCommand.tree(context));
-    root.addSubcommand(KeysCommand.tree(context));
-    root.addSubcommand(GenesisCommandGroup.tree(context));
-    root.addSubcommand(ProposalCommand.tree(context));
-    root.addSubcommand(CertificateCommand.tree(context));
-    root.addSubcommand(ProofCommand.tree(context));
-    root.addSubcommand(TxCommand.tree(context));
-    root.addSubcommand(JournalCommand.tree(context));
-    root.addSubcommand(SignerCommand.tree(context));
-    extra.forEach(root::addSubcommand);
+    commands.forEach(root::addSubcommand);
     return configured(root, context.shell());
+  }
+
+  private static Map<String, Supplier<Object>> byName(CliContext context) {
+    Map<String, Supplier<Object>> all = new LinkedHashMap<>();
+    all.put("init", () -> new InitCommand(context));
+    all.put("status", () -> new StatusCommand(context));
+    all.put("version", () -> new VersionCommand(context));
+    all.put("config", () -> ConfigCommand.tree(context));
+    all.put("keys", () -> KeysCommand.tree(context));
+    all.put("genesis", () -> GenesisCommandGroup.tree(context));
+    all.put("proposal", () -> ProposalCommand.tree(context));
+    all.put("certificate", () -> CertificateCommand.tree(context));
+    all.put("proof", () -> ProofCommand.tree(context));
+    all.put("tx", () -> TxCommand.tree(context));
+    all.put("journal", () -> JournalCommand.tree(context));
+    all.put("signer", () -> SignerCommand.tree(context));
+    return all;
   }
 
   private static CommandLine configured(CommandLine root, Shell shell) {
