@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Of two real validators one has lost its home and begins again far behind; the other stands still
- * without it, and so says its height once and never again.
+ * without it, so that no new block tells its height.
  */
 @NotInMainnetBuild
 class CatchUpIT {

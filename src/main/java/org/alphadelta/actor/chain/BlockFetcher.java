@@ -48,6 +48,12 @@ public final class BlockFetcher extends AbstractBehavior<BlockFetcher.Command> {
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(150);
 
+  /**
+   * A chain without new blocks repeats its height: a peer that opens the chain after the connection
+   * has not heard it, and the next block may need that peer, or never come.
+   */
+  private static final long REPEAT_MILLIS = 1_000;
+
   private final SignatureVerifier verifier;
   private final MonotonicClock clock;
   private final ActorRef<ChainLedger.Command> ledger;
@@ -56,6 +62,7 @@ public final class BlockFetcher extends AbstractBehavior<BlockFetcher.Command> {
   private final BlockSync<PeerConnection> sync;
   private final MemberHeights heights;
   private ChainHead head;
+  private long announcedMillis;
 
   /** Whether the ledger has a block of ours. */
   private boolean taking;
@@ -84,6 +91,7 @@ public final class BlockFetcher extends AbstractBehavior<BlockFetcher.Command> {
     this.verifier = environment.node().verifier();
     this.clock = environment.monotonic();
     this.head = head;
+    this.announcedMillis = clock.millis();
     this.ledger = ledger;
     this.evidence = evidence;
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
@@ -105,6 +113,9 @@ public final class BlockFetcher extends AbstractBehavior<BlockFetcher.Command> {
       case AlphaAdvanced alpha -> give();
       case Taken(ChainLedger.Taken result) -> taken(result.head());
       case Due due -> {
+        if (clock.millis() - announcedMillis >= REPEAT_MILLIS) {
+          announce();
+        }
         give();
         ask();
       }
@@ -125,6 +136,11 @@ public final class BlockFetcher extends AbstractBehavior<BlockFetcher.Command> {
         received.done();
       }
     }
+  }
+
+  private void announce() {
+    announcedMillis = clock.millis();
+    PeerConnection.broadcast(sync.peers(), status());
   }
 
   private PeerMessage status() {
@@ -174,7 +190,7 @@ public final class BlockFetcher extends AbstractBehavior<BlockFetcher.Command> {
       head = newer;
       heights.stored(head.chain(), head.committee(), head.height());
       sync.advanced(head, clock.millis());
-      PeerConnection.broadcast(sync.peers(), status());
+      announce();
     }
   }
 

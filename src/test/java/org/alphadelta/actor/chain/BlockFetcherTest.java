@@ -113,6 +113,19 @@ class BlockFetcherTest {
     reaches(4);
   }
 
+  /** A peer opens its Delta after its connections, and has not heard what was said before. */
+  @Test
+  void aChainThatMakesNoBlocksSaysItsHeightAgainAndAgain() {
+    Caller peer = peer("peer", 0);
+    ChainStatus first = peer.hears(ChainStatus.class);
+
+    for (int i = 0; i < 2; i++) {
+      nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+      life.time.timePasses(Duration.ofSeconds(1));
+      assertThat(peer.hears(ChainStatus.class)).isEqualTo(first);
+    }
+  }
+
   @Test
   void blocksThatNobodyAskedForAreNotRead() {
     Caller peer = peer("peer", 0);
