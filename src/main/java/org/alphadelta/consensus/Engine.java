@@ -115,6 +115,7 @@ public final class Engine {
           signer.get().compare(new OwnMessage.OfVote(in.vote()));
         }
       }
+      case EngineInput.MeetPeer in -> current.ifPresent(height -> meet(height, in.peer()));
       case EngineInput.ForgetPeer in -> {
         nextHeight.forget(in.name());
         current.ifPresent(height -> height.forget(in.name()));
@@ -239,6 +240,16 @@ public final class Engine {
     height.ask();
     writer.emit(new Effect.Broadcast(new ConsensusMessage.HeightQuery(height.number)));
     writer.schedule(height, TimeoutKind.REPAIR, height.timedRound());
+  }
+
+  /**
+   * A chain begins before its connections do, after a start and after an upgrade: a member that
+   * connects later gets the open query at once, not with the next repair.
+   */
+  private void meet(HeightState height, PeerIdentity peer) {
+    if (height.isAsking() && peer.validator().filter(height.committee::contains).isPresent()) {
+      writer.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
+    }
   }
 
   private void valueBuilt(EngineInput.ValueBuilt in) throws IOException, SafetyViolation {

@@ -42,6 +42,9 @@ public sealed interface EngineInput {
   /** A decoded message, unverified. */
   record Receive(PeerIdentity peer, ConsensusMessage message) implements EngineInput {}
 
+  /** A connection is open; nothing that was sent before has reached it. */
+  record MeetPeer(PeerIdentity peer) implements EngineInput {}
+
   /** A connection is closed; its state may be dropped. */
   record ForgetPeer(String name) implements EngineInput {}
 

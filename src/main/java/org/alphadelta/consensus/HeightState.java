@@ -120,6 +120,11 @@ final class HeightState {
     limits.reset();
   }
 
+  /** Whether a query of ours is open, and its answers still matter. */
+  boolean isAsking() {
+    return answering.isPresent() && !isClosed();
+  }
+
   /** Whether a query is open and this peer has not answered it yet; remembers its answer. */
   boolean firstAnswer(PeerIdentity peer) {
     return answering.filter(peers -> peers.add(peer.name())).isPresent();

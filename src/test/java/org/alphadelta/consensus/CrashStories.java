@@ -269,6 +269,18 @@ class CrashStories {
   }
 
   @Test
+  void rule25_aMemberThatConnectsLaterIsAskedAtOnceAndAStrangerIsNot() {
+    EngineStage stage = new EngineStage(4, 3).start(1);
+    PeerIdentity member = new PeerIdentity("late", Optional.of(stage.keys.get(0)));
+    assertThat(stage.on(new EngineInput.MeetPeer(member)).effects())
+        .containsExactly(new Effect.Send(member, new ConsensusMessage.HeightQuery(1)));
+    PeerIdentity stranger = new PeerIdentity("stranger", Optional.empty());
+    assertThat(stage.on(new EngineInput.MeetPeer(stranger)).effects()).isEmpty();
+    stage.on(new EngineInput.HeightSynced(1));
+    assertThat(stage.on(new EngineInput.MeetPeer(member)).effects()).isEmpty();
+  }
+
+  @Test
   void rule25_aSoleMemberAsksNobody() {
     EngineStage stage = new EngineStage(1, 0).start(1);
     assertThat(stage.effects()).contains(new Effect.BuildBlock(1, 0));

@@ -197,7 +197,10 @@ public final class Consensus extends AbstractBehavior<Consensus.Command> {
   private void onEvent(PeerConnection.Event event) {
     PeerConnection connection = event.connection();
     switch (event) {
-      case PeerConnection.Opened opened -> connections.put(connection.name(), connection);
+      case PeerConnection.Opened opened -> {
+        connections.put(connection.name(), connection);
+        run(new EngineInput.MeetPeer(peer(connection)));
+      }
       case PeerConnection.Closed closed -> {
         if (connections.remove(connection.name(), connection)) {
           heard.remove(connection.name());

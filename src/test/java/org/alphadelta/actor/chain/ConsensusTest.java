@@ -125,6 +125,15 @@ class ConsensusTest {
   }
 
   @Test
+  void aMemberThatConnectsAfterTheChainBeganIsAskedBeforeAnyTimerRunsOut() {
+    consensus.tell(new Consensus.Start(1, FOUR));
+    Member late = new Member(2).connects();
+    late.receives(new PeerMessage.Ping(7));
+
+    assertThat(late.peer.receiveMessage(Life.PATIENCE)).isInstanceOf(Peer.Send.class);
+  }
+
+  @Test
   void aMemberThatLeftIsNotHeardAndOneThatReturnsIs() {
     Member member = new Member(2).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
