@@ -59,14 +59,14 @@ record PairLifecycle(
   }
 
   /**
-   * How long Delta's proposer waits for a transaction: not at all when Alpha has split and Delta's
-   * closing block is due, because those who leave wait for it.
+   * How long Delta's proposer waits for a transaction: not at all before its first block and its
+   * closing block, because an upgrade waits for both.
    */
   Optional<Duration> restOfDelta() {
     boolean split = alpha.filter(a -> a.split().isPresent()).isPresent();
     return delta.map(
         head ->
-            split && head.split().isEmpty()
+            head.height() == 0 || (split && head.split().isEmpty())
                 ? Duration.ZERO
                 : ChainSettings.rest(ChainKind.DELTA, head.parameters()));
   }

@@ -104,8 +104,10 @@ class PairLifecycleTest {
   }
 
   @Test
-  void deltaRestsLongerThanAlphaButNotBeforeItsClosingBlock() {
+  void deltaRestsLongerThanAlphaButNotBeforeItsFirstAndItsClosingBlock() {
     chains.alphaTo(2);
+    assertThat(of(v(4)).restOfDelta()).contains(Duration.ZERO);
+    chains.deltaBlock();
     assertThat(of(v(4)).restOfDelta()).contains(ChainSettings.LEAST_REST_OF_DELTA);
     split();
     assertThat(of(v(4)).restOfDelta()).contains(Duration.ZERO);
