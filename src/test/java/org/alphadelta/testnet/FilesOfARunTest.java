@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,11 @@ class FilesOfARunTest {
     assertThat(launch.node(Path.of("h"), false))
         .contains(archive)
         .doesNotContain("-XX:+AutoCreateSharedArchive");
+
+    Path left =
+        Files.setLastModifiedTime(directory.resolve("cds-node-25.0.1.jsa"), FileTime.fromMillis(0));
+    assertThat(Launch.of(properties, 25).node(Path.of("h"), true)).contains(archive);
+    assertThat(left).as("the archive of an earlier jar").doesNotExist();
   }
 
   @Test

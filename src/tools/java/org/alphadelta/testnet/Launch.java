@@ -97,7 +97,13 @@ public record Launch(
     }
     return Optional.ofNullable(first.getParent())
         .filter(Files::isWritable)
-        .map(folder -> folder.resolve("cds-node-" + version + ".jsa"));
+        .map(folder -> folder.resolve("cds-node-" + version + ".jsa"))
+        .filter(archive -> isUsable(archive.toFile(), first.toFile()));
+  }
+
+  /** Deletes the archive of an earlier jar, which the JVM would neither use nor replace. */
+  private static boolean isUsable(File archive, File jar) {
+    return !archive.exists() || archive.lastModified() >= jar.lastModified() || archive.delete();
   }
 
   /**
