@@ -13,7 +13,7 @@ class WatchTest {
 
   @Test
   void patienceEndsWhenAChainHasGrownTooMuch() {
-    Watch.Patience patience = new Watch.Patience(0);
+    Watch.Patience patience = new Watch.Patience(0, 0);
 
     assertThat(patience.end(at(10), 0)).isEmpty();
     assertThat(patience.end(at(10 + Watch.PATIENCE_BLOCKS), SECOND)).isEmpty();
@@ -24,8 +24,16 @@ class WatchTest {
   }
 
   @Test
+  void aLongNoticeUsesUpNoPatience() {
+    Watch.Patience patience = new Watch.Patience(0, 600);
+    assertThat(patience.end(at(0), 0)).isEmpty();
+    assertThat(patience.end(at(600 + Watch.PATIENCE_BLOCKS), SECOND)).isEmpty();
+    assertThat(patience.end(at(601 + Watch.PATIENCE_BLOCKS), 2 * SECOND)).isPresent();
+  }
+
+  @Test
   void patienceEndsWhenNothingMoves() {
-    Watch.Patience patience = new Watch.Patience(0);
+    Watch.Patience patience = new Watch.Patience(0, 0);
     long still = Watch.STANDSTILL.toSeconds();
 
     assertThat(patience.end(at(10), 0)).isEmpty();
@@ -38,7 +46,7 @@ class WatchTest {
 
   @Test
   void everyBlockRenewsPatience() {
-    Watch.Patience patience = new Watch.Patience(0);
+    Watch.Patience patience = new Watch.Patience(0, 0);
     long still = Watch.STANDSTILL.toSeconds();
     for (int i = 0; i < 20; i++) {
       assertThat(patience.end(at(10 + i), i * (still - 1) * SECOND)).isEmpty();
@@ -47,7 +55,7 @@ class WatchTest {
 
   @Test
   void slowStartsAreToldApartFromSilence() {
-    Watch.Patience patience = new Watch.Patience(0);
+    Watch.Patience patience = new Watch.Patience(0, 0);
 
     assertThat(patience.end(new Round(Map.of()), (Watch.STANDSTILL.toSeconds() + 1) * SECOND))
         .get()

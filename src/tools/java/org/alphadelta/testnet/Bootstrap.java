@@ -126,6 +126,7 @@ final class Bootstrap {
     arguments.addAll(List.of("--p2p-host", "127.0.0.1", "--p2p-port", String.valueOf(p2p)));
     arguments.addAll(List.of("--rest-port", String.valueOf(rest), "--admin-port", "0"));
     peers.forEach(port -> arguments.addAll(List.of("--peer", "127.0.0.1:" + port)));
+    run.plan().scenario().settings().forEach(one -> arguments.addAll(List.of("--set", one)));
     arguments.addAll(more);
     JsonNode made = run.runner().demand(STEP, arguments.toArray(String[]::new));
     String address = made.path("validator").path("address").asText("");

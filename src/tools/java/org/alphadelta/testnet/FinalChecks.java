@@ -27,11 +27,8 @@ final class FinalChecks {
     this.started = List.copyOf(started);
   }
 
-  /**
-   * Runs the checks of a run that came this far. {@code decided}: the homes whose journals hold the
-   * decision at the activation height, by node.
-   */
-  void check(Map<String, Path> decided) throws IOException {
+  /** Checks the nodes while they run. */
+  void memory() throws IOException {
     run.begin("memory", "resident memory of every validator, from /proc/PID/status");
     Map<String, Memory.Resident> resident = new LinkedHashMap<>();
     for (Participant participant : started) {
@@ -41,6 +38,10 @@ final class FinalChecks {
       }
     }
     run.runLog().check(NodeAssertions.resident(resident, run.plan().maxResidentMib()));
+  }
+
+  /** {@code decided}: the homes whose journals hold the decision at the activation height. */
+  void decisions(Map<String, Path> decided) {
     if (!decided.isEmpty()) {
       run.begin(STEP, "compare what the journals say was decided");
       Map<String, List<String>> decisions = new LinkedHashMap<>();

@@ -27,9 +27,21 @@ final class Mission {
 
   /** Runs all steps; a failure becomes a failed check, never an exception. */
   Summary run() throws IOException {
+    attempt(
+        () -> {
+          steps();
+          new FinalChecks(run, started).memory();
+        });
+    return end();
+  }
+
+  private interface Part {
+    void run() throws IOException;
+  }
+
+  private void attempt(Part part) throws IOException {
     try {
-      steps();
-      new FinalChecks(run, started).check(decided);
+      part.run();
     } catch (MissionFailed failure) {
       run.runLog().check(failure.asCheck());
       lost();
@@ -37,7 +49,6 @@ final class Mission {
       run.runLog().check(new Check("answer", false, String.join("; ", failure.lines())));
       lost();
     }
-    return end();
   }
 
   /**
@@ -126,12 +137,13 @@ final class Mission {
     return homes;
   }
 
-  private Summary end() {
+  private Summary end() throws IOException {
     List<Participant> shown =
         network.map(f -> List.copyOf(f.participants().values())).orElse(List.of());
     Round last = Round.ask(started);
     FinalChecks finalChecks = new FinalChecks(run, started);
     finalChecks.stop();
+    attempt(() -> finalChecks.decisions(decided)); // files are read faster than nodes are asked
     Map<String, String> journals = started.isEmpty() ? Map.of() : finalChecks.journals();
     finalChecks.time();
     List<Row> rows =

@@ -14,6 +14,7 @@ final class Numbers {
   private static final long MOST_INTERVAL_MS = 10_000;
   private static final long INTERVAL_MS_PER_VALIDATOR = 80;
   private static final long LEAST_VOTING = 10;
+  private static final long BLOCKS_TO_VERIFY = 15;
   private static final long MOST_BLOCKS = 10_000;
 
   @Option(
@@ -25,8 +26,8 @@ final class Numbers {
   @Option(
       names = "--voting-period",
       paramLabel = "BLOCKS",
-      description = "How long votes count (default: ${DEFAULT-VALUE}).")
-  private long votingPeriod = 25;
+      description = "How long votes count (default: 15, and 2 for each validator).")
+  private Optional<Long> votingPeriod = Optional.empty();
 
   @Option(
       names = "--notice",
@@ -63,6 +64,11 @@ final class Numbers {
     return blockInterval.orElse(INTERVAL_MS_PER_VALIDATOR * validators);
   }
 
+  /** A vote and its readiness may each get a block of their own, without a pause. */
+  private long votingPeriod(int validators) {
+    return votingPeriod.orElse(BLOCKS_TO_VERIFY + 2L * validators);
+  }
+
   private long notice(int validators) {
     return notice.orElse(leastNotice(validators) + 2);
   }
@@ -74,14 +80,14 @@ final class Numbers {
 
   /** The activation height of a proposal drafted at this Alpha height. */
   long activationHeight(long now, int validators) {
-    return now + votingPeriod + notice(validators) + MARGIN;
+    return now + votingPeriod(validators) + notice(validators) + MARGIN;
   }
 
   /** The same numbers as arguments of {@code adn genesis create}. */
   List<String> arguments(int validators) {
     return List.of(
         "--block-interval-ms", String.valueOf(blockInterval(validators)),
-        "--voting-period", String.valueOf(votingPeriod),
+        "--voting-period", String.valueOf(votingPeriod(validators)),
         "--notice", String.valueOf(notice(validators)),
         "--freeze", String.valueOf(freeze),
         "--horizon", String.valueOf(horizon),
@@ -94,7 +100,7 @@ final class Numbers {
     long interval = blockInterval(validators);
     long least = leastNotice(validators);
     within(lines, "--block-interval-ms", interval, LEAST_INTERVAL_MS, MOST_INTERVAL_MS);
-    within(lines, "--voting-period", votingPeriod, LEAST_VOTING, MOST_BLOCKS);
+    within(lines, "--voting-period", votingPeriod(validators), LEAST_VOTING, MOST_BLOCKS);
     within(lines, "--freeze", freeze, 1, MOST_BLOCKS);
     within(lines, "--delta-min-alpha-blocks", deltaMinAlphaBlocks, 0, MOST_BLOCKS);
     within(lines, "--notice", notice(validators), least, MOST_BLOCKS);

@@ -23,7 +23,8 @@ record RunContext(
   private static final Duration COMMAND_PATIENCE = Duration.ofMinutes(15);
 
   Watch watch(Collection<Participant> participants) {
-    return new Watch(participants, processes, nanos);
+    long planned = plan.numbers().activationHeight(0, plan.scenario().size());
+    return new Watch(participants, processes, nanos, planned);
   }
 
   /** Chooses one of several by the seed. */

@@ -60,6 +60,17 @@ final class Scenario {
               + " old chains.")
   private boolean late;
 
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "A setting of every node, as 'adn init' takes it; may be repeated.")
+  private List<String> settings = List.of();
+
+  /** What every home is configured with. */
+  List<String> settings() {
+    return settings;
+  }
+
   /** Whether some nodes miss the upgrade and come back. */
   boolean late() {
     return late;

@@ -23,8 +23,12 @@ final class Watch {
   private final List<Participant> participants;
   private final Processes processes;
   private final LongSupplier nanos;
+  private final long planned;
 
-  Watch(Collection<Participant> participants, Processes processes, LongSupplier nanos) {
+  /** {@code planned}: blocks from a proposal to its activation, which use up no patience. */
+  Watch(
+      Collection<Participant> participants, Processes processes, LongSupplier nanos, long planned) {
+    this.planned = planned;
     this.participants = List.copyOf(participants);
     this.processes = processes;
     this.nanos = nanos;
@@ -37,7 +41,7 @@ final class Watch {
    * @throws MissionFailed when patience ends
    */
   <T> T until(String step, String what, Function<Round, Optional<T>> question) {
-    Patience patience = new Patience(nanos.getAsLong());
+    Patience patience = new Patience(nanos.getAsLong(), planned);
     while (true) {
       Round round = Round.ask(participants);
       Optional<T> answer = question.apply(round);
@@ -73,10 +77,12 @@ final class Watch {
   /** The progress seen during one wait. */
   static final class Patience {
     private final Map<String, Long> first = new TreeMap<>();
+    private final long blocks;
     private Map<String, Long> last = Map.of();
     private long movedAt;
 
-    Patience(long nanos) {
+    Patience(long nanos, long planned) {
+      this.blocks = planned + PATIENCE_BLOCKS;
       this.movedAt = nanos;
     }
 
@@ -90,7 +96,7 @@ final class Watch {
       }
       Optional<String> grown =
           heights.entrySet().stream()
-              .filter(e -> e.getValue() - first.getOrDefault(e.getKey(), 0L) > PATIENCE_BLOCKS)
+              .filter(e -> e.getValue() - first.getOrDefault(e.getKey(), 0L) > blocks)
               .map(
                   e ->
                       e.getKey()
