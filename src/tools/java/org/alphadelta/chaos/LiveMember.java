@@ -68,6 +68,11 @@ public record LiveMember(
     return status().map(s -> s.path("upgrade").path("step").asText("")).orElse("");
   }
 
+  /** Whether both new chains run, and both old ones are closed. */
+  boolean hasUpgraded() {
+    return upgradeStep().equals("completed") && has("succession", "source-closed");
+  }
+
   /** Whether a stream of the journal has an event whose manifest contains this. */
   boolean has(String stream, String event) {
     return ask("/v1/journal/streams/" + stream + "/events?from=1&limit=500")

@@ -208,13 +208,18 @@ public final class LiveNetwork implements AutoCloseable {
     start(member, launch.withFirst(classes).node(member.home(), false), Map.of());
   }
 
+  /** Starts a node that leaves a class-data archive when it ends in order, unless one fits. */
+  void startArchivist(LiveMember member) {
+    start(member, launch.node(member.home(), true), Map.of());
+  }
+
   /**
    * Starts the first node alone and ends it in order, which leaves the class-data archive that
    * halves the start of all others.
    */
   void archiveClasses() {
     LiveMember first = members.getFirst();
-    start(first, launch.node(first.home(), true), Map.of());
+    startArchivist(first);
     if (!Waiting.until(PATIENCE, () -> first.status().isPresent())) {
       throw new IllegalStateException(
           "found no answer of " + first.name() + " in " + PATIENCE.toSeconds() + " s");

@@ -16,6 +16,17 @@ import org.alphadelta.core.NetworkId;
 record ProposedUpgrade(String id, GenesisPairId target, long activation) {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
+  /** Options of {@code adn genesis create}; periods are in blocks. */
+  static List<String> numbers(int blockIntervalMillis, int votingPeriod, int notice) {
+    return List.of(
+        "--block-interval-ms", String.valueOf(blockIntervalMillis),
+        "--delta-min-alpha-blocks", "3",
+        "--voting-period", String.valueOf(votingPeriod),
+        "--notice", String.valueOf(notice),
+        "--freeze", "2",
+        "--horizon", String.valueOf(2 * (votingPeriod + notice)));
+  }
+
   /**
    * The first member submits it; returns when it is on the chain.
    *

@@ -23,7 +23,7 @@ final class UpgradeGoal extends TrialGoal {
   /** A newcomer has no upgrade to complete; it has decided on the proposal when it has synced. */
   @Override
   boolean isReached() {
-    return last.equals(source) ? decisions() > 0 : member.upgradeStep().equals("completed");
+    return last.equals(source) ? decisions() > 0 : member.hasUpgraded();
   }
 
   @Override

@@ -10,8 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The crash matrix of an upgrade: every fault at every point that a run without faults has passed.
@@ -19,6 +25,10 @@ import java.util.function.Consumer;
 final class UpgradeMatrix {
   /** What a node does again and again is failed twice. */
   private static final int MOST_OCCURRENCES = 2;
+
+  /** A case is mostly two starts of a process, and a start keeps one processor busy. */
+  private static final int AT_ONCE =
+      Math.min(UpgradeCase.Start.values().length, Runtime.getRuntime().availableProcessors());
 
   private final Path directory;
   private final String matching;
@@ -48,19 +58,31 @@ final class UpgradeMatrix {
       List<UpgradeCase> all = cases(trials);
       talk.accept(all.size() + " cases");
       UpgradeMatrixResult verdict = new UpgradeMatrixResult(all.size());
-      for (UpgradeCase one : inTurn(all, seed)) {
-        if (verdict.cases() == most) {
-          break;
-        }
-        UpgradeTrial trial = Objects.requireNonNull(trials.get(one.start()));
-        UpgradeTrial.Outcome outcome = trial.run(one);
-        if (outcome.reached()) {
-          verdict.add(one, outcome);
-        }
-        talk.accept(sentence(one, outcome));
+      Queue<UpgradeCase> waiting = new ConcurrentLinkedQueue<>(inTurn(all, seed));
+      try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
+        Stream.generate(
+                () -> CompletableFuture.runAsync(() -> next(waiting, trials, verdict), threads))
+            .limit(Math.min(most, all.size()))
+            .toList()
+            .forEach(CompletableFuture::join);
       }
       verdict.ended((System.nanoTime() - began) / 1e9);
       return verdict;
+    }
+  }
+
+  /** Runs waiting cases until one comes to its point. */
+  private void next(
+      Queue<UpgradeCase> waiting,
+      Map<UpgradeCase.Start, UpgradeTrial> trials,
+      UpgradeMatrixResult verdict) {
+    for (UpgradeCase one = waiting.poll(); one != null; one = waiting.poll()) {
+      UpgradeTrial.Outcome outcome = Objects.requireNonNull(trials.get(one.start())).run(one);
+      talk.accept(sentence(one, outcome));
+      if (outcome.reached() || outcome.problem().isPresent()) {
+        verdict.add(one, outcome);
+        return;
+      }
     }
   }
 

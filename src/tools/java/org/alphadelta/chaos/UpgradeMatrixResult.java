@@ -21,17 +21,13 @@ final class UpgradeMatrixResult {
     this.available = available;
   }
 
-  void add(UpgradeCase one, UpgradeTrial.Outcome outcome) {
+  synchronized void add(UpgradeCase one, UpgradeTrial.Outcome outcome) {
     cases++;
     byKind.merge(one.fault().label(), 1, Integer::sum);
     if (outcome.blocked()) {
       blocked++;
     }
     outcome.problem().ifPresent(failures::add);
-  }
-
-  int cases() {
-    return cases;
   }
 
   void ended(double after) {

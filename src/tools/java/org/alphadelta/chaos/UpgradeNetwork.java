@@ -12,20 +12,21 @@ import org.alphadelta.store.HomeLayout;
 
 /**
  * Four validators that all approve an upgrade. The last one, the victim, is killed shortly before
- * the activation height; the others complete the upgrade and go on running, so that the victim's
- * home can be restored and take the same way again and again.
+ * the activation height; the others complete the upgrade and one of them goes on serving all
+ * chains, so that the victim's home can be restored and take the same way again and again.
  */
 final class UpgradeNetwork implements AutoCloseable {
   private static final int VALIDATORS = 4;
   private static final int VOTING_PERIOD = 40;
   private static final int NOTICE = 8;
-  private static final int FREEZE = 2;
 
   /** Blocks from drafting the proposal to its inclusion, at most. */
   private static final int MARGIN = 25;
 
   /** The victim ends this many blocks before the activation, when readiness is counted. */
   private static final int BEFORE_ACTIVATION = 3;
+
+  private static final List<String> NUMBERS = ProposedUpgrade.numbers(150, VOTING_PERIOD, NOTICE);
 
   private final LiveNetwork network;
   private final ProposedUpgrade upgrade;
@@ -37,16 +38,14 @@ final class UpgradeNetwork implements AutoCloseable {
 
   /** Returns when the victim is stopped before the activation and all others have upgraded. */
   static UpgradeNetwork found(Path directory, Consumer<String> talk) throws IOException {
-    LiveNetwork network =
-        LiveNetwork.found(directory, VALIDATORS, List.of(), numbers(150, VOTING_PERIOD));
+    LiveNetwork network = LiveNetwork.found(directory, VALIDATORS, List.of(), NUMBERS);
     Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
     try {
-      network.archiveClasses();
-      network.members().forEach(network::start);
-      // The network must not cost much while it waits for the victim.
+      // It ends after its upgrade, with all the classes that each case will load.
+      network.startArchivist(network.members().getFirst());
+      network.members().stream().skip(1).forEach(network::start);
       ProposedUpgrade upgrade =
-          ProposedUpgrade.submit(
-              network, VOTING_PERIOD + NOTICE + MARGIN, numbers(1_000, VOTING_PERIOD));
+          ProposedUpgrade.submit(network, VOTING_PERIOD + NOTICE + MARGIN, NUMBERS);
       talk.accept("approving " + upgrade.id() + " at Alpha height " + upgrade.activation());
       network.members().forEach(upgrade::approve);
       UpgradeNetwork approved = new UpgradeNetwork(network, upgrade);
@@ -58,15 +57,6 @@ final class UpgradeNetwork implements AutoCloseable {
     }
   }
 
-  private static List<String> numbers(int blockIntervalMillis, int votingPeriod) {
-    return List.of(
-        "--block-interval-ms", String.valueOf(blockIntervalMillis),
-        "--delta-min-alpha-blocks", "3",
-        "--voting-period", String.valueOf(votingPeriod),
-        "--notice", String.valueOf(NOTICE),
-        "--freeze", String.valueOf(FREEZE));
-  }
-
   private void leaveTheVictimBehind() {
     LiveMember victim = victim();
     ProposedUpgrade.await(
@@ -75,9 +65,11 @@ final class UpgradeNetwork implements AutoCloseable {
     ProposedUpgrade.await("activation", () -> victim.height(ChainKind.ALPHA) >= last);
     network.kill(victim);
     for (LiveMember peer : network.members().subList(0, VALIDATORS - 1)) {
-      ProposedUpgrade.await(
-          "upgrade of " + peer.name(), () -> peer.upgradeStep().equals("completed"));
+      ProposedUpgrade.await("upgrade of " + peer.name(), peer::hasUpgraded);
     }
+    // Two peers would let the victim sign on the new chains, and would show it that signature in
+    // the next case, which it rightly takes for a restored disk.
+    network.stop(network.members().subList(0, VALIDATORS - 2));
   }
 
   private LiveMember victim() {
@@ -97,7 +89,7 @@ final class UpgradeNetwork implements AutoCloseable {
           case BEFORE_ACTIVATION -> upgrade.target();
           case BEFORE_GENESIS, BEFORE_VOTE -> network.pair();
         };
-    Path scratch = network.directory().resolve("scratch");
+    Path scratch = network.directory().resolve(node.name() + ".scratch");
     return new UpgradeTrial(network, node, new UpgradeGoal(node, network.pair(), last, scratch));
   }
 

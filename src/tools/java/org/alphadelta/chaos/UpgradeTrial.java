@@ -46,7 +46,7 @@ final class UpgradeTrial {
   /** The points that the node passes when nothing fails. */
   List<FaultPoint> points() {
     begin(List.of());
-    require("a node that reaches its goal", goal::isReached);
+    require("node that reaches its goal", goal::isReached);
     network.kill(node);
     try {
       return Files.readAllLines(file).stream().map(FaultPoint::parse).toList();
@@ -55,7 +55,8 @@ final class UpgradeTrial {
     }
   }
 
-  Outcome run(UpgradeCase one) {
+  /** One case at a time: all have the same home. */
+  synchronized Outcome run(UpgradeCase one) {
     long began = System.nanoTime();
     boolean reached = true;
     boolean blocked = false;
@@ -67,7 +68,7 @@ final class UpgradeTrial {
               "-D" + FaultyNode.POINT + "=" + one.point()));
       reached = comesToThePoint();
       blocked = reached && fail(one.fault());
-      require("a node that reaches its goal", goal::isReached);
+      require("node that reaches its goal", goal::isReached);
       problem = goal.wrong();
     } catch (IllegalStateException e) {
       problem = Optional.of(String.valueOf(e.getMessage()));
@@ -91,8 +92,7 @@ final class UpgradeTrial {
   }
 
   private boolean comesToThePoint() {
-    require(
-        "a node that reaches the point", () -> Files.exists(file) || goal.isReached() || ended());
+    require("node that reaches the point", () -> Files.exists(file) || goal.isReached() || ended());
     if (ended() && !Files.exists(file)) {
       throw new IllegalStateException("found a node that ended before it came to the point");
     }
@@ -101,8 +101,7 @@ final class UpgradeTrial {
 
   /** Removes the cause of the fault once it shows; whether the upgrade was blocked by it. */
   private boolean fail(InjectedFault fault) {
-    require(
-        "an end, a blocked upgrade or the goal", () -> ended() || blocked() || goal.isReached());
+    require("end, blocked upgrade or goal", () -> ended() || blocked() || goal.isReached());
     boolean blocked = !ended() && blocked();
     VictimHome.delete(file);
     if (ended()) {

@@ -13,20 +13,7 @@ final class VoteNetwork implements AutoCloseable {
   private static final int VOTING_PERIOD = 1_000_000;
 
   private static final int NOTICE = 10;
-  private static final List<String> NUMBERS =
-      List.of(
-          "--block-interval-ms",
-          "200",
-          "--delta-min-alpha-blocks",
-          "3",
-          "--voting-period",
-          String.valueOf(VOTING_PERIOD),
-          "--notice",
-          String.valueOf(NOTICE),
-          "--freeze",
-          "2",
-          "--horizon",
-          String.valueOf(2 * VOTING_PERIOD));
+  private static final List<String> NUMBERS = ProposedUpgrade.numbers(200, VOTING_PERIOD, NOTICE);
 
   private final LiveNetwork network;
   private final ProposedUpgrade upgrade;
