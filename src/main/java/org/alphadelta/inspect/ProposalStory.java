@@ -153,9 +153,21 @@ public final class ProposalStory {
         draft.say(record);
       }
       case GovernorEvent.Own e -> draft.say(record);
-      case GovernorEvent.ReadinessRecorded e -> {}
+      case GovernorEvent.ReadinessRecorded e -> attested(record, e);
       case GovernorEvent.TallyRecorded e -> {}
       case GovernorEvent.StatusRecorded e -> {}
+    }
+  }
+
+  /** Only readiness that differs is worth a sentence. */
+  private void attested(JournalRecord record, GovernorEvent.ReadinessRecorded event) {
+    if (proposal
+        .filter(p -> !Approval.matches(p.proposal().terms(), event.readiness()))
+        .isPresent()) {
+      draft.say(record);
+      draft.say(
+          codecs.name(event.voter()) + " computed another genesis than the proposal expects.",
+          record.id());
     }
   }
 

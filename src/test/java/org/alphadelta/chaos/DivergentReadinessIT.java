@@ -22,14 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DivergentReadinessIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final int VOTING_PERIOD = 1_000;
-  private static final List<String> NUMBERS =
-      List.of(
-          "--block-interval-ms", "300",
-          "--delta-min-alpha-blocks", "3",
-          "--voting-period", String.valueOf(VOTING_PERIOD),
-          "--notice", "10",
-          "--freeze", "2",
-          "--horizon", String.valueOf(2 * VOTING_PERIOD));
+  private static final List<String> NUMBERS = ProposedUpgrade.numbers(300, VOTING_PERIOD, 10);
 
   @TempDir private Path directory;
 
@@ -62,6 +55,10 @@ class DivergentReadinessIT {
         assertThat(metrics(other))
             .contains("adn_readiness_divergent{validator=\"" + odd.address() + "\"} 1.0");
         await("four attestations in the journal", () -> attestations(other) == 4);
+        List<String> explain =
+            List.of(
+                "journal", "explain", "proposal", upgrade.id(), "--home", other.home().toString());
+        assertThat(OperatorCommands.run(explain)).containsOnlyOnce("computed another genesis");
       }
     }
   }
