@@ -48,7 +48,11 @@ final class NodeChecks {
    * Honest validators refuse a proposal that is further ahead of their own clocks than the bound.
    */
   Check clock() throws InterruptedException {
-    String self = node.get("/v1/node/status").path("validator").path("address").asText();
+    JsonNode status = node.get("/v1/node/status");
+    if (isAlone(status)) {
+      return new Check("clock", Answer.OK, "there is no other validator to differ from");
+    }
+    String self = status.path("validator").path("address").asText();
     MonotonicClock elapsed = MonotonicClock.system();
     long end = elapsed.millis() + patience.toMillis();
     long seen = node.get("/network/alpha/height/latest").path("height").asLong();
@@ -70,6 +74,16 @@ final class NodeChecks {
         "found no new block of another validator in "
             + patience.toSeconds()
             + " s, expected one to compare this clock with");
+  }
+
+  /** Whether this validator is the whole committee of the Alpha that it runs. */
+  private static boolean isAlone(JsonNode status) {
+    return status
+        .path("chains")
+        .valueStream()
+        .filter(chain -> chain.path("genesis_hash").equals(status.path("pair").path("alpha")))
+        .filter(chain -> chain.path("activity").asText().equals("agreeing"))
+        .anyMatch(chain -> chain.path("committee_size").asInt() == 1);
   }
 
   private static Check compared(long aheadMillis, long height) {
