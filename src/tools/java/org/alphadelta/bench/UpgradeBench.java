@@ -83,17 +83,17 @@ final class UpgradeBench implements Callable<Integer> {
     ObjectNode json = new JsonMapper().createObjectNode();
     json.put("block_interval_millis", blockInterval);
     json.put("delta_min_alpha_blocks", BenchNetwork.GATE);
+    PrintWriter out = spec.commandLine().getOut();
     ArrayNode measured = json.putArray("upgrades");
     for (Situation situation : situations) {
       UpgradeTimes times = measure(situation, base.toAbsolutePath().resolve(situation.label()));
       times.write(measured.addObject());
-      say(times.line());
+      (output == Format.text ? out : spec.commandLine().getErr()).println(times.line());
     }
     if (output == Format.json) {
-      PrintWriter out = spec.commandLine().getOut();
       out.println(json.toPrettyString());
-      out.flush();
     }
+    out.flush();
     return 0;
   }
 
