@@ -44,6 +44,7 @@ class NamesInDocsTest {
         "docs/joining.md",
         "docs/operations/network-upgrade-governance.md",
         "docs/security/network-upgrade-security.md",
+        "docs/upgrade-promises.md",
         "docs/seeded-bugs.md",
         "docs/security-model.md"
       })

@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.alphadelta.store.CertificateStore;
+import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +26,7 @@ class UpgradeIT {
   @TempDir private Path directory;
 
   @Test
-  void aWholeCommitteeThatIsBlockedGoesOnAfterTheActivationWhenTheCauseIsGone() throws IOException {
+  void aWholeCommitteeThatIsBlockedGoesOnAfterTheActivationWhenTheCauseIsGone() throws Exception {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.start();
       long height = sole.get("/network/alpha/height/latest").body().path("height").asLong() + AHEAD;
@@ -39,12 +42,8 @@ class UpgradeIT {
           a -> a.body().toString().contains("governor.readiness-recorded"));
       assertThat(sole.get("/readyz").status()).isEqualTo(200);
 
-      Path lost = directory.resolve("lost");
-      Files.move(params, lost);
-      sole.until("/readyz", a -> a.status() == 503);
-      assertThat(sole.get("/readyz?verbose").body().toString())
-          .contains("blocked: parameters-missing at alpha parameters");
-      sole.until("/v1/node/status", a -> a.body().path("phase").asText().equals("blocked"));
+      Path lost = Files.move(params, directory.resolve("lost"));
+      missingParametersAreReportedInStatusAndMetrics(sole);
 
       sole.until(SUCCESSION, a -> a.body().toString().contains("succession.activated"));
       sole.until("/v1/upgrades", a -> step(a.body()).equals("blocked"));
@@ -61,9 +60,37 @@ class UpgradeIT {
       JsonNode steps = sole.get(SUCCESSION).body();
       assertThat(steps.toString()).contains("is blocked: parameters-missing", "goes on after");
 
+      oldChainsStayReadable(sole, id, height);
       sole.stop();
+      theCertificateIsVerifiedOfflineFromThePinFileAlone(sole);
       agreeWithTheSecondVerifier(sole.home(), steps);
     }
+  }
+
+  private static void missingParametersAreReportedInStatusAndMetrics(SoleValidator sole)
+      throws IOException, InterruptedException {
+    sole.until("/readyz", a -> a.status() == 503);
+    assertThat(sole.get("/readyz?verbose").body().toString())
+        .contains("blocked: parameters-missing at alpha parameters");
+    assertThat(sole.metrics()).contains("adn_upgrade_blocked 1.0");
+    sole.until("/v1/node/status", a -> a.body().path("phase").asText().equals("blocked"));
+  }
+
+  private static void oldChainsStayReadable(SoleValidator sole, String id, long height) {
+    assertThat(sole.get("/v1/proposals/" + id + "?generation=0").body().path("status").asText())
+        .isEqualTo("approved");
+    assertThat(sole.get("/network/alpha/block/" + height + "?generation=0").body().toString())
+        .contains(id);
+    assertThat(sole.get("/network/delta/block/1?generation=0").status()).isEqualTo(200);
+  }
+
+  private static void theCertificateIsVerifiedOfflineFromThePinFileAlone(SoleValidator sole) {
+    CertificateStore kept = new CertificateStore(new FileDisk(), new HomeLayout(sole.home()));
+    String file = kept.path(kept.all().getFirst()).toString();
+    String pins = sole.genesis(0).resolve("pins.json").toString();
+    assertThat(
+            SoleValidator.command("certificate", "verify", file, "--pins", pins).path("upgrades"))
+        .hasSize(1);
   }
 
   /** It verifies the certificate too, and lets nobody change a byte of it. */

@@ -1,0 +1,149 @@
+package org.alphadelta.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.app.Main;
+import org.alphadelta.cli.Typed;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One proposal at a real validator, from submission to withdrawal, by an operator's commands. */
+@NotInMainnetBuild
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class GovernanceIT {
+  private static final int VOTING_PERIOD = 100_000;
+  private static final List<String> NUMBERS = ProposedUpgrade.numbers(100, VOTING_PERIOD, 10);
+  private static final String MAPPINGS = "/network/program/credits.alpha/mapping/";
+
+  @TempDir private static Path directory;
+  private static LiveNetwork network;
+  private static LiveMember node;
+  private static String id;
+
+  @BeforeAll
+  static void propose() throws IOException {
+    network = LiveNetwork.found(directory, 1, List.of(), NUMBERS);
+    node = network.members().getFirst();
+    network.start(node);
+    ProposedUpgrade upgrade = ProposedUpgrade.submit(network, VOTING_PERIOD + 1_000, NUMBERS);
+    upgrade.awaitRebuild(node);
+    id = upgrade.id();
+  }
+
+  @AfterAll
+  static void end() {
+    network.close();
+  }
+
+  @Test
+  @Order(1)
+  void aProposalIsReadableByKeyWithAProofAgainstACertifiedBlock() throws IOException {
+    JsonNode stored = get(MAPPINGS + "network_upgrade_proposals/" + id + "?proof=true");
+    JsonNode block = get("/network/alpha/block/" + stored.path("height").asText());
+    Path answers = Files.writeString(directory.resolve("answers"), stored + "\n" + block);
+
+    assertThat(stored.path("value").path("proposal_id").asText()).isEqualTo(id);
+    adn(0, "proof", "verify", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
+    adn(3, "proof", "verify", answers, "--genesis", directory.resolve("successor/genesis.pair"));
+  }
+
+  @Test
+  @Order(2)
+  void proposalVerifyRebuildsBothGenesisBlocksBeforeAnyoneVotes() {
+    assertThat(adn(0, "proposal", "verify", id, "--home", node.home()))
+        .contains(proposal("alpha_expected_hash"), proposal("delta_expected_hash"));
+  }
+
+  @Test
+  @Order(3)
+  void preflightFindsMissingParametersAndAWrongHashLongBeforeTheHeight() throws IOException {
+    Path file = node.home().resolve("params").resolve(proposal("delta_params_hash"));
+    byte[] right = Files.readAllBytes(file);
+
+    Files.delete(file);
+    assertThat(preflight(31)).containsPattern("not.yet +delta parameters");
+    Files.writeString(file, "something else");
+    assertThat(preflight(30)).containsPattern("fails +delta parameters");
+    Files.write(file, right);
+    assertThat(preflight(0)).contains("home", "disk", "clock", "build", "genesis", "heap", "split");
+  }
+
+  @Test
+  @Order(4)
+  void theTallySaysWhatIsMissingWhoStaysAndWhatBothChainsWillTolerate() {
+    vote("no");
+
+    assertThat(adn(0, "proposal", "tally", id, "--home", node.home()))
+        .contains("needed 1, missing 1, can still pass", "tolerates none")
+        .contains("stays " + node.address() + " governor, last signed height");
+  }
+
+  @Test
+  @Order(5)
+  void abstainMayBecomeYesAndYesIsFinal() {
+    vote("abstain");
+    vote("yes");
+
+    adn(3, "proposal", "vote", id, "no", "--home", node.home(), "--yes");
+    assertThat(adn(0, "proposal", "tally", id, "--home", node.home()))
+        .contains("yes 1, no 0, abstain 0, silent 0 of 1");
+  }
+
+  @Test
+  @Order(6)
+  void submittingAndVotingAreFree() throws IOException {
+    long given = network.genesis().alpha().parameters().accounts().getFirst().balance();
+
+    assertThat(get(MAPPINGS + "account/" + node.address()).at("/value/balance").asLong())
+        .isEqualTo(given);
+  }
+
+  @Test
+  @Order(7)
+  void aProposalCanBeWithdrawnByItsProposerAndNothingStaysPreparedForIt() {
+    adn(0, "proposal", "withdraw", id, "--home", node.home(), "--yes");
+
+    ProposedUpgrade.await("withdrawal", () -> proposal("status").equals("withdrawn"));
+    ProposedUpgrade.await("end of the preparation", () -> node.upgradeStep().isEmpty());
+    assertThat(preflight(30)).containsPattern("fails +split");
+  }
+
+  private static void vote(String ballot) {
+    adn(0, "proposal", "vote", id, ballot, "--home", node.home(), "--yes");
+    ProposedUpgrade.await(
+        ballot + " in the tally",
+        () -> get("/v1/proposals/" + id + "/tally").path("governors").path(ballot).asInt() == 1);
+  }
+
+  private static String preflight(int exitCode) {
+    return adn(exitCode, "upgrade", "preflight", id, "--home", node.home());
+  }
+
+  private static String proposal(String field) {
+    return get("/v1/proposals/" + id).path(field).asText();
+  }
+
+  private static JsonNode get(String path) {
+    return node.node().get(path);
+  }
+
+  private static String adn(int exitCode, Object... words) {
+    Typed typed = new Typed();
+    int found =
+        Main.run(typed.shell(), Stream.of(words).map(String::valueOf).toArray(String[]::new));
+    assertThat(found).as("%s%s", typed.out(), typed.err()).isEqualTo(exitCode);
+    return typed.out();
+  }
+}
