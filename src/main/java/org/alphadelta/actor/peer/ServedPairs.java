@@ -89,11 +89,14 @@ final class ServedPairs {
     return search.isPresent();
   }
 
-  /** The pairs that this node dials for. */
+  /**
+   * The pairs that this node dials for. A closed one is among them until its successor runs: a
+   * blocked upgrade may need a parameter file of a peer.
+   */
   void forEachDialed(BiConsumer<GenesisPairId, Peers.Serve> action) {
     served.forEach(
         (pair, serve) -> {
-          if (serve.dial()) {
+          if (serve.dial() || current.equals(Optional.of(pair))) {
             action.accept(pair, serve);
           }
         });

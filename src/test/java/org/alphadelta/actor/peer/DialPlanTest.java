@@ -18,10 +18,12 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.SignedEndpoint;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +83,19 @@ class DialPlanTest {
       }
       dialed.addAll(due);
     }
+  }
+
+  @Test
+  void aClosedPairIsDialedForUntilItsSuccessorRuns() {
+    DialPlan plan = plan(1).plan();
+    GenesisPair old = Pairs.testnet(Actors.committee(4, 0), 1000);
+    served.search(Optional.empty());
+    served.serve(new Peers.Serve(old.id(), Scope.READ_ONLY, false, old.committee(), List.of()));
+
+    served.run(old.id());
+    assertThat(plan.due(List.of(), 0)).hasSize(1);
+    served.run(Pairs.testnet(Actors.committee(3, 0), 1000).id());
+    assertThat(plan.due(List.of(), 0)).isEmpty();
   }
 
   @Test
