@@ -36,10 +36,11 @@
     <adn.test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</adn.test.jvm>
     <adn.test.heap>-Xmx1g</adn.test.heap>
     <adn.test.log>WARN</adn.test.log>
-    <!-- Processes that run test classes; 2 where Maven's own JVM can load our classes to share them out. -->
+    <!-- Processes that run slow test classes; 2 where Maven's own JVM can load our classes to share them out. -->
     <adn.test.forks>1</adn.test.forks>
     <maven.test.skip>false</maven.test.skip>
     <adn.test.later>slow</adn.test.later>
+    <adn.test.parallel>true</adn.test.parallel>
     <!-- Quick tests end before the optimizing compiler pays; it took two fifths of their processor time. -->
     <adn.test.jit>-XX:TieredStopAtLevel=1</adn.test.jit>
     <adn.test.slow.skip>${maven.test.skip}</adn.test.slow.skip>
@@ -644,6 +645,15 @@
             <id>default-test</id>
             <configuration>
               <excludedGroups>${adn.test.later}</excludedGroups>
+              <!-- Classes side by side in one process, which loads and compiles everything once. -->
+              <forkCount>1</forkCount>
+              <properties>
+                <configurationParameters>
+                  junit.jupiter.execution.parallel.enabled = ${adn.test.parallel}
+                  junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                  junit.jupiter.execution.parallel.config.dynamic.factor = 1.5
+                </configurationParameters>
+              </properties>
               <argLine>${adn.test.jvm} ${adn.test.heap} ${adn.test.jit}</argLine>
             </configuration>
           </execution>
@@ -860,6 +870,7 @@
       </activation>
       <properties>
         <adn.test.later/>
+        <adn.test.parallel>false</adn.test.parallel>
         <adn.test.jit/>
         <adn.test.slow.skip>true</adn.test.slow.skip>
       </properties>

@@ -10,7 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("reads the log of the process")
 class AcceptPauseTest {
   private final ActorTestKit kit = ActorTestKit.create("pause");
   private final AtomicLong open = new AtomicLong(100);

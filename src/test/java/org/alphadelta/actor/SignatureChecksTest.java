@@ -20,8 +20,10 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.wire.PeerClass;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** On the real thread, with real signatures. */
+@Isolated("measures shares of real time")
 class SignatureChecksTest {
   private final TestChains chains = new TestChains(Actors.committee(4, 0), 1000);
   private final AtomicInteger checked = new AtomicInteger();

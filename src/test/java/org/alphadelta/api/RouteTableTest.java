@@ -14,9 +14,11 @@ import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.NodeEvents;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Isolated("reads the log of the process")
 class RouteTableTest {
   private final List<Operation> operations =
       RestServer.endpoints(new FakeNode(), NodeEvents.codecs());

@@ -18,6 +18,7 @@ import org.alphadelta.crypto.QuickKeys;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.HomeLock;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Homes, keys, configuration, version: what is printed, and the exit code of every mistake. */
+@Tag("slow")
 class HomeCommandsTest {
   /** A home with keys, made once: what a passphrase goes through is slow on purpose. */
   @TempDir static Path template;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class KeyFileTest {
   private static final KeyPair PAIR = KeyPair.ofSeed(Bytes.ofHex("07".repeat(32)));
   private static final Passphrase PASSPHRASE = Passphrase.of("richtig pferd \u2013 batterie");
@@ -81,7 +82,6 @@ class KeyFileTest {
 
   /** One wrong passphrase in 256 leaves a valid padding: it must not be called anything else. */
   @Test
-  @Tag("slow")
   void everyWrongPassphraseIsNamedAsSuchWhateverThePaddingSays() throws Exception {
     byte[] content = Pkcs8Encryption.encrypt(Pkcs8Encryption.plain(PAIR), PASSPHRASE, 1, RANDOM);
     Path file = directory.resolve("quick.key");
@@ -94,7 +94,6 @@ class KeyFileTest {
   }
 
   @Test
-  @Tag("slow")
   void everyFlippedBitIsARefusalOrTheSameKey() throws Exception {
     String header = "Ed25519 public key: " + PAIR.publicKey().hex() + "\n";
     byte[] content = Pkcs8Encryption.encrypt(Pkcs8Encryption.plain(PAIR), PASSPHRASE, 1, RANDOM);
@@ -114,7 +113,6 @@ class KeyFileTest {
   }
 
   @Test
-  @Tag("slow")
   void everyChangedCharacterIsARefusalOrTheSameKey() throws Exception {
     byte[] content = Pkcs8Encryption.encrypt(Pkcs8Encryption.plain(PAIR), PASSPHRASE, 1, RANDOM);
     String text =

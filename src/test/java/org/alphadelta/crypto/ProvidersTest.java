@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.net.URI;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * Outside TLS every signature is BouncyCastle's and every hash the JDK's, and neither is chosen by
  * a provider's order.
  */
+@ArchTag("slow")
 @AnalyzeClasses(locations = ArchitectureTest.Built.class)
 @Tag("slow")
 class ProvidersTest {

@@ -30,6 +30,7 @@ import org.alphadelta.core.Role;
 import org.alphadelta.core.Sha256;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The same parameters give the same bytes in every locale and time zone: those of the file {@code
  * golden/genesis.hex}.
  */
+@Isolated("sets locale and time zone of the process")
 class GoldenGenesisTest {
   private static final int OLDEST_JDK = 21;
 

@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Directories, scripts, ports and command lines of a run. */
+@Isolated("looks for free ports")
 class FilesOfARunTest {
   private static final LocalDateTime NOON = LocalDateTime.of(2026, 1, 2, 12, 0, 5);
 
