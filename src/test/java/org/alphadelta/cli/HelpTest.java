@@ -7,12 +7,14 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Help of every command; examples are parsed, not run. */
+@Tag("slow")
 class HelpTest {
   static Stream<String> commands() {
     List<String> names = new ArrayList<>();

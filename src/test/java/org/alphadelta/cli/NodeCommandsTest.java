@@ -32,6 +32,7 @@ import org.alphadelta.store.HomeLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Commands that talk to a node: what is sent, what is printed, and the exit code of every answer.
  */
+@Tag("slow")
 class NodeCommandsTest {
   private static final String ID = "5f".repeat(32);
   private static final String TOKEN = "t".repeat(40);

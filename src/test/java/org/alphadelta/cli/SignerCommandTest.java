@@ -35,12 +35,14 @@ import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.HomeLock;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a home has signed, and the watermark that only rises. */
+@Tag("slow")
 class SignerCommandTest {
   private static final KeyPair KEY = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH]));
   private static final Hash VALUE = Sha256.plain(Bytes.utf8("value"));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class LevelFilesTest {
   private static final LevelFiles.Report SOUND = new LevelFiles.Report(List.of(), List.of());
   private static final long SEED = 11;
@@ -69,7 +70,6 @@ class LevelFilesTest {
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  @Tag("slow")
   void saysTheByteOfAChangedBitInTheLog(LevelEngine engine) throws IOException {
     write(engine, directory, 0, 50);
     Path log = names(".log").get(0);
@@ -89,7 +89,6 @@ class LevelFilesTest {
   /** In a block the byte itself; in the footer, which has no checksum, where it begins or ends. */
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  @Tag("slow")
   void saysTheByteOfAChangedBitInATable(LevelEngine engine) throws IOException {
     write(engine, directory, 0, 300);
     write(engine, directory, 300, 330);
@@ -268,7 +267,6 @@ class LevelFilesTest {
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  @Tag("slow")
   void neverCallsDamageWhatAKilledWriterLeaves(LevelEngine engine) throws Exception {
     Random random = new Random(SEED);
     for (int round = 0; round < 12; round++) {

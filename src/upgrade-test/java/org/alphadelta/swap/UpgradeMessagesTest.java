@@ -13,10 +13,12 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.serial.MessageCodec;
 import org.alphadelta.serial.MessageCodecContract;
 import org.alphadelta.swap.proto.UpgradeRecovered;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class UpgradeMessagesTest extends MessageCodecContract {
   UpgradeMessagesTest() {
     super(UpgradeMessages.ALL, UpgradeProtocol.Command.class, UpgradeProtocol.Notification.class);

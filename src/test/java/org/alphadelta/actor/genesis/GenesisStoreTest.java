@@ -53,6 +53,7 @@ import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.StateMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A genesis store that holds one pair of five governors and one public validator, among peers that
  * lie.
  */
+@Tag("slow")
 class GenesisStoreTest {
   private static final GenesisPair HELD = Pairs.ofChunks(Actors.committee(5, 1), 1000);
   private static final GenesisPair OTHER = Pairs.ofChunks(Actors.committee(5, 1), 999);
