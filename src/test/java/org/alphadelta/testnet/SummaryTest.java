@@ -60,7 +60,7 @@ class SummaryTest {
   @Test
   void theTableHasARowPerNodeAlsoForOneThatDidNotAnswer() {
     Participant silent =
-        Participant.of(
+        new Participant(
             "v6",
             NetworkId.TESTNET,
             Optional.empty(),
@@ -87,7 +87,7 @@ class SummaryTest {
   }
 
   private static Participant v1() {
-    return Participant.of(
+    return new Participant(
         "v1",
         NetworkId.TESTNET,
         Optional.of(Ballot.YES),
