@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.wire.AddressBlock;
+import org.alphadelta.actor.peer.AddressRange;
 
 /**
  * Chooses the client that has to leave when a newcomer finds no free connection. A newcomer always
@@ -33,7 +33,7 @@ record ConnectionPlaces(int total, int perAddress) {
    * @param isTrusted whether its client has shown the token; it leaves after all others
    * @param sinceNanos when the activity began, on a monotonic clock
    */
-  record Place(AddressBlock from, boolean isTrusted, Activity activity, long sinceNanos) {
+  record Place(AddressRange from, boolean isTrusted, Activity activity, long sinceNanos) {
     Place now(Activity next, long nanos) {
       return new Place(from, isTrusted, next, nanos);
     }
@@ -53,8 +53,8 @@ record ConnectionPlaces(int total, int perAddress) {
   }
 
   /** The connection that a newcomer replaces; empty while there is room. */
-  <C> Optional<C> leaver(Map<C, Place> taken, AddressBlock newcomer) {
-    Map<AddressBlock, Integer> counts = new HashMap<>();
+  <C> Optional<C> leaver(Map<C, Place> taken, AddressRange newcomer) {
+    Map<AddressRange, Integer> counts = new HashMap<>();
     taken.values().forEach(place -> counts.merge(place.from(), 1, Integer::sum));
     if (counts.getOrDefault(newcomer, 0) >= perAddress) {
       return first(taken, newcomer);
@@ -75,7 +75,7 @@ record ConnectionPlaces(int total, int perAddress) {
         .map(Map.Entry::getKey);
   }
 
-  private static <C> Optional<C> first(Map<C, Place> taken, AddressBlock from) {
+  private static <C> Optional<C> first(Map<C, Place> taken, AddressRange from) {
     List<Map.Entry<C, Place>> candidates = new ArrayList<>(taken.entrySet());
     candidates.removeIf(entry -> !entry.getValue().from().equals(from));
     return candidates.stream().min(Map.Entry.comparingByValue(ORDER)).map(Map.Entry::getKey);

@@ -12,12 +12,21 @@ import org.alphadelta.core.MonotonicClock;
  * sends one now and then has no more time than a silent one.
  */
 final class DeadlineInput extends InputStream {
+  /** So many bytes are read for one turn. */
+  static final int TURN_BYTES = 1024;
+
+  /** What a read counts for, however little it brings. */
+  private static final int LEAST_BYTES = TURN_BYTES / 2;
+
   private final Socket socket;
   private final InputStream input;
   private final MonotonicClock clock;
+  private final HttpGateway gateway;
   private long deadline;
+  private int unpaidBytes;
 
-  DeadlineInput(Socket socket, MonotonicClock clock) throws IOException {
+  DeadlineInput(Socket socket, MonotonicClock clock, HttpGateway gateway) throws IOException {
+    this.gateway = gateway;
     this.socket = socket;
     this.input = socket.getInputStream();
     this.clock = clock;
@@ -42,11 +51,16 @@ final class DeadlineInput extends InputStream {
    */
   @Override
   public int read(byte[] target, int from, int length) throws IOException {
+    for (; unpaidBytes >= TURN_BYTES; unpaidBytes -= TURN_BYTES) {
+      gateway.awaitReading(socket.getInetAddress());
+    }
     long left = Duration.ofNanos(deadline - clock.nanos()).toMillis();
     if (left <= 0) {
       throw new SocketTimeoutException("too slow");
     }
     socket.setSoTimeout((int) Math.min(Integer.MAX_VALUE, left));
-    return input.read(target, from, length);
+    int read = input.read(target, from, length);
+    unpaidBytes += Math.max(read, LEAST_BYTES);
+    return read;
   }
 }

@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
@@ -92,7 +93,7 @@ final class HttpConnection implements Runnable {
   public void run() {
     try {
       socket.setTcpNoDelay(true);
-      DeadlineInput timed = new DeadlineInput(socket, clock);
+      DeadlineInput timed = new DeadlineInput(socket, clock, gateway);
       InputStream input = new BufferedInputStream(timed);
       boolean goesOn = true;
       while (goesOn) {
@@ -114,6 +115,7 @@ final class HttpConnection implements Runnable {
       return false;
     }
     input.reset();
+    gateway.awaitReading(socket.getInetAddress());
     timed.allow(deadlines.head());
     RequestHead head;
     RequestBody body;
@@ -156,6 +158,10 @@ final class HttpConnection implements Runnable {
       this.head = head;
       this.body = body;
       this.timed = timed;
+    }
+
+    InetAddress client() {
+      return socket.getInetAddress();
     }
 
     /** The client has shown the token. */

@@ -2,6 +2,7 @@ package org.alphadelta.api;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -27,10 +28,21 @@ final class HttpGateway {
   private static final int MOST_SERVED = 4;
   private static final int LINE_SECONDS = 10;
 
+  /** Clients from other hosts have one in so many parts of the time. */
+  static final int READING_PART = 8;
+
+  private static final int VITAL_PART = 16;
+  private static final int WORKING_PART = 4;
+
   private final RouteTable routes;
   private final Gate gate;
   private final Semaphore served = new Semaphore(MOST_SERVED, true);
   private final LargeAnswers large = new LargeAnswers(MonotonicClock.system());
+
+  // Shares of their own, so that costly questions delay neither reading nor a look at the health.
+  private final ClientTurns reading = new ClientTurns(READING_PART, MonotonicClock.system());
+  private final ClientTurns vital = new ClientTurns(VITAL_PART, MonotonicClock.system());
+  private final ClientTurns working = new ClientTurns(WORKING_PART, MonotonicClock.system());
 
   /** Admits a request, or refuses it before anything else in it is read. */
   @FunctionalInterface
@@ -41,6 +53,11 @@ final class HttpGateway {
   HttpGateway(RouteTable routes, Gate gate) {
     this.routes = routes;
     this.gate = gate;
+  }
+
+  /** Waits until a request of this client, or a kilobyte of one, may be parsed. */
+  void awaitReading(InetAddress client) throws InterruptedIOException {
+    reading.take(client).close();
   }
 
   /**
@@ -95,11 +112,14 @@ final class HttpGateway {
       }
       whole = call.withBody(exchange.body(body.maxBytes()));
     }
-    if (operation.isVital()) {
-      exchange.now(Activity.SERVED);
-      return result(operation, whole);
+    exchange.now(operation.isVital() ? Activity.SERVED : Activity.IN_LINE);
+    try (ClientTurns.Turn turn = (operation.isVital() ? vital : working).take(exchange.client())) {
+      return operation.isVital() ? result(operation, whole) : serve(operation, whole, exchange);
     }
-    exchange.now(Activity.IN_LINE);
+  }
+
+  private Answer serve(Operation operation, Call whole, HttpConnection.Exchange exchange)
+      throws InterruptedException {
     if (!served.tryAcquire(LINE_SECONDS, TimeUnit.SECONDS)) {
       return busy();
     }

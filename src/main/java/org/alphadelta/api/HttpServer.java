@@ -13,10 +13,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.alphadelta.actor.RarelySaid;
+import org.alphadelta.actor.peer.AddressRange;
 import org.alphadelta.api.ConnectionPlaces.Activity;
 import org.alphadelta.api.ConnectionPlaces.Place;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.wire.AddressBlock;
 import org.alphadelta.wire.ListenAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -150,7 +151,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private void enter(Socket client) {
-    AddressBlock from = AddressBlock.of(client.getInetAddress());
+    AddressRange from = AddressRange.of(client.getInetAddress());
     places.leaver(taken(), from).ifPresent(this::dismiss);
     HttpConnection connection =
         new HttpConnection(

@@ -30,10 +30,10 @@ record RequestHead(
       Set.of("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS", "PATCH", "CONNECT", "TRACE");
   private static final Pattern REQUEST_LINE =
       Pattern.compile("([!-~]+) ([!-~]+) HTTP/([0-9])\\.([0-9])");
+
+  /** Blanks around the value are cut afterwards: a pattern would try every way to divide them. */
   private static final Pattern FIELD =
-      Pattern.compile(
-          "([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*((?:[\t -~\u0080-\u00ff]*[!-~\u0080-\u00ff])?)[ "
-              + "\t]*");
+      Pattern.compile("([!#$%&'*+.^_`|~0-9A-Za-z-]+):([\t -~\u0080-\u00ff]*)");
 
   /** A client may write the whole URL (RFC 9112, 3.2.2). */
   private static final Pattern TARGET =
@@ -70,7 +70,7 @@ record RequestHead(
         throw malformed("a header line without the form of one", "name: value");
       }
       headers.merge(
-          field.group(1).toLowerCase(Locale.ROOT), field.group(2), (a, b) -> a + ", " + b);
+          field.group(1).toLowerCase(Locale.ROOT), field.group(2).trim(), (a, b) -> a + ", " + b);
     }
     boolean isHttp11 = !first.group(4).equals("0");
     if (headers.getOrDefault("host", isHttp11 ? "," : "").contains(",")) {

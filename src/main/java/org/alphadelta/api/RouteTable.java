@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.alphadelta.actor.RarelySaid;
 import org.alphadelta.core.MonotonicClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

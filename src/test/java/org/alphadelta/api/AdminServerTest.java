@@ -159,6 +159,13 @@ class AdminServerTest {
         .hasMessageContaining("at least 32");
   }
 
+  @Test
+  void listensOnLoopbackAlone() {
+    try (HttpServer server = new AdminServer(servers.node, LoopbackServers.TOKEN).bind(0)) {
+      assertThat(server.toString()).startsWith("127.0.0.1:");
+    }
+  }
+
   private static String vote(String ballot) {
     return "{\"proposal\":\""
         + servers.node.world.proposal.id().hex()

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.alphadelta.actor.peer.AddressRange;
 import org.alphadelta.api.ConnectionPlaces.Activity;
 import org.alphadelta.api.ConnectionPlaces.Place;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.wire.AddressBlock;
 import org.junit.jupiter.api.Test;
 
 class ConnectionPlacesTest {
-  private static final AddressBlock A = new AddressBlock(Bytes.of((byte) 1));
-  private static final AddressBlock B = new AddressBlock(Bytes.of((byte) 2));
-  private static final AddressBlock C = new AddressBlock(Bytes.of((byte) 3));
+  private static final AddressRange A = new AddressRange(Bytes.of((byte) 1));
+  private static final AddressRange B = new AddressRange(Bytes.of((byte) 2));
+  private static final AddressRange C = new AddressRange(Bytes.of((byte) 3));
 
   private final ConnectionPlaces places = new ConnectionPlaces(4, 3);
   private final Map<String, Place> taken = new LinkedHashMap<>();
@@ -76,7 +76,7 @@ class ConnectionPlacesTest {
     assertThat(standard.among(10)).isEqualTo(new ConnectionPlaces(8, 8));
   }
 
-  private void take(String name, AddressBlock from, Activity activity, long since) {
+  private void take(String name, AddressRange from, Activity activity, long since) {
     taken.put(name, new Place(from, false, activity, since));
   }
 }

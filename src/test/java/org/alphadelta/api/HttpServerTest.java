@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A port among clients that keep it waiting, over real sockets. */
@@ -31,26 +32,23 @@ class HttpServerTest {
 
   private final CompletableFuture<Answer> never = new CompletableFuture<>();
   private final List<Socket> clients = new ArrayList<>();
+  private final HttpGateway gateway =
+      new HttpGateway(
+          new RouteTable(
+              List.of(
+                  Operation.get("/livez", "", call -> done("alive")).vital(),
+                  Operation.get("/small", "", call -> done("small")),
+                  Operation.get("/large", "", call -> done("x".repeat(LARGE))),
+                  Operation.get("/never", "", call -> never),
+                  Operation.post(
+                      "/body",
+                      "",
+                      new Operation.Body(List.of("text/plain"), 100),
+                      call -> done(call.body().utf8())))),
+          authorization ->
+              authorization.filter(a -> !a.equals(TOKEN)).map(a -> Answer.ok(Json.text(a))));
   private final HttpServer server =
-      HttpServer.bind(
-          "127.0.0.1",
-          0,
-          new HttpGateway(
-              new RouteTable(
-                  List.of(
-                      Operation.get("/livez", "", call -> done("alive")).vital(),
-                      Operation.get("/small", "", call -> done("small")),
-                      Operation.get("/large", "", call -> done("x".repeat(LARGE))),
-                      Operation.get("/never", "", call -> never),
-                      Operation.post(
-                          "/body",
-                          "",
-                          new Operation.Body(List.of("text/plain"), 100),
-                          call -> done(call.body().utf8())))),
-              authorization ->
-                  authorization.filter(a -> !a.equals(TOKEN)).map(a -> Answer.ok(Json.text(a)))),
-          new ConnectionPlaces(40, 30),
-          DEADLINES);
+      HttpServer.bind("127.0.0.1", 0, gateway, new ConnectionPlaces(40, 30), DEADLINES);
 
   private static CompletableFuture<Answer> done(String text) {
     return CompletableFuture.completedFuture(Answer.of(Status.OK, "text/plain", Bytes.utf8(text)));
@@ -151,7 +149,8 @@ class HttpServerTest {
   @Test
   void saysThatItLivesWhileNothingElseIsAnswered() throws IOException {
     for (int i = 0; i < 60; i++) {
-      client("127.0.1." + (1 + i % 3), "GET /never HTTP/1.1\r\nHost: x\r\n\r\n");
+      client(
+          i % 3 == 0 ? "127.0.0.1" : "127.0.1." + i % 3, "GET /never HTTP/1.1\r\nHost: x\r\n\r\n");
     }
     await().atMost(PATIENCE).until(() -> server.connections() >= 30);
 
@@ -188,10 +187,60 @@ class HttpServerTest {
             "200 OK", "Content-Length: 5", "100 Continue", "200 OK", "abcde", "200 OK", "small");
   }
 
+  /** A slow machine takes longer still. */
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"2500, 0", "1, 1500000"})
+  void anotherHostIsReadAtThePaceOfItsShare(int requests, int bytes) throws IOException {
+    String request =
+        "HEAD /none HTTP/1.1\r\nHost: x\r\nContent-Length: "
+            + bytes
+            + "\r\n\r\n"
+            + "x".repeat(bytes);
+    Duration endless = Duration.ofMinutes(5);
+    var deadlines = new HttpConnection.Deadlines(endless, endless, endless, endless, 1);
+    try (HttpServer patient =
+        HttpServer.bind("127.0.0.1", 0, gateway, new ConnectionPlaces(8, 8), deadlines)) {
+      long begin = System.nanoTime();
+
+      all(client(patient, "127.0.1.1", request.repeat(requests) + "GET /none HTTP/1.0\r\n\r\n"));
+
+      long turns = requests + bytes / DeadlineInput.TURN_BYTES;
+      assertThat(System.nanoTime() - begin)
+          .isGreaterThan(
+              turns * ClientTurns.LEAST_NANOS * HttpGateway.READING_PART
+                  - 2 * ClientTurns.BURST_NANOS);
+    }
+  }
+
+  @Tag("slow")
+  @Test
+  void otherHostsAreAnsweredOneAtATime() throws IOException {
+    long begin = System.nanoTime();
+    client("127.0.1.1", "GET /never HTTP/1.1\r\nHost: x\r\n\r\n");
+    await().atMost(PATIENCE).until(() -> never.getNumberOfDependents() > 0);
+
+    assertThat(get("127.0.2.1", "/small")).endsWith("small");
+    assertThat(System.nanoTime() - begin).isGreaterThan(ClientTurns.LONGEST_NANOS);
+  }
+
+  @Test
+  void fewRequestsAreWorkedOnAtATime() throws IOException {
+    for (int i = 0; i < 8; i++) {
+      client("127.0.0.1", "GET /never HTTP/1.1\r\nHost: x\r\n\r\n");
+    }
+
+    await().atMost(PATIENCE).during(SHORT).until(() -> never.getNumberOfDependents() == 4);
+  }
+
   private Socket client(String from, String text) throws IOException {
+    return client(server, from, text);
+  }
+
+  private Socket client(HttpServer to, String from, String text) throws IOException {
     Socket socket = new Socket();
     socket.bind(new java.net.InetSocketAddress(from, 0));
-    socket.connect(new java.net.InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
+    socket.connect(new java.net.InetSocketAddress(InetAddress.getLoopbackAddress(), to.port()));
     socket.setSoTimeout((int) PATIENCE.toMillis());
     clients.add(socket);
     socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));

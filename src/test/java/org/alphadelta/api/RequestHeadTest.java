@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -96,6 +97,15 @@ class RequestHeadTest {
       assertThatThrownBy(() -> parse("GET / HTTP/1.1\r\nHost: x\r\n" + headers + "\r\n"))
           .isInstanceOf(ProblemException.class);
     }
+  }
+
+  /** With work in the square of its length this line takes hours. */
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aHeaderOfBlanksCostsItsLength() {
+    List<String> lines = List.of("GET / HTTP/1.0", "X:" + " ".repeat(1 << 20) + "\0");
+
+    assertThatThrownBy(() -> RequestHead.parse(lines)).isInstanceOf(ProblemException.class);
   }
 
   private static RequestHead parse(String text) throws IOException {

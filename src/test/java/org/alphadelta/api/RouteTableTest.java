@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.alphadelta.actor.RarelySaid;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.NodeEvents;
 import org.junit.jupiter.api.Test;

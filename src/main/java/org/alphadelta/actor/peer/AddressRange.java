@@ -11,7 +11,7 @@ import org.alphadelta.core.Bytes;
  * The addresses that one stranger can be expected to have: one of IPv4, a /64 of IPv6 (RFC 6177).
  * Limits of strangers count per range.
  */
-record AddressRange(Bytes prefix) {
+public record AddressRange(Bytes prefix) {
   private static final int IPV6_PREFIX_BYTES = 8;
   private static final int IPV4_NETWORK_BYTES = 3;
   private static final int IPV6_NETWORK_BYTES = 6;
@@ -21,7 +21,7 @@ record AddressRange(Bytes prefix) {
   private static final Pattern LITERAL =
       Pattern.compile(OCTET + "(\\." + OCTET + "){3}|[0-9a-fA-F:][0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
-  static AddressRange of(InetAddress address) {
+  public static AddressRange of(InetAddress address) {
     byte[] bytes = address.getAddress();
     return new AddressRange(
         Bytes.of(Arrays.copyOf(bytes, Math.min(bytes.length, IPV6_PREFIX_BYTES))));

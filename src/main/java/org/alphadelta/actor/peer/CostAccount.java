@@ -5,9 +5,9 @@ package org.alphadelta.actor.peer;
  * equally, and so do the holders of a group, so that many holders in one group get no more than one
  * holder in another.
  */
-record CostAccount(Object group, Object holder) {
+public record CostAccount(Object group, Object holder) {
   /** Addresses of a stranger, in the network that they are part of. */
-  static CostAccount of(AddressRange range) {
+  public static CostAccount of(AddressRange range) {
     return new CostAccount(range.network(), range);
   }
 

@@ -5,13 +5,14 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** What waits, by account: groups take turns, and so do the holders of each group. */
-final class GroupedQueue<T> {
+public final class GroupedQueue<T> {
   private final Map<Object, Map<Object, Deque<T>>> groups = new LinkedHashMap<>();
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return groups.isEmpty();
   }
 
@@ -27,7 +28,7 @@ final class GroupedQueue<T> {
         .orElse(0);
   }
 
-  void add(CostAccount account, T item) {
+  public void add(CostAccount account, T item) {
     groups
         .computeIfAbsent(account.group(), group -> new LinkedHashMap<>())
         .computeIfAbsent(account.holder(), holder -> new ArrayDeque<>())
@@ -35,12 +36,12 @@ final class GroupedQueue<T> {
   }
 
   /** Whose turn it is; it stays. Not to be called when nothing waits. */
-  T first() {
+  public T first() {
     return first(first(groups).getValue()).getValue().getFirst();
   }
 
   /** Takes out whose turn it is. Its group and its holder wait for their next turn. */
-  T remove() {
+  public T remove() {
     Map.Entry<Object, Map<Object, Deque<T>>> group = first(groups);
     Map.Entry<Object, Deque<T>> holder = first(group.getValue());
     T item = holder.getValue().remove();
@@ -55,6 +56,19 @@ final class GroupedQueue<T> {
     return item;
   }
 
+  /** Takes out an item that waits, before its turn. */
+  public void remove(CostAccount account, T item) {
+    Map<Object, Deque<T>> holders = Objects.requireNonNull(groups.get(account.group()));
+    Deque<T> own = Objects.requireNonNull(holders.get(account.holder()));
+    own.removeLastOccurrence(item);
+    if (own.isEmpty()) {
+      holders.remove(account.holder());
+    }
+    if (holders.isEmpty()) {
+      groups.remove(account.group());
+    }
+  }
+
   /**
    * Takes out the newest item of the holder with the most, in the group with the most; of equal
    * ones the last to come.
@@ -64,13 +78,8 @@ final class GroupedQueue<T> {
         last(groups, Comparator.comparingInt(GroupedQueue::size));
     Map.Entry<Object, Deque<T>> holder =
         last(group.getValue(), Comparator.comparingInt(Deque::size));
-    T item = holder.getValue().removeLast();
-    if (holder.getValue().isEmpty()) {
-      group.getValue().remove(holder.getKey());
-    }
-    if (group.getValue().isEmpty()) {
-      groups.remove(group.getKey());
-    }
+    T item = holder.getValue().getLast();
+    remove(new CostAccount(group.getKey(), holder.getKey()), item);
     return item;
   }
 
