@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.peer.Peers;
@@ -164,13 +165,7 @@ public final class ChainPair extends AbstractBehavior<ChainPair.Command> {
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(Command.class, this::onCommand)
-        .onSignal(
-            ChildFailed.class,
-            failed -> {
-              throw failed.getCause() instanceof RuntimeException cause
-                  ? cause
-                  : new IllegalStateException(failed.getRef() + " failed", failed.getCause());
-            })
+        .onSignal(ChildFailed.class, ChildFailures::escalate)
         .onSignal(
             PostStop.class,
             stopped -> {

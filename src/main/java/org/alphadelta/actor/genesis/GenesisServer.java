@@ -13,15 +13,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.RarelySaid;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.ParameterStore;
 import org.alphadelta.store.SnapshotFiles;
 import org.alphadelta.store.StateFiles;
@@ -70,6 +74,7 @@ final class GenesisServer extends AbstractBehavior<GenesisServer.Command> {
   private final SnapshotFiles snapshots;
   private final StateFiles state;
   private final Map<PeerConnection, Deque<Service>> services = new LinkedHashMap<>();
+  private final RarelySaid unreadable = new RarelySaid(MonotonicClock.system());
   private Offer offer = new Offer(Map.of(), List.of(), List.of());
 
   static Behavior<Command> create(NodeEnvironment environment) {
@@ -140,16 +145,19 @@ final class GenesisServer extends AbstractBehavior<GenesisServer.Command> {
           Stream.of(ask.tree())
               .map(
                   tree ->
-                      new StateMessage.OutlineResponse(tree, orEmpty(state.encodedOutline(tree))));
+                      new StateMessage.OutlineResponse(
+                          tree, orEmpty(() -> state.encodedOutline(tree))));
       case StateMessage.SnapshotRequest ask ->
           Stream.of(ask.pair())
-              .map(pair -> new StateMessage.SnapshotResponse(orEmpty(snapshots.offered(pair))));
+              .map(
+                  pair ->
+                      new StateMessage.SnapshotResponse(orEmpty(() -> snapshots.offered(pair))));
       case StateMessage.ChunkRequest ask ->
           Stream.of(ask)
               .map(
                   one ->
                       new StateMessage.ChunkResponse(
-                          one.tree(), one.part(), orEmpty(state.encodedChunk(one.part()))));
+                          one.tree(), one.part(), orEmpty(() -> state.encodedChunk(one.part()))));
       case GenesisMessage.CertificatesRequest ask ->
           Stream.of(
               GenesisMessage.Certificates.fitting(
@@ -171,19 +179,30 @@ final class GenesisServer extends AbstractBehavior<GenesisServer.Command> {
   /** The requested chunk; empty for a pair that is not held, and beyond its end. */
   private GenesisMessage.GenesisChunk chunk(GenesisMessage.GenesisChunkRequest ask) {
     Bytes content =
-        Optional.ofNullable(offer.pairs().get(ask.pair()))
-            .flatMap(genesis -> genesis.chunk(ask.chain(), ask.index()))
-            .orElse(Bytes.EMPTY);
+        orEmpty(
+            () ->
+                Optional.ofNullable(offer.pairs().get(ask.pair()))
+                    .flatMap(genesis -> genesis.chunk(ask.chain(), ask.index())));
     return new GenesisMessage.GenesisChunk(ask.pair().alpha(), ask.chain(), ask.index(), content);
   }
 
-  private static Bytes orEmpty(Optional<Bytes> content) {
-    return content.orElse(Bytes.EMPTY);
+  /** What cannot be read now is not served: no question of a peer ends this node. */
+  private Bytes orEmpty(Supplier<Optional<Bytes>> content) {
+    try {
+      return content.get().orElse(Bytes.EMPTY);
+    } catch (DiskFailure failure) {
+      if (unreadable.isDue()) {
+        getContext().getLog().warn("not served: {} (said once a minute)", failure.getMessage());
+      }
+      return Bytes.EMPTY;
+    }
   }
 
   private Bytes parameters(Cid cid) {
-    return parameters.read(cid) instanceof ParameterStore.Found found
-        ? found.content()
-        : Bytes.EMPTY;
+    return orEmpty(
+        () ->
+            parameters.read(cid) instanceof ParameterStore.Found found
+                ? Optional.of(found.content())
+                : Optional.empty());
   }
 }

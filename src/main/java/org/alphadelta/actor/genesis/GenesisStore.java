@@ -2,6 +2,7 @@ package org.alphadelta.actor.genesis;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.ChildFailed;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
@@ -141,11 +143,7 @@ public final class GenesisStore extends AbstractBehavior<GenesisStore.Command> {
     this.peers = peers;
     this.node = node;
     this.pool = new AttestationPool(environment);
-    this.fetcher =
-        context.spawn(
-            StateFetcher.create(environment),
-            "state-fetcher",
-            DispatcherSelector.fromConfig("adn-serving-dispatcher"));
+    this.fetcher = spawn(StateFetcher.create(environment), "state-fetcher");
     this.parameters =
         new ParameterFetches(
             environment,
@@ -154,11 +152,7 @@ public final class GenesisStore extends AbstractBehavior<GenesisStore.Command> {
                 StateFetcher.Fetched.class,
                 fetched -> new AccountsFetched(fetched.unusable().isEmpty())));
     this.certificates = new HeldCertificates(environment);
-    this.server =
-        context.spawn(
-            GenesisServer.create(environment),
-            "server",
-            DispatcherSelector.fromConfig("adn-serving-dispatcher"));
+    this.server = spawn(GenesisServer.create(environment), "server");
     timers.startTimerWithFixedDelay(new FetchDue(), FETCH_EVERY);
     ActorRef<Command> self = context.getSelf();
     peers.tell(
@@ -168,9 +162,19 @@ public final class GenesisStore extends AbstractBehavior<GenesisStore.Command> {
     announceCertificates();
   }
 
+  private <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
+    ActorRef<T> child =
+        getContext().spawn(behavior, name, DispatcherSelector.fromConfig("adn-serving-dispatcher"));
+    getContext().watch(child);
+    return child;
+  }
+
   @Override
   public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
+    return newReceiveBuilder()
+        .onMessage(Command.class, this::onCommand)
+        .onSignal(ChildFailed.class, ChildFailures::escalate)
+        .build();
   }
 
   private Behavior<Command> onCommand(Command command) {

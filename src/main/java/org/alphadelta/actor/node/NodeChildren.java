@@ -83,6 +83,7 @@ record NodeChildren(
             upgrade,
             keepers(node, setup, listeners.evidence()));
     node.watch(peers);
+    node.watch(assembler);
     all.evidence().values().forEach(node::watch);
     return all;
   }

@@ -439,4 +439,15 @@ class GenesisStoreTest {
     forger.isClosed(GoodbyeReason.MISBEHAVED);
     assertThat(served(HELD)).isEmpty();
   }
+
+  @Test
+  void aFileThatCannotBeReadIsNotServedAndEndsNothing() throws IOException {
+    hold(List.of());
+    served(HELD);
+    Files.delete(environment.home().genesis(HELD.id()));
+
+    Caller peer = peer("peer").says(new GenesisChunkRequest(HELD.id(), ChainKind.ALPHA, 0));
+
+    assertThat(peer.hears(GenesisChunk.class).content()).isEqualTo(Bytes.EMPTY);
+  }
 }

@@ -1,7 +1,10 @@
 package org.alphadelta.actor.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import akka.actor.ActorRef;
+import akka.actor.PoisonPill;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
@@ -10,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
@@ -24,8 +28,11 @@ import org.alphadelta.store.FileConsensusLog;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.FileSignState;
 import org.alphadelta.store.HomeLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node says, and to whom it leaves a restart, when one of its parts has failed. */
 class StopTest {
@@ -64,6 +71,33 @@ class StopTest {
   /** The guardian points the home at the chain that runs; nobody else does. */
   @Test
   void aDiskThatFailsTheGuardianItselfEndsTheNodeToo() throws IOException {
+    Node.Stop why =
+        stopOf(InterceptedDisk.of(new FileDisk(), StopTest::failAtThePointer), kit -> {});
+
+    assertThat(why.exitCode()).isEqualTo(SAFETY_STOP);
+    assertThat(why.reason()).startsWith("node: ").contains("no permission");
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"genesis-store/server", "genesis-store/state-fetcher", "certificate-assembler"})
+  void noNodeLivesOnWithoutOneOfItsParts(String part) throws IOException {
+    Node.Stop why =
+        stopOf(
+            new FileDisk(),
+            kit ->
+                kit.system()
+                    .classicSystem()
+                    .actorSelection("/system/*/node/" + part)
+                    .tell(PoisonPill.getInstance(), ActorRef.noSender()));
+
+    assertThat(why.exitCode()).isEqualTo(FAILURE);
+    assertThat(why.reason()).contains(part);
+  }
+
+  /** Why a node stops; {@code harm} is repeated until it does. */
+  private Node.Stop stopOf(Disk disk, Consumer<ActorTestKit> harm) throws IOException {
     GenesisPair pair = Pairs.testnet(Actors.committee(1, 0), 1000);
     HomeLayout home = new HomeLayout(directory);
     new ChainDirectory(new FileDisk(), home, pair.id()).ensure(pair);
@@ -71,7 +105,6 @@ class StopTest {
       new FileSignState(new FileDisk(), home, pair.id().chain(kind), SteeredNode.SELF.publicKey())
           .ensure();
     }
-    Disk disk = InterceptedDisk.of(new FileDisk(), StopTest::failAtThePointer);
     CompletableFuture<Node.Stop> stop = new CompletableFuture<>();
     ActorTestKit kit = Life.inCluster(directory);
     try {
@@ -86,12 +119,16 @@ class StopTest {
                     return Optional.of(Behaviors.ignore());
                   },
                   running -> {},
-                  stop::complete)));
-      assertThat(stop)
-          .succeedsWithin(Life.PATIENCE)
-          .satisfies(why -> assertThat(why.exitCode()).isEqualTo(SAFETY_STOP))
-          .satisfies(
-              why -> assertThat(why.reason()).startsWith("node: ").contains("no permission"));
+                  stop::complete)),
+          "node");
+      await()
+          .atMost(Life.PATIENCE)
+          .until(
+              () -> {
+                harm.accept(kit);
+                return stop.isDone();
+              });
+      return stop.join();
     } finally {
       kit.shutdownTestKit();
     }
