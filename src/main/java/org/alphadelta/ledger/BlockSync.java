@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.core.PublicKey;
 
 /**
@@ -20,6 +21,9 @@ import org.alphadelta.core.PublicKey;
  * has one answer per request. A peer that does not answer in time, or only with useless blocks, is
  * suspended, twice as long each time, and is asked only when every other claimant is suspended too.
  * So a stalling peer costs one timeout and then nothing while any other can help.
+ *
+ * <p>Strangers are as many as they like, so they have no turn while another claimant is awake, and
+ * the answer of one is not waited for then.
  *
  * @param <P> a connection; a peer that reconnects is another one
  */
@@ -81,6 +85,7 @@ public final class BlockSync<P> {
   private record Asked<P>(P peer, long untilMillis) {}
 
   private final Optional<PublicKey> self;
+  private final Predicate<P> stranger;
   private final Map<P, Standing> standings = new LinkedHashMap<>();
   private final Deque<Offer<P>> offers = new ArrayDeque<>();
   private Optional<Asked<P>> asked = Optional.empty();
@@ -92,7 +97,13 @@ public final class BlockSync<P> {
    * @param self this validator, which may leave the chain
    */
   public BlockSync(Optional<PublicKey> self, long nowMillis) {
+    this(self, peer -> false, nowMillis);
+  }
+
+  /** Among peers of which some are neither members nor pinned. */
+  public BlockSync(Optional<PublicKey> self, Predicate<P> stranger, long nowMillis) {
     this.self = self;
+    this.stranger = stranger;
     this.advancedAtMillis = nowMillis;
     this.silentUntilMillis = nowMillis;
   }
@@ -126,17 +137,22 @@ public final class BlockSync<P> {
   /** The request to send now, if any; called periodically and after each answer. */
   public Optional<Ask<P>> due(ChainHead head, long nowMillis) {
     giveUp(nowMillis);
-    if (asked.isPresent() || finished(head) || next(head).isPresent()) {
+    if (finished(head) || next(head).isPresent()) {
       return Optional.empty();
     }
     boolean patient = nowMillis - advancedAtMillis < PATIENCE_MILLIS;
-    Optional<P> chosen = choose(head.height() + (patient ? 1 : 0), nowMillis);
+    Optional<P> chosen =
+        choose(head.height() + (patient ? 1 : 0), nowMillis).filter(this::mayBeAsked);
     chosen.ifPresent(
         peer -> {
           standings.computeIfPresent(peer, (p, s) -> s.asked(turns++, head.nextHeight()));
           asked = Optional.of(new Asked<>(peer, nowMillis + ANSWER_MILLIS));
         });
     return chosen.map(peer -> new Ask<>(peer, head.nextHeight(), MAX_BLOCKS));
+  }
+
+  private boolean mayBeAsked(P peer) {
+    return asked.isEmpty() || (stranger.test(asked.get().peer()) && !stranger.test(peer));
   }
 
   private void giveUp(long nowMillis) {
@@ -151,7 +167,9 @@ public final class BlockSync<P> {
     Optional<P> awake =
         claimants.stream()
             .filter(e -> e.getValue().restsUntilMillis() <= nowMillis)
-            .min(Comparator.comparingLong(e -> e.getValue().turn()))
+            .min(
+                Comparator.comparing((Map.Entry<P, Standing> e) -> stranger.test(e.getKey()))
+                    .thenComparingLong(e -> e.getValue().turn()))
             .map(Map.Entry::getKey);
     if (awake.isPresent() || nowMillis < silentUntilMillis) {
       return awake;

@@ -21,6 +21,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SyncRule;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -95,7 +96,9 @@ public final class BlockFetcher extends AbstractBehavior<BlockFetcher.Command> {
     this.ledger = ledger;
     this.evidence = evidence;
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
-    this.sync = new BlockSync<>(environment.self(), clock.millis());
+    this.sync =
+        new BlockSync<>(
+            environment.self(), peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
     this.heights = environment.settings().heights();
     heights.stored(head.chain(), head.committee(), head.height());
   }

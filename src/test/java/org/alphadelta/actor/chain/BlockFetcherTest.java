@@ -27,6 +27,7 @@ import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.LevelBlockStore;
 import org.alphadelta.store.Retention;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
 import org.alphadelta.wire.PeerMessage.ChainStatus;
@@ -85,7 +86,11 @@ class BlockFetcherTest {
 
   /** Connects, and claims a height. */
   private Caller peer(String name, long height) {
-    return new Caller(life, name, event -> fetcher.tell(new BlockFetcher.Event(event)))
+    return peer(name, PeerClass.STRANGER, height);
+  }
+
+  private Caller peer(String name, PeerClass peerClass, long height) {
+    return new Caller(life, name, peerClass, event -> fetcher.tell(new BlockFetcher.Event(event)))
         .connects()
         .says(new ChainStatus(ChainKind.ALPHA, height, chains.alpha.hash()));
   }
@@ -161,6 +166,21 @@ class BlockFetcherTest {
     life.time.timePasses(Duration.ofSeconds(1));
     honest.hears(BlocksRequest.class);
     honest.says(answer(block(1), block(2), block(3), block(4)));
+    reaches(4);
+  }
+
+  @Test
+  void strangersThatClaimHeightsCostNoTimeWhileAMemberCanHelp() {
+    for (int i = 0; i < 20; i++) {
+      peer("silent " + i, Long.MAX_VALUE);
+    }
+    Caller member = peer("member", PeerClass.MEMBER, 4);
+
+    member.hears(BlocksRequest.class);
+    member.says(answer(block(1), block(2)));
+    member.hears(BlocksRequest.class);
+    member.says(answer(block(3), block(4)));
+
     reaches(4);
   }
 }
