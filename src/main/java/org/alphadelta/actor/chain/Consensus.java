@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -31,6 +32,7 @@ import org.alphadelta.core.Committee;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -88,6 +90,9 @@ public final class Consensus extends AbstractBehavior<Consensus.Command> {
 
   /** The ledger that validates and stores blocks, and the mempool that supplies candidates. */
   record Blocks(ActorRef<ChainLedger.Command> ledger, ActorRef<Mempool.Command> mempool) {}
+
+  /** Strangers that see votes, the first to come: listening costs them nothing. */
+  static final int MOST_OBSERVERS = 8;
 
   private final ChainKind kind;
   private final Engine engine;
@@ -229,7 +234,7 @@ public final class Consensus extends AbstractBehavior<Consensus.Command> {
 
   private void perform(Effect effect) {
     switch (effect) {
-      case Effect.Broadcast broadcast -> send(connections.values(), broadcast.message());
+      case Effect.Broadcast broadcast -> broadcast(broadcast.message());
       case Effect.Send send ->
           Optional.ofNullable(connections.get(send.to().name()))
               .ifPresent(s -> send(List.of(s), send.message()));
@@ -273,6 +278,22 @@ public final class Consensus extends AbstractBehavior<Consensus.Command> {
             s ->
                 s.peer()
                     .tell(new Peer.Close(GoodbyeReason.MISBEHAVED, refused.reason().sentence())));
+  }
+
+  /**
+   * Whoever is no member sees what is signed, without blocks: it fetches them when they are final.
+   */
+  private void broadcast(ConsensusMessage message) {
+    send(of(PeerClass.MEMBER).toList(), message);
+    send(
+        Stream.concat(of(PeerClass.PINNED), of(PeerClass.STRANGER).limit(MOST_OBSERVERS)).toList(),
+        message instanceof ConsensusMessage.ProposalMessage whole
+            ? new ConsensusMessage.ProposalMessage(whole.proposal(), Optional.empty())
+            : message);
+  }
+
+  private Stream<PeerConnection> of(PeerClass peerClass) {
+    return connections.values().stream().filter(peer -> peer.peerClass() == peerClass);
   }
 
   /** A block may wait for every peer that reads slowly, but only once in memory. */

@@ -120,7 +120,7 @@ final class AddressBook {
     return learned;
   }
 
-  private boolean isPreferred(PublicKey validator) {
+  boolean isPreferred(PublicKey validator) {
     return environment.pins().governors().contains(validator) || served.isMember(validator);
   }
 

@@ -2,6 +2,7 @@ package org.alphadelta.actor.peer;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -9,11 +10,13 @@ import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
  * Passes addresses of nodes from peer to peer: each is checked, kept in the {@link AddressBook} and
- * told to the others once. Time comes in as an argument.
+ * told to the others once. What a stranger tells of other strangers is told to newcomers only: keys
+ * cost nothing, and every node would send each address to every peer. Time comes in as an argument.
  */
 final class AddressGossip {
   /** A peer's message with what is news in it, whose signatures were checked. */
@@ -36,7 +39,7 @@ final class AddressGossip {
     PeerConnection from = message.connection();
     List<SignedEndpoint> news =
         message.message() instanceof GenesisMessage.Endpoints told
-            ? book.news(told.endpoints(), from.nodeKey(), nowMillis)
+            ? book.news(told.endpoints(), teller(from), nowMillis)
             : List.of();
     if (news.isEmpty()) {
       message.done();
@@ -54,7 +57,12 @@ final class AddressGossip {
   void checked(Checked checked, List<PeerConnection> connections, long nowMillis) {
     PeerConnection from = checked.message().connection();
     List<SignedEndpoint> learned =
-        book.learn(checked.endpoints().valid(), from.nodeKey(), nowMillis);
+        book.learn(checked.endpoints().valid(), teller(from), nowMillis).stream()
+            .filter(
+                told ->
+                    from.peerClass() != PeerClass.STRANGER
+                        || book.isPreferred(told.endpoint().validator()))
+            .toList();
     if (!learned.isEmpty()) {
       tell(connections.stream().filter(c -> !c.equals(from)).toList(), learned);
     }
@@ -62,6 +70,14 @@ final class AddressGossip {
       from.peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, "a forged address"));
     }
     checked.message().done();
+  }
+
+  /** A stranger has a new key whenever it likes, but not a new address. */
+  private static Object teller(PeerConnection from) {
+    Optional<AddressRange> range = from.standing().range();
+    return from.peerClass() == PeerClass.STRANGER && range.isPresent()
+        ? range.get()
+        : from.nodeKey();
   }
 
   /** Tells this validator's own addresses again when it is time. */

@@ -6,12 +6,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.PeerClass;
 
 /**
  * Writes a connection's messages: they wait in a {@link SendQueue} until the socket takes the next
  * piece.
  */
 final class FrameWriter {
+  /** A frame that waits takes some 150 bytes beside its own, and a pong has six. */
+  static final int MOST_FRAMES_OF_STRANGER = 512;
+
+  private static final int MOST_FRAMES = 8_192;
+
   private final PeerSocket.Handle socket;
   private final PeerMemory memory;
   private final OtherSide other;
@@ -29,6 +35,10 @@ final class FrameWriter {
 
   /** Queues a message; false when there is no room. {@code then} runs once the socket took it. */
   boolean send(SharedFrame frame, Runnable then) {
+    boolean stranger = other.peerClass() == PeerClass.STRANGER;
+    if (queue.size() >= (stranger ? MOST_FRAMES_OF_STRANGER : MOST_FRAMES)) {
+      return false;
+    }
     Optional<PeerMemory.Lease> room = roomFor(frame);
     room.ifPresent(leases::add);
     Runnable taken =

@@ -1,6 +1,7 @@
 package org.alphadelta.actor.peer;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +33,16 @@ final class Handshakes<C, P> {
   static final long PACE_MILLIS =
       Cost.HANDSHAKE.toMillis() * 1_000 / WorkBudget.share(PeerClass.STRANGER);
 
+  /**
+   * Handshakes that a known host may begin at once; then it has the pace of strangers for itself.
+   */
+  static final int BURST_OF_KNOWN = 128;
+
   private record Running(boolean known, long sinceMillis) {}
 
   private final GroupedQueue<C> waiting = new GroupedQueue<>();
   private final Map<P, Running> running = new LinkedHashMap<>();
+  private final Map<AddressRange, Long> paidMillis = new HashMap<>();
   private long nextMillis;
 
   Handshakes(long nowMillis) {
@@ -56,9 +63,18 @@ final class Handshakes<C, P> {
         : Optional.empty();
   }
 
-  /** Whether a known host's handshake can begin at once. */
-  boolean hasRoomForKnown() {
-    return count(true) < MOST_OF_A_KIND;
+  /**
+   * Whether a known host's handshake can begin at once, which counts against its pace: strangers
+   * may share its address.
+   */
+  boolean admitsKnown(AddressRange host, long nowMillis) {
+    paidMillis.values().removeIf(until -> until <= nowMillis);
+    long until = paidMillis.getOrDefault(host, nowMillis) + PACE_MILLIS;
+    if (count(true) >= MOST_OF_A_KIND || until - nowMillis > BURST_OF_KNOWN * PACE_MILLIS) {
+      return false;
+    }
+    paidMillis.put(host, until);
+    return true;
   }
 
   void begun(P connection, boolean known, long nowMillis) {

@@ -5,14 +5,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 
 /**
  * Routes received messages of one connection to recipients, by the table of {@link
  * org.alphadelta.wire.FrameKind}. A question whose answer may be large waits until its recipient
  * owes this peer nothing, and then until there is memory for the answer. So nobody keeps memory by
- * not taking the answers before. A message without a recipient is dropped.
+ * not taking the answers before. A message without a recipient is dropped; agreement hears members
+ * only.
  */
 final class MessageRouter {
   /** Questions that may wait for memory while the connection is read on. */
@@ -82,6 +85,10 @@ final class MessageRouter {
   }
 
   private List<Recipient<?>> to(PeerMessage message) {
+    if (message.frameKind().isFor(Destination.CONSENSUS)
+        && holder.get().peerClass() != PeerClass.MEMBER) {
+      return List.of();
+    }
     return recipients.orElse(List.of()).stream().filter(r -> r.takes(message)).toList();
   }
 

@@ -41,6 +41,11 @@ final class OtherSide {
     return connection.map(PeerConnection::peerClass).orElse(PeerClass.STRANGER);
   }
 
+  /** Whether it is a stranger that this node did not dial. */
+  boolean isUninvited() {
+    return origin.side() == Side.LISTENER && peerClass() == PeerClass.STRANGER;
+  }
+
   /** Whose account the connection uses. */
   Holder holder() {
     PeerClass current = peerClass();

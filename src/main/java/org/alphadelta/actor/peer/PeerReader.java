@@ -35,6 +35,9 @@ final class PeerReader {
     void close(GoodbyeReason reason, String text);
   }
 
+  /** Of a long frame so many bytes are paid for at a time: all strangers wait for a debt of one. */
+  private static final int INSTALMENT_BYTES = 16 * 1024;
+
   private final OtherSide other;
   private final Connection connection;
   private final PeerBudgets budgets;
@@ -45,6 +48,9 @@ final class PeerReader {
   private final IdleDetector idle = new IdleDetector();
   private Optional<ActorRef<PeerSocket.Acknowledged>> unread = Optional.empty();
   private boolean stopped;
+
+  /** An uninvited peer pays for bytes as they come, whatever becomes of them. */
+  private long unpaidBytes;
 
   /** {@code roomFound} runs on any thread; {@link #roomFound} is to be called then. */
   PeerReader(
@@ -63,6 +69,7 @@ final class PeerReader {
 
   void received(ByteString bytes, ActorRef<PeerSocket.Acknowledged> ack) {
     receiver.feed(bytes);
+    unpaidBytes += other.isUninvited() ? bytes.length() : 0;
     unread = Optional.of(ack);
     read();
   }
@@ -157,6 +164,9 @@ final class PeerReader {
     while (isReading()) {
       switch (receiver.next(other.phase())) {
         case FrameRead.NeedsMore more -> {
+          if (unpaidBytes >= INSTALMENT_BYTES) {
+            charge(0);
+          }
           if (!receiver.waits()) {
             unread.ifPresent(ack -> ack.tell(new PeerSocket.Acknowledged()));
             unread = Optional.empty();
@@ -184,11 +194,7 @@ final class PeerReader {
         memory.ifPresent(PeerMemory.Lease::release);
       }
       case Decoded.Ok<WireMessage>(PeerMessage message) -> {
-        // Answers to questions of our own cost the peer nothing but their frame.
-        charge(
-            receiver.wasAsked()
-                ? Cost.FRAME.toNanos()
-                : message.costNanos() + whole.content().length() * Cost.BYTE.toNanos());
+        charge(price(message, whole.content().length()));
         if (whole.kind().isFor(Destination.CONNECTION)) {
           connection.onControl(message);
         } else {
@@ -200,6 +206,16 @@ final class PeerReader {
     }
   }
 
+  /** An answer costs nothing but its frame, unless anybody can come and have itself asked. */
+  private long price(PeerMessage message, int bytes) {
+    if (other.isUninvited()) {
+      return message.costNanos();
+    }
+    return receiver.wasAsked()
+        ? Cost.FRAME.toNanos()
+        : message.costNanos() + bytes * Cost.BYTE.toNanos();
+  }
+
   /** Charges the peer for work; returns how long it is not to be read. Any thread may call it. */
   Duration spend(long workNanos) {
     Holder holder = other.holder();
@@ -207,7 +223,8 @@ final class PeerReader {
   }
 
   private void charge(long workNanos) {
-    Duration pause = spend(workNanos);
+    Duration pause = spend(workNanos + unpaidBytes * Cost.BYTE.toNanos());
+    unpaidBytes = 0;
     if (!pause.isZero()) {
       gate.pause();
       connection.pause(pause);

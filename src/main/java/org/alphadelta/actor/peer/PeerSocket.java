@@ -123,8 +123,11 @@ final class PeerSocket {
     return new Handle(running.first(), cut);
   }
 
-  /** What comes in, as fast as its sender has paid for its records. */
-  private static Flow<ByteString, ByteString, NotUsed> paid(
+  /**
+   * What comes in, as fast as its sender has paid for its records. It waits first and is charged
+   * then: otherwise whoever hangs up and comes again would pile up debts for all strangers.
+   */
+  static Flow<ByteString, ByteString, NotUsed> paid(
       ActorSystem<?> system, LongFunction<Duration> charge) {
     TlsRecords records = new TlsRecords();
     return Flow.of(ByteString.class)
@@ -132,10 +135,16 @@ final class PeerSocket {
         .mapAsync(
             1,
             piece -> {
-              Duration pause =
-                  piece.workNanos() > 0 ? charge.apply(piece.workNanos()) : Duration.ZERO;
-              CompletionStage<ByteString> bytes = CompletableFuture.completedFuture(piece.bytes());
-              return pause.isZero() ? bytes : Patterns.after(pause, system, () -> bytes);
+              Duration pause = piece.workNanos() > 0 ? charge.apply(0) : Duration.ZERO;
+              CompletionStage<TlsRecords.Piece> due = CompletableFuture.completedFuture(piece);
+              return pause.isZero() ? due : Patterns.after(pause, system, () -> due);
+            })
+        .map(
+            piece -> {
+              if (piece.workNanos() > 0) {
+                Duration unused = charge.apply(piece.workNanos());
+              }
+              return piece.bytes();
             });
   }
 

@@ -251,7 +251,7 @@ public final class Peers extends AbstractBehavior<Peers.Command> {
 
   private void accept(Tcp.IncomingConnection connection) {
     AddressRange range = AddressRange.of(connection.remoteAddress().getAddress());
-    if (hosts.isKnown(range) && handshakes.hasRoomForKnown()) {
+    if (hosts.isKnown(range) && handshakes.admitsKnown(range, now())) {
       begin(connection, true);
     } else {
       handshakes
@@ -278,12 +278,12 @@ public final class Peers extends AbstractBehavior<Peers.Command> {
 
   private void begin(Tcp.IncomingConnection connection, boolean known) {
     InetSocketAddress from = connection.remoteAddress();
+    AddressRange range = AddressRange.of(from.getAddress());
     ActorRef<Peer.Command> peer =
         spawn(
-            new ConnectionOrigin.Listened(
-                ListenAddress.of(from).toString(), AddressRange.of(from.getAddress())),
+            new ConnectionOrigin.Listened(ListenAddress.of(from).toString(), range),
             connection.flow(),
-            known ? MEMBERS_DISPATCHER : STRANGERS_DISPATCHER,
+            hosts.isKnown(range) ? MEMBERS_DISPATCHER : STRANGERS_DISPATCHER,
             Optional.empty());
     handshakes.begun(peer, known, now());
   }

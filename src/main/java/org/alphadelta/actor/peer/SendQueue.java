@@ -41,6 +41,11 @@ final class SendQueue {
     return true;
   }
 
+  /** How many frames wait. */
+  int size() {
+    return lanes.values().stream().mapToInt(Deque::size).sum();
+  }
+
   /** The next piece, most urgent first; empty when nothing waits. */
   Piece take() {
     ByteString bytes = ByteString.emptyByteString();

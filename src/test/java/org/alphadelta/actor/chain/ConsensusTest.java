@@ -10,6 +10,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
+import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
@@ -159,6 +161,33 @@ class ConsensusTest {
     consensus.tell(new Consensus.Settled(2));
     assertThat(standing().round()).isGreaterThanOrEqualTo(-1);
     pair.expectNoMessage(Life.SILENCE);
+  }
+
+  @Test
+  void fewStrangersSeeAProposalAndNoneItsBlock() {
+    List<Caller> strangers =
+        IntStream.rangeClosed(0, Consensus.MOST_OBSERVERS)
+            .mapToObj(
+                i ->
+                    new Caller(life, "s" + i, e -> consensus.tell(new Consensus.Event(e)))
+                        .connects())
+            .toList();
+    Block block = Pairs.chains(PAIR).alphaBlocks.getFirst().block();
+
+    consensus.tell(new Consensus.Start(1, Actors.committee(1, 0)));
+    mempool
+        .expectMessageClass(Mempool.Gather.class, Life.PATIENCE)
+        .replyTo()
+        .tell(new Mempool.Gathered(1, 0, List.of()));
+    ledger
+        .expectMessageClass(ChainLedger.Build.class, Life.PATIENCE)
+        .replyTo()
+        .tell(new ChainLedger.Built(1, 0, block.hash(), block.canonical()));
+
+    assertThat(strangers.getFirst().hears(PeerMessage.ConsensusFrame.class).message())
+        .isInstanceOfSatisfying(
+            ConsensusMessage.ProposalMessage.class, seen -> assertThat(seen.body()).isEmpty());
+    strangers.getLast().hearsNothing();
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -120,6 +121,15 @@ final class Dialer implements AutoCloseable {
     OutputStream out = socket.getOutputStream();
     out.write(bytes);
     out.flush();
+  }
+
+  /** Says nothing, not even of TLS, until the other side hangs up; fails when it does not. */
+  void awaitPlainEnd() throws IOException {
+    try {
+      plain.getInputStream().readAllBytes();
+    } catch (SocketException reset) {
+      // It has hung up, too.
+    }
   }
 
   /** Below TLS. */

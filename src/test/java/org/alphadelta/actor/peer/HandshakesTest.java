@@ -104,10 +104,21 @@ class HandshakesTest {
     for (int i = 0; i < Handshakes.MOST_OF_A_KIND; i++) {
       handshakes.begun("stranger " + i, false, now);
     }
-    assertThat(handshakes.hasRoomForKnown()).isTrue();
+    assertThat(handshakes.admitsKnown(range(1), now)).isTrue();
     for (int i = 0; i < Handshakes.MOST_OF_A_KIND; i++) {
       handshakes.begun("known " + i, true, now);
     }
-    assertThat(handshakes.hasRoomForKnown()).isFalse();
+    assertThat(handshakes.admitsKnown(range(1), now)).isFalse();
+  }
+
+  @Test
+  void aStormFromAKnownHostHasAPaceAndDelaysNoOther() {
+    for (int i = 0; i < Handshakes.BURST_OF_KNOWN; i++) {
+      assertThat(handshakes.admitsKnown(range(1), now)).isTrue();
+    }
+
+    assertThat(handshakes.admitsKnown(range(1), now)).isFalse();
+    assertThat(handshakes.admitsKnown(range(2), now)).isTrue();
+    assertThat(handshakes.admitsKnown(range(1), now + Handshakes.PACE_MILLIS)).isTrue();
   }
 }

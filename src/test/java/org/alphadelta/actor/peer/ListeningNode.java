@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Committee;
@@ -24,6 +25,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 
 /**
@@ -54,6 +56,9 @@ final class ListeningNode implements AutoCloseable {
 
   /** Gets what is for the ledger, for agreement and for the mempool. */
   final TestProbe<PeerConnection.Event> chain = kit.createTestProbe();
+
+  /** Names of the threads on which requests for blocks were read. */
+  final Map<PeerClass, String> readers = new ConcurrentHashMap<>();
 
   ListeningNode(Path home, HeapShare memory, Patience patience) {
     this.port = freePort();
@@ -92,10 +97,17 @@ final class ListeningNode implements AutoCloseable {
             false,
             MEMBERS,
             List.of(
-                Recipient.of(Destination.BLOCK_SERVER, to, event -> event),
+                Recipient.of(Destination.BLOCK_SERVER, to, this::noteReader),
                 Recipient.of(Destination.BLOCK_FETCHER, to, event -> event),
                 Recipient.of(Destination.CONSENSUS, to, event -> event),
                 Recipient.of(Destination.MEMPOOL, to, event -> event))));
+  }
+
+  private PeerConnection.Event noteReader(PeerConnection.Event event) {
+    if (event instanceof PeerConnection.Received) {
+      readers.put(event.connection().peerClass(), Thread.currentThread().getName());
+    }
+    return event;
   }
 
   private static int freePort() {

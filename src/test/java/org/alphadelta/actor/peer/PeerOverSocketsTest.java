@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
-import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
@@ -15,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
@@ -121,7 +118,7 @@ class PeerOverSocketsTest {
   @Test
   void aLargeAnswerIsTakenFromTheOneAskedOnce() throws IOException {
     ListeningNode node = node();
-    Dialer asked = stranger(node);
+    Dialer asked = member(node, 1); // a stranger would be read for many seconds
     Bytes content = Bytes.of(new byte[Limits.PARAMETERS_BYTES]);
     Cid cid = Cid.ofContent(content);
     TestProbe<PeerConnection.Event> store = node.kit.createTestProbe();
@@ -203,7 +200,8 @@ class PeerOverSocketsTest {
     liar.send(
         new GenesisMessage.Endpoints(List.of(new SignedEndpoint(one.endpoint(), two.signature()))));
     assertThat(liar.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.MISBEHAVED);
-    honest.send(new GenesisMessage.Endpoints(List.of(two)));
+    SignedEndpoint ofNoMember = endpoint(9);
+    honest.send(new GenesisMessage.Endpoints(List.of(ofNoMember, two)));
     assertThat(listener.read(GenesisMessage.Endpoints.class).endpoints()).containsExactly(two);
   }
 
@@ -370,21 +368,14 @@ class PeerOverSocketsTest {
         .isEqualTo(GoodbyeReason.PLACE_NEEDED);
     Dialer again = keep(Dialer.established("127.0.3.1", node.port, validator));
     Dialer stranger = keep(Dialer.established("127.0.1.1", node.port, Optional.empty()));
-    CountDownLatch over = new CountDownLatch(1);
-    node.kit.spawn(
-        Behaviors.setup(
-            context -> {
-              over.await();
-              return Behaviors.stopped();
-            }),
-        DispatcherSelector.fromConfig("adn-strangers-dispatcher"));
+
     stranger.send(BLOCKS);
-    again.send(new PeerMessage.Ping(1));
-    again.read(PeerMessage.Pong.class);
+    node.next(PeerConnection.Received.class);
     again.send(BLOCKS);
-    assertThat(node.next(PeerConnection.Received.class).connection().peerClass())
-        .isEqualTo(PeerClass.MEMBER);
-    over.countDown();
+    node.next(PeerConnection.Received.class);
+
+    assertThat(node.readers.get(PeerClass.STRANGER)).contains("adn-strangers-dispatcher");
+    assertThat(node.readers.get(PeerClass.MEMBER)).contains("default-dispatcher");
   }
 
   @Test
@@ -394,6 +385,7 @@ class PeerOverSocketsTest {
     for (int i = 0; i < 2 * Handshakes.MOST_OF_A_KIND; i++) {
       keep(Dialer.connected("127.0.2." + (1 + i), node.port));
     }
+    dialers.getFirst().awaitPlainEnd();
     keep(Dialer.established("127.0.4.1", node.port, Optional.empty()));
     for (int i = 0; i < 10 * Handshakes.MOST_WAITING_OF_RANGE; i++) {
       keep(Dialer.connected("127.0.1.1", node.port));

@@ -1,0 +1,134 @@
+package org.alphadelta.actor.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.stream.javadsl.Source;
+import akka.util.ByteString;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.alphadelta.consensus.ConsensusMessage;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Cid;
+import org.alphadelta.wire.Cost;
+import org.alphadelta.wire.Frames;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.PeerMessage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Strangers that look for work or memory of a node that nobody pays for, over TLS on loopback. */
+@Tag("slow")
+class UnpaidWorkTest {
+  private static final PeerMessage BLOCKS = new PeerMessage.BlocksRequest(ChainKind.ALPHA, 1, 1);
+  private static final Cid CID = Cid.ofContent(Bytes.EMPTY);
+
+  @TempDir private Path home;
+  private ListeningNode node;
+  private Dialer stranger;
+  private PeerConnection connection;
+
+  @BeforeEach
+  void connect() throws IOException {
+    Duration endless = Duration.ofMinutes(10);
+    node =
+        new ListeningNode(
+            home, new HeapShare(150L << 20, 40, 64), new ListeningNode.Patience(endless, endless));
+    stranger = dial();
+    connection = node.next(PeerConnection.Opened.class).connection();
+  }
+
+  private Dialer dial() throws IOException {
+    return Dialer.established("127.0.1.1", node.port, Optional.empty());
+  }
+
+  @AfterEach
+  void end() throws IOException {
+    stranger.close();
+    node.close();
+  }
+
+  private static PeerMessage file(int bytes) {
+    return new GenesisMessage.ParametersResponse(CID, Bytes.of(new byte[bytes]));
+  }
+
+  /**
+   * The next message is not read before so much work is paid; a slow machine takes longer still.
+   */
+  private void isReadAfter(long startNanos, long workNanos) throws IOException {
+    stranger.send(BLOCKS);
+    node.next(PeerConnection.Received.class);
+    long least = workNanos * 1_000 / WorkBudget.share(PeerClass.STRANGER);
+    assertThat(System.nanoTime() - startNanos).isGreaterThan(least - 2 * WorkBudget.BURST_NANOS);
+  }
+
+  @Test
+  void agreementHearsNoStranger() throws IOException {
+    stranger.send(
+        new PeerMessage.ConsensusFrame(ChainKind.ALPHA, new ConsensusMessage.HeightQuery(1)));
+    stranger.send(BLOCKS);
+
+    assertThat(node.next(PeerConnection.Received.class).message()).isEqualTo(BLOCKS);
+  }
+
+  @Test
+  void pongsThatNobodyReadsDoNotPileUp() throws IOException {
+    connection.send(file(Limits.PARAMETERS_BYTES)); // fills the buffers of both sockets
+    connection.send(file(Limits.PARAMETERS_BYTES));
+    String ping = Frames.encode(new PeerMessage.Ping(1)).hex();
+
+    stranger.write(Bytes.ofHex(ping.repeat(4 * FrameWriter.MOST_FRAMES_OF_STRANGER)).toArray());
+
+    node.next(PeerConnection.Closed.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whoHasItselfAskedPaysForItsAnswer(boolean malformed) throws IOException {
+    int bytes = 3 << 20;
+    connection.send(new GenesisMessage.ParametersRequest(CID));
+    stranger.read(GenesisMessage.ParametersRequest.class);
+    byte[] frame = Frames.encode(file(bytes)).toArray();
+    if (malformed) {
+      Arrays.fill(frame, 10, 20, (byte) -1);
+    }
+    long start = System.nanoTime();
+
+    stranger.write(frame);
+    if (malformed) {
+      stranger.read(PeerMessage.Goodbye.class);
+      stranger.close();
+      stranger = dial();
+    }
+
+    isReadAfter(start, bytes * Cost.BYTE.toNanos());
+  }
+
+  @Test
+  void recordsThatAreNotReadYetAddNoDebt() {
+    CompletableFuture<Long> charged = new CompletableFuture<>();
+
+    Source.single(ByteString.fromArray(new byte[1_000]))
+        .via(
+            PeerSocket.paid(
+                node.kit.system(),
+                work -> {
+                  charged.complete(work);
+                  return Duration.ofHours(1);
+                }))
+        .run(node.kit.system());
+
+    assertThat(charged).succeedsWithin(ListeningNode.PATIENCE).isEqualTo(0L);
+  }
+}
