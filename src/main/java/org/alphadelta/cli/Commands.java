@@ -68,19 +68,25 @@ public final class Commands {
   }
 
   private static CommandLine configured(CommandLine root, Shell shell) {
-    Failures failures = new Failures();
-    converters(root);
-    root.setOut(shell.out())
+    strict(root)
+        .setOut(shell.out())
         .setErr(shell.err())
-        .setExpandAtFiles(false) // an argument that begins with @ is no file to read more from
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setUsageHelpAutoWidth(false)
         .setUsageHelpWidth(100)
         .setColorScheme(CommandLine.Help.defaultColorScheme(shell.colours() ? Ansi.ON : Ansi.OFF))
-        .setParameterExceptionHandler(failures)
-        .setExecutionExceptionHandler(failures);
+        .setExecutionExceptionHandler(new Failures());
     HelpSections.arrange(root);
     return root;
+  }
+
+  /**
+   * How every command reads its arguments: ASCII digits, no {@code @file}, a mistake in one visible
+   * line.
+   */
+  public static CommandLine strict(CommandLine root) {
+    converters(root);
+    return root.setExpandAtFiles(false).setParameterExceptionHandler(new Failures());
   }
 
   private static void converters(CommandLine root) {

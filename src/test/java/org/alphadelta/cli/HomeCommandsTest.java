@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -317,6 +318,16 @@ class HomeCommandsTest {
     refused(cli.run("statsu"), 2, "statsu");
     refused(cli.run("keys", "shwo"), 2, "shwo");
     refused(cli.run("keys"), 2, "Missing required subcommand");
+  }
+
+  @Test
+  void theTokenIsForItsOwnerAlone(@TempDir Path run) throws Exception {
+    Path file = run.resolve("admin.json");
+
+    AdminFile.write(file, 1, "token", URI.create("http://127.0.0.1:1"));
+
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+        .isEqualTo("rw-------");
   }
 
   private Path home() throws IOException {

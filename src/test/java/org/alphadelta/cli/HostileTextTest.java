@@ -162,6 +162,33 @@ class HostileTextTest {
     }
   }
 
+  @Test
+  void aLineOfALongListCannot() throws Exception {
+    Typed typed = new Typed();
+
+    new AdnCommand(typed.shell()) {
+      @Override
+      protected int run() {
+        return printLine(HOSTILE) ? 0 : 1;
+      }
+    }.call();
+
+    assertThat(typed.out().lines()).containsExactly(Printable.line(HOSTILE));
+  }
+
+  @Test
+  void anArgumentNamesNoFileWithMoreOfThem() throws IOException {
+    Path more = Files.writeString(directory.resolve("more"), "--help");
+
+    assertThat(new Cli().run("status", "@" + more).exitCode()).isEqualTo(ExitCodes.USAGE);
+  }
+
+  @Test
+  void digitsOfOtherScriptsAreNoNumber() {
+    assertThat(new Cli().run("genesis", "create", "--generation", "\u0664").err())
+        .contains("expected a whole number");
+  }
+
   private static Cli.Outcome run(FakeNode node, String command, String format) {
     return new Cli().run(words(command + " -o " + format + " --node", node.url()));
   }

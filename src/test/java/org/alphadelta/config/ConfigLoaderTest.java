@@ -281,6 +281,14 @@ class ConfigLoaderTest {
     }
   }
 
+  @Test
+  void namesASubstitution() throws Exception {
+    assertThat(mistakes("adn.network = ${HOME}", Map.of(), Map.of()))
+        .singleElement()
+        .asString()
+        .contains("found a substitution ${...}, expected plain values");
+  }
+
   private NodeConfig load(String text) throws Exception {
     write(text);
     return ConfigLoader.load(home, Map.of(), Map.of(), List.of());

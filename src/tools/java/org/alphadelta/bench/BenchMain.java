@@ -1,5 +1,6 @@
 package org.alphadelta.bench;
 
+import org.alphadelta.cli.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -26,7 +27,7 @@ public final class BenchMain {
 
   /** What cannot be measured is said in one line; exit code 1. */
   static CommandLine commandLine() {
-    return new CommandLine(new BenchMain())
+    return Commands.strict(new CommandLine(new BenchMain()))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionExceptionHandler(
             (failure, command, parsed) -> {

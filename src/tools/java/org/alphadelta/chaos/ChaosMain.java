@@ -1,5 +1,6 @@
 package org.alphadelta.chaos;
 
+import org.alphadelta.cli.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -27,6 +28,6 @@ public final class ChaosMain {
   }
 
   static CommandLine commandLine() {
-    return new CommandLine(new ChaosMain());
+    return Commands.strict(new CommandLine(new ChaosMain()));
   }
 }
