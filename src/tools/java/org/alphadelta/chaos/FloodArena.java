@@ -111,6 +111,8 @@ final class FloodArena {
       case IDLE_PLACES -> FloodConnections.idlePlaces();
       case HANDSHAKE_STORM -> FloodConnections.handshakes(accounts.getFirst());
       case BYTE_AT_A_TIME -> FloodConnections.byteAtATime();
+      case TINY_RECORDS -> FloodConnections.tinyRecords();
+      case REST_REQUESTS -> FloodConnections.requests();
       case RECONNECT_STORM -> FloodConnections.reconnecting();
       case SLOW_REST -> FloodConnections.slowRequests(LiveMember::restPort);
       case SLOW_ADMIN -> FloodConnections.slowRequests(LiveMember::adminPort);

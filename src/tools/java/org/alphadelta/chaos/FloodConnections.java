@@ -1,7 +1,9 @@
 package org.alphadelta.chaos;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -22,6 +24,15 @@ final class FloodConnections {
   private static final int PIECE = 64 * 1024;
   private static final int ANSWER_MILLIS = 10_000;
   private static final long DRIP_MILLIS = 50;
+  private static final int PIPELINED = 100;
+  private static final List<String> ROUTES =
+      List.of(
+          "/readyz",
+          "/metrics",
+          "/network/genesis",
+          "/network/alpha/block/latest",
+          "/v1/journal/streams/genesis/events",
+          "/none");
 
   private FloodConnections() {}
 
@@ -116,13 +127,24 @@ final class FloodConnections {
 
   /** A frame of which a byte comes now and then. Handled: bytes, while the connection lives. */
   static FloodAttack byteAtATime() {
+    return singleBytes(1);
+  }
+
+  /** The same, several times as fast as all strangers together may. Handled: frames. */
+  static FloodAttack tinyRecords() {
+    return singleBytes(50);
+  }
+
+  private static FloodAttack singleBytes(int betweenPauses) {
     byte[] frame = FloodBatch.of(List.of(new PeerMessage.Ping(1))).next();
     return visit -> {
       try (WireClient line = visit.shake()) {
         visit.listen(line, FrameKind.PONG, 0);
         for (int i = 0; visit.goesOn(); i++) {
           line.write(new byte[] {frame[i % frame.length]});
-          visit.pause(DRIP_MILLIS);
+          if (i % betweenPauses == 0) {
+            visit.pause(DRIP_MILLIS);
+          }
         }
       }
     };
@@ -147,6 +169,24 @@ final class FloodConnections {
         while (visit.goesOn()) {
           out.write('x');
           visit.pause(DRIP_MILLIS);
+        }
+      }
+    };
+  }
+
+  /** Many requests at once, of one route after the other. Handled: answers. */
+  static FloodAttack requests() {
+    AtomicInteger turn = new AtomicInteger();
+    return visit -> {
+      String get = "GET " + ROUTES.get(Math.floorMod(turn.getAndIncrement(), ROUTES.size()));
+      try (Socket socket = visit.connect(visit.victim().restPort())) {
+        String kept = get + " HTTP/1.1\r\nHost: node\r\n\r\n";
+        socket.getOutputStream().write(ascii(kept.repeat(PIPELINED) + get + " HTTP/1.0\r\n\r\n"));
+        BufferedReader in =
+            new BufferedReader(
+                new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+          visit.handled(line.startsWith("Content-Length:") ? 1 : 0);
         }
       }
     };

@@ -42,6 +42,10 @@ enum FloodKind {
   SLOW_REST(Network.WHOLE, 80, 0, 1),
   /** The same at the admin port, without its token. */
   SLOW_ADMIN(Network.WHOLE, 32, 0, 1),
+  /** Whole requests to the public port, as fast as they are answered. Counts answers. */
+  REST_REQUESTS(Network.WHOLE, 16, 0, 20),
+  /** Frames in records of TLS with one byte each. Counts frames. */
+  TINY_RECORDS(Network.WHOLE, 4, 0, 20),
   /** Frames with altered bytes. Counts frames. */
   MUTATED_FRAMES(Network.WHOLE, 8, 0, 50),
   /** Blocks of a megabyte, of strangers and of a member. Counts proposals. */
