@@ -16,6 +16,7 @@ final class CanonicalReader {
   static final int VARINT = 0;
   static final int LENGTH_DELIMITED = 2;
   private static final int MAX_VARINT_BYTES = 10;
+  private static final int REPLACEMENT_CHARACTER = 0xFFFD;
 
   /** Ends the reading of one input; never leaves {@link Codec}. */
   static final class Refused extends RuntimeException {
@@ -108,6 +109,10 @@ final class CanonicalReader {
   String text(String type, int end) {
     int start = at;
     at = end;
+    String lenient = new String(bytes, start, end - start, StandardCharsets.UTF_8);
+    if (lenient.indexOf(REPLACEMENT_CHARACTER) < 0) {
+      return lenient; // nothing was malformed, and a strict decoder is slow to make
+    }
     try {
       return StandardCharsets.UTF_8
           .newDecoder()

@@ -1,13 +1,10 @@
 package org.alphadelta.governance;
 
-import java.util.Comparator;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 
 /** Key of a validator's vote and readiness on one proposal. */
 public record VoteKey(Hash proposal, PublicKey voter) implements Comparable<VoteKey> {
-  private static final Comparator<VoteKey> ORDER =
-      Comparator.comparing(VoteKey::proposal).thenComparing(VoteKey::voter);
 
   private static final PublicKey LOWEST = PublicKey.of(new byte[PublicKey.LENGTH]);
 
@@ -18,6 +15,7 @@ public record VoteKey(Hash proposal, PublicKey voter) implements Comparable<Vote
 
   @Override
   public int compareTo(VoteKey other) {
-    return ORDER.compare(this, other);
+    int order = proposal.compareTo(other.proposal);
+    return order != 0 ? order : voter.compareTo(other.voter);
   }
 }

@@ -5,8 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.RecordComponent;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
@@ -20,6 +24,12 @@ import org.alphadelta.core.Signature;
  */
 public final class EventJson {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+  /** Reflection is asked once for each type, not for each of a million events. */
+  private static final Map<Class<?>, Map<String, RecordComponent>> COMPONENTS =
+      new ConcurrentHashMap<>();
+
+  private static final Map<Class<?>, Boolean> IS_OF_A_FAMILY = new ConcurrentHashMap<>();
 
   private EventJson() {}
 
@@ -48,15 +58,22 @@ public final class EventJson {
   private static ObjectNode object(Record value) {
     ObjectNode object = JSON.objectNode();
     Class<?> type = value.getClass();
-    for (Class<?> family : type.getInterfaces()) {
-      if (family.isSealed()) {
-        object.put("type", type.getSimpleName());
-      }
+    if (IS_OF_A_FAMILY.computeIfAbsent(
+        type, member -> Stream.of(member.getInterfaces()).anyMatch(Class::isSealed))) {
+      object.put("type", type.getSimpleName());
     }
-    for (RecordComponent component : type.getRecordComponents()) {
-      object.set(snake(component.getName()), of(component(value, component)));
-    }
+    COMPONENTS
+        .computeIfAbsent(type, EventJson::components)
+        .forEach((name, component) -> object.set(name, of(component(value, component))));
     return object;
+  }
+
+  private static Map<String, RecordComponent> components(Class<?> type) {
+    Map<String, RecordComponent> byName = new LinkedHashMap<>();
+    for (RecordComponent component : type.getRecordComponents()) {
+      byName.put(snake(component.getName()), component);
+    }
+    return byName;
   }
 
   private static Object component(Record value, RecordComponent component) {

@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Canonical;
 import org.alphadelta.core.Codec;
@@ -55,12 +54,12 @@ public record JournalRecord(
           Field.optional(9, "cause", FieldType.message(EventId.CODEC), JournalRecord::cause),
           JournalRecord::new);
 
-  private static final Pattern STREAM = Pattern.compile("[a-z0-9][a-z0-9._-]{0,99}");
-  private static final Pattern MANIFEST =
-      Pattern.compile("[a-z][a-z0-9.-]{0,79}\\.[1-9][0-9]{0,3}");
+  private static final NamePattern STREAM = new NamePattern("[a-z0-9][a-z0-9._-]{0,99}");
+  private static final NamePattern MANIFEST =
+      new NamePattern("[a-z][a-z0-9.-]{0,79}\\.[1-9][0-9]{0,3}");
 
   public JournalRecord {
-    if (!STREAM.matcher(stream).matches() || sequence < 1 || timeMillis < 0) {
+    if (!STREAM.matches(stream) || sequence < 1 || timeMillis < 0) {
       throw new IllegalArgumentException(
           "a record has a stream, a sequence from 1 and a time, found '"
               + stream
@@ -69,7 +68,7 @@ public record JournalRecord(
               + ", "
               + timeMillis);
     }
-    if (!MANIFEST.matcher(manifest).matches() || payload.length() > MAX_PAYLOAD) {
+    if (!MANIFEST.matches(manifest) || payload.length() > MAX_PAYLOAD) {
       throw new IllegalArgumentException(
           "a record has a manifest 'name.version' and at most "
               + MAX_PAYLOAD
@@ -117,7 +116,7 @@ public record JournalRecord(
 
   /** Whether a text is a valid manifest: lower-case words and dots, ended by a version. */
   static boolean isManifest(String text) {
-    return MANIFEST.matcher(text).matches();
+    return MANIFEST.matches(text);
   }
 
   /** The link over these contents; correlation and cause are left out where there is neither. */

@@ -1,0 +1,31 @@
+package org.alphadelta.journal;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/**
+ * A pattern that remembers names that matched: a million records have a few dozen names, and
+ * matching costs more than decoding a record. Any thread may use it.
+ */
+final class NamePattern {
+  private static final int MOST_REMEMBERED = 256;
+
+  private final Pattern pattern;
+  private final Set<String> matched = ConcurrentHashMap.newKeySet();
+
+  NamePattern(String expression) {
+    this.pattern = Pattern.compile(expression);
+  }
+
+  boolean matches(String name) {
+    if (matched.contains(name)) {
+      return true;
+    }
+    boolean matches = pattern.matcher(name).matches();
+    if (matches && matched.size() < MOST_REMEMBERED) {
+      matched.add(name);
+    }
+    return matches;
+  }
+}
