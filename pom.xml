@@ -143,6 +143,11 @@
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence_${scala.binary}</artifactId>
+      <version>${akka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-persistence-typed_${scala.binary}</artifactId>
       <version>${akka.version}</version>
     </dependency>

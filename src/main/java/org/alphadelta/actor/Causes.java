@@ -10,7 +10,7 @@ import org.alphadelta.journal.JournalRecord;
  * its stream: a new record names it as its cause. Any thread may use it.
  */
 public final class Causes {
-  private static final int MAX_SUBJECTS = 1_024;
+  public static final int MAX_SUBJECTS = 1_024;
 
   private final BoundedMap<Hash, Latest> newest = new BoundedMap<>(MAX_SUBJECTS);
 

@@ -10,6 +10,7 @@ import akka.persistence.typed.javadsl.SignalHandler;
 import java.util.List;
 import java.util.function.Consumer;
 import org.alphadelta.core.Canonical;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Linked;
 
 /**
@@ -77,12 +78,16 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     return this::after;
   }
 
-  /** A new event is not durable yet when it comes here. */
   private Journaled<E, S> after(Journaled<E, S> journal, Linked<E> linked) {
-    if (!isRecovered) {
-      journaling.causes().add(linked.record());
-    }
+    applied(linked.record());
     return journal.after(linked);
+  }
+
+  /** Sees each record that goes into the state; a new one is not durable yet. */
+  protected void applied(JournalRecord record) {
+    if (!isRecovered) {
+      journaling.causes().add(record);
+    }
   }
 
   @Override

@@ -13,10 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.alphadelta.actor.governance.GovernorJournal;
 import org.alphadelta.actor.node.ClusterTls;
 import org.alphadelta.actor.peer.HeapShare;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PeerAddress;
 import org.alphadelta.consensus.Timeouts;
@@ -88,6 +90,8 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   ActorSystemSetup akka(NodeTls tls, NodeStorage storage) {
     Map<String, Object> values = new LinkedHashMap<>(storage.journal());
     values.put("akka.persistence.snapshot-store.local.dir", storage.home().snapshots().toString());
+    values.put(
+        GovernorJournal.SNAPSHOT_EVENTS, config.settings().get(ConfigKeys.JOURNAL_SNAPSHOT_EVENTS));
     values.put("akka.remote.artery.canonical.port", config.clusterPort());
     Config akka =
         ConfigFactory.parseMap(values)

@@ -171,6 +171,13 @@ public final class ConfigKeys {
           "true: LevelDB's native library. false: its port to Java, for machines without one"
               + " (arm64).");
 
+  public static final Setting<Integer> JOURNAL_SNAPSHOT_EVENTS =
+      Setting.of(
+          "adn.journal.snapshot-events",
+          "10000",
+          ValueFormat.integer(0, Integer.MAX_VALUE),
+          "After so many events of stream governor the node writes a snapshot of its state, and a start replays only what follows; 0 writes none.");
+
   /** All keys. */
   public static final List<Setting<?>> ALL =
       List.of(
@@ -204,7 +211,8 @@ public final class ConfigKeys {
           KEPT_BLOCKS,
           SNAPSHOT_HEIGHTS,
           DISK_WARN,
-          JOURNAL_NATIVE);
+          JOURNAL_NATIVE,
+          JOURNAL_SNAPSHOT_EVENTS);
 
   private ConfigKeys() {}
 

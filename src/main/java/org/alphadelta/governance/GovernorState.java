@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.GenesisPairId;
@@ -74,6 +75,16 @@ public final class GovernorState {
   /** This validator's newest decision on a proposal. */
   public Optional<VoteCast> ownVote(Hash proposal) {
     return Optional.ofNullable(votes.get(proposal));
+  }
+
+  /** Few events that lead from {@link #EMPTY} to this state; they are not its history. */
+  public Stream<GovernorEvent> compacted() {
+    return Stream.<Stream<? extends GovernorEvent>>of(
+            CompactedEvents.of(chains, pinned),
+            rebuilt.values().stream(),
+            votes.values().stream(),
+            attested.values().stream())
+        .flatMap(events -> events);
   }
 
   public GovernorDecision decide(GovernorCommand command) {

@@ -63,7 +63,7 @@ public final class JournalVerifier {
   public VerificationReport verify(
       RecordSource source, List<Finding> before, HomeLayout home, Optional<Pins> pins) {
     HomeComparison comparison = new HomeComparison(home, pins, verifier);
-    Verification all = new Verification(before, List.of(comparison));
+    Verification all = new Verification(before, List.of(comparison, new SnapshotCheck(home)));
     all.walk(source);
     comparison.end(all.fresh, all);
     all.pointer(home);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
@@ -107,13 +108,17 @@ record CheckedFile(Disk disk, Path path, int limit) {
   /** Replaces the content by {@code head} and the bytes of another file between two places. */
   void replace(Bytes head, DiskFile other, long from, long to) {
     requireRoom(head.length() + to - from);
-    int checksum = Checksum.of(Stream.concat(Stream.of(head), stream(other, from, to)).iterator());
+    replace(() -> Stream.concat(Stream.of(head), stream(other, from, to)).iterator());
+  }
+
+  /** Replaces the content by parts that are not in memory together; it asks for them twice. */
+  void replace(Supplier<Iterator<Bytes>> parts) {
+    int checksum = Checksum.of(parts.get());
     new AtomicFile(disk, path)
         .replaceBy(
             file -> {
               file.append(header(checksum));
-              file.append(head);
-              pieces(other, from, to).forEachRemaining(file::append);
+              parts.get().forEachRemaining(file::append);
             });
   }
 

@@ -3,63 +3,74 @@ package org.alphadelta.bench;
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.typed.javadsl.Effect;
-import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.actor.Journaled;
-import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.StreamStates;
-import org.alphadelta.actor.governance.Governor;
+import org.alphadelta.actor.governance.GovernorJournal;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
+import org.alphadelta.inspect.StateJson;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 
 /** Journals proposals as a governor does that observes them on its chain. */
-final class GovernorRecorder
-    extends JournaledBehavior<GovernorRecorder.Record, GovernorEvent, GovernorState> {
+final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
 
-  /** A proposal to journal from beginning to end; answered when all of it is durable. */
-  record Record(RecordedProposal proposal, ActorRef<Done> replyTo) {}
+  /** Events to journal; answered when all are durable. */
+  record Record(List<GovernorEvent> events, ActorRef<Done> replyTo) {}
 
   /** Ends when the state is complete. */
   record Recovery(CompletableFuture<Recovered> end) {}
 
-  record Recovered(int proposals, long nanos) {}
+  /** {@code records}: how many it has read for that. */
+  record Recovered(Journaled<?, ?> journal, long records, long nanos) {
+    Hash state() {
+      return StateJson.hash(journal.chain(), journal.state());
+    }
+  }
 
   private final Recovery recovery;
   private final MonotonicClock clock = MonotonicClock.system();
   private final long begin = clock.nanos();
+  private final StreamStates states;
+  private long records;
 
   static Behavior<Record> create(Recovery recovery) {
-    return Behaviors.setup(context -> new GovernorRecorder(recovery));
+    return Behaviors.setup(context -> new GovernorRecorder(context, recovery, new StreamStates()));
   }
 
-  private GovernorRecorder(Recovery recovery) {
+  private GovernorRecorder(ActorContext<Record> context, Recovery recovery, StreamStates states) {
     super(
-        Governor.start(),
-        new Journaling(
-            NodeEvents.codecs(),
-            InstantSource.fixed(Instant.EPOCH),
-            position -> {},
-            new StreamStates()));
+        context,
+        new Journaling(NodeEvents.codecs(), InstantSource.system(), position -> {}, states));
     this.recovery = recovery;
+    this.states = states;
+  }
+
+  @Override
+  protected void applied(JournalRecord record) {
+    super.applied(record);
+    records++;
   }
 
   @Override
   protected void recovered(GovernorState state) {
-    int proposals = state.journaled(RecordedProposal.chain()).closures().size();
-    recovery.end().complete(new Recovered(proposals, clock.nanos() - begin));
+    Journaled<?, ?> journal = states.all().stream().findFirst().orElse(start());
+    recovery.end().complete(new Recovered(journal, records, clock.nanos() - begin));
   }
 
   @Override
   protected Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> onCommand(
       Journaled<GovernorEvent, GovernorState> journal, Record command) {
-    return persist(
-        journal, command.proposal().events(), after -> command.replyTo().tell(Done.getInstance()));
+    return persist(journal, command.events(), after -> command.replyTo().tell(Done.getInstance()));
   }
 }

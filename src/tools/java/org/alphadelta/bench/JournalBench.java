@@ -1,28 +1,23 @@
 package org.alphadelta.bench;
 
-import akka.Done;
-import akka.actor.BootstrapSetup;
-import akka.actor.setup.ActorSystemSetup;
-import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
-import com.typesafe.config.ConfigFactory;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.inspect.JournalRepair;
-import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.serial.AdnSerialization;
-import org.alphadelta.serial.MessageCodecs;
+import org.alphadelta.store.AtomicFile;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.LevelEngine;
 import org.iq80.leveldb.DB;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -31,7 +26,7 @@ import picocli.CommandLine.Spec;
 /**
  * {@code adn bench journal}: writes proposals and votes as a governor's journal, with a node's own
  * settings. Then reads its entries with LevelDB alone, checks its files as a start does, and
- * recovers the governor's state in a new actor system.
+ * recovers the governor's state in a new actor system: from all events, and from a snapshot.
  */
 @Command(
     name = "journal",
@@ -40,11 +35,14 @@ import picocli.CommandLine.Spec;
             + " fast LevelDB alone reads it.",
     mixinStandardHelpOptions = true)
 final class JournalBench implements Callable<Integer> {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
   private static final double NANOS = 1e9;
 
   /** What a process recovers before it is measured, so that its code is compiled. */
   private static final int WARM_UP = 200;
+
+  /** As a node has it by default. */
+  private static final int SNAPSHOT_EVENTS = 10_000;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -58,57 +56,81 @@ final class JournalBench implements Callable<Integer> {
       description = "text or json (default: text).")
   private OutputFormat format = OutputFormat.TEXT;
 
+  @Option(
+      names = "--keep",
+      paramLabel = "DIR",
+      description = "Leave the journal in this new folder, as a home for 'adn journal'.")
+  private Optional<Path> keep = Optional.empty();
+
   private final MonotonicClock clock = MonotonicClock.system();
+
+  /** {@code state}: its hash. */
+  private record Recovery(double seconds, Hash state) {}
 
   @Override
   public Integer call() throws IOException {
+    if (keep.filter(Files::exists).isPresent()) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(), "--keep: found " + keep.get() + ", expected a new folder");
+    }
     int proposals = Math.max(1, events / RecordedProposal.EVENTS);
-    try (TemporaryFolder small = TemporaryFolder.create();
-        TemporaryFolder folder = TemporaryFolder.create()) {
-      HomeLayout warmUp = new HomeLayout(small.path());
-      written(warmUp, WARM_UP);
-      recovered(warmUp, WARM_UP);
-      HomeLayout home = new HomeLayout(folder.path());
-      double count = (double) proposals * RecordedProposal.EVENTS;
-      double written = count / written(home, proposals);
-      double read = count / read(home);
-      double checked = count / checked(home);
-      double recovered = count / recovered(home, proposals);
-      String form =
-          format == OutputFormat.JSON
-              ? "{\"events\":%.0f,\"written_per_second\":%.0f,\"read_per_second\":%.0f,"
-                  + "\"checked_per_second\":%.0f,\"recovered_per_second\":%.0f,"
-                  + "\"recovered_to_read\":%.3f}"
-              : "%.0f events a second: %.0f written, %.0f read by LevelDB alone, %.0f checked,"
-                  + " %.0f recovered, which is %.3f of what LevelDB reads";
-      spec.commandLine()
-          .getOut()
-          .println(
-              String.format(
-                  Locale.ROOT, form, count, written, read, checked, recovered, recovered / read));
+    try (TemporaryFolder scratch = TemporaryFolder.create()) {
+      Path noSnapshots = scratch.path().resolve("none");
+      HomeLayout warmUp = new HomeLayout(scratch.path().resolve("warm-up"));
+      int few = Math.min(WARM_UP, proposals);
+      written(warmUp, few);
+      recovered(warmUp, noSnapshots, few);
+      HomeLayout home =
+          new HomeLayout(keep.orElse(scratch.path().resolve("home")).toAbsolutePath());
+      new AtomicFile(new FileDisk(), home.config()).replace();
+      ObjectNode figures = measured(home, noSnapshots, proposals);
+      PrintWriter out = spec.commandLine().getOut();
+      switch (format) {
+        case JSON -> out.println(figures);
+        case TEXT ->
+            figures
+                .properties()
+                .forEach(
+                    figure ->
+                        out.println(figure.getKey().replace('_', ' ') + ": " + figure.getValue()));
+      }
       return 0;
     }
   }
 
-  /** Seconds from the first proposal to the last one that is durable. */
-  private double written(HomeLayout home, int proposals) {
-    GovernorRecorder.Recovery nothing = new GovernorRecorder.Recovery(new CompletableFuture<>());
-    ActorSystem<GovernorRecorder.Record> system = system(home, nothing);
-    nothing.end().join();
-    long begin = clock.nanos();
-    for (int number = 0; number < proposals; number++) {
-      RecordedProposal proposal = new RecordedProposal(number);
-      AskPattern.<GovernorRecorder.Record, Done>ask(
-              system,
-              replyTo -> new GovernorRecorder.Record(proposal, replyTo),
-              PATIENCE,
-              system.scheduler())
-          .toCompletableFuture()
-          .join();
+  private ObjectNode measured(HomeLayout home, Path noSnapshots, int proposals) throws IOException {
+    long count = (long) proposals * RecordedProposal.EVENTS;
+    double written = written(home, proposals);
+    double read = read(home);
+    double checked = checked(home);
+    Recovery replay = recovered(home, noSnapshots, proposals);
+    Recovery snapshot = recovered(home, home.snapshots(), proposals);
+    if (!snapshot.state().equals(replay.state())) {
+      throw new IllegalStateException("the snapshot gives another state than the events");
     }
-    double seconds = seconds(begin);
-    end(system);
-    return seconds;
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("events", count)
+        .put("written_per_second", Math.round(count / written))
+        .put("read_per_second", Math.round(count / read))
+        .put("checked_per_second", Math.round(count / checked))
+        .put("recovered_per_second", Math.round(count / replay.seconds()))
+        .put("recovered_to_read", Math.round(1_000 * read / replay.seconds()) / 1_000.0)
+        .put("recovered_from_snapshot_millis", Math.round(1_000 * snapshot.seconds()))
+        .put(
+            "checked_and_recovered_from_snapshot_per_second",
+            Math.round(count / (checked + snapshot.seconds())));
+  }
+
+  /** Seconds from the first proposal to the last one that is durable, snapshots included. */
+  private double written(HomeLayout home, int proposals) {
+    try (RecorderRun run = new RecorderRun(home.journal(), home.snapshots(), SNAPSHOT_EVENTS)) {
+      long begin = clock.nanos();
+      for (int number = 0; number < proposals; number++) {
+        run.record(new RecordedProposal(number).events());
+      }
+      return seconds(begin);
+    }
   }
 
   /** Seconds in which LevelDB gives all entries, with their checksums verified. */
@@ -127,48 +149,19 @@ final class JournalBench implements Callable<Integer> {
     return seconds(begin);
   }
 
-  /** Seconds from the start of the actor to its complete state. */
-  private static double recovered(HomeLayout home, int proposals) {
-    GovernorRecorder.Recovery recovery = new GovernorRecorder.Recovery(new CompletableFuture<>());
-    ActorSystem<GovernorRecorder.Record> system = system(home, recovery);
-    GovernorRecorder.Recovered done = recovery.end().join();
-    end(system);
-    if (done.proposals() != proposals) {
-      throw new IllegalStateException("recovered " + done.proposals() + " of " + proposals);
+  /** From the start of the actor to its complete state. */
+  private static Recovery recovered(HomeLayout home, Path snapshots, int proposals) {
+    try (RecorderRun run = new RecorderRun(home.journal(), snapshots, 0)) {
+      GovernorRecorder.Recovered done = run.recovered();
+      if (done.journal().chain().sequence() != (long) proposals * RecordedProposal.EVENTS) {
+        throw new IllegalStateException(
+            "recovered " + done.journal().chain() + " of " + proposals + " proposals");
+      }
+      return new Recovery(done.nanos() / NANOS, done.state());
     }
-    return done.nanos() / NANOS;
   }
 
   private double seconds(long begin) {
     return (clock.nanos() - begin) / NANOS;
-  }
-
-  private static ActorSystem<GovernorRecorder.Record> system(
-      HomeLayout home, GovernorRecorder.Recovery recovery) {
-    Map<String, String> values =
-        Map.of(
-            "akka.actor.provider",
-            "local",
-            "akka.persistence.journal.leveldb.dir",
-            home.journal().toString(),
-            "akka.persistence.snapshot-store.local.dir",
-            home.snapshots().toString(),
-            "akka.loglevel",
-            "ERROR");
-    return ActorSystem.create(
-        GovernorRecorder.create(recovery),
-        "bench",
-        ActorSystemSetup.create(
-            BootstrapSetup.create(
-                ConfigFactory.parseMap(values)
-                    .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
-                    .withFallback(ConfigFactory.defaultReferenceUnresolved())
-                    .resolve()),
-            AdnSerialization.setup(NodeEvents.codecs(), MessageCodecs.of(List.of(), List.of()))));
-  }
-
-  private static void end(ActorSystem<?> system) {
-    system.terminate();
-    system.getWhenTerminated().toCompletableFuture().join();
   }
 }

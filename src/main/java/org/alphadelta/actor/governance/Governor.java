@@ -13,7 +13,6 @@ import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
-import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.UpgradeProtocol;
@@ -38,15 +37,13 @@ import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.Tally;
 import org.alphadelta.journal.Linked;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
 
 /**
  * This validator's part in governance: journals proposals and votes of the chain, fetches and
  * checks parameter files, casts its operator's votes and attests readiness.
  */
-public final class Governor
-    extends JournaledBehavior<Governor.Command, GovernorEvent, GovernorState> {
+public final class Governor extends GovernorJournal<Governor.Command> {
 
   /** Commands to the governor. */
   public sealed interface Command extends ClusterMessage {}
@@ -95,11 +92,6 @@ public final class Governor
 
   private static final int MAX_REQUESTED = 1_024;
 
-  /** The state before the first event. */
-  public static Journaled<GovernorEvent, GovernorState> start() {
-    return Journaled.start(Streams.GOVERNOR, GovernorState.EMPTY, GovernorState::after);
-  }
-
   public static Behavior<Command> create(
       NodeEnvironment environment, Journaling journaling, Links links) {
     return Behaviors.setup(context -> new Governor(context, environment, journaling, links));
@@ -110,7 +102,7 @@ public final class Governor
       NodeEnvironment environment,
       Journaling journaling,
       Links links) {
-    super(start(), journaling);
+    super(context, journaling);
     this.links = links;
     this.parameters =
         context.messageAdapter(

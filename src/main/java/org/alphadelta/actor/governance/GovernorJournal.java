@@ -1,0 +1,73 @@
+package org.alphadelta.actor.governance;
+
+import akka.actor.typed.javadsl.ActorContext;
+import akka.persistence.typed.SnapshotAdapter;
+import org.alphadelta.actor.BoundedMap;
+import org.alphadelta.actor.Causes;
+import org.alphadelta.actor.Journaled;
+import org.alphadelta.actor.JournaledBehavior;
+import org.alphadelta.actor.Journaling;
+import org.alphadelta.core.Hash;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.GovernorState;
+import org.alphadelta.journal.GovernorSnapshot;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.Streams;
+
+/**
+ * Stream {@code governor} with snapshots of its state. It alone grows with what others do; the
+ * other streams are always replayed.
+ *
+ * @param <C> commands
+ */
+public abstract class GovernorJournal<C>
+    extends JournaledBehavior<C, GovernorEvent, GovernorState> {
+  /** The actor system's setting of how many events lie between two snapshots; 0 for none. */
+  public static final String SNAPSHOT_EVENTS = "adn-snapshot-events";
+
+  private final int interval;
+  private final BoundedMap<Hash, JournalRecord> newest = new BoundedMap<>(Causes.MAX_SUBJECTS);
+  private long snapshotAt;
+
+  protected GovernorJournal(ActorContext<C> context, Journaling journaling) {
+    super(start(), journaling);
+    this.interval = context.getSystem().settings().config().getInt(SNAPSHOT_EVENTS);
+  }
+
+  /** The state before the first event. */
+  public static Journaled<GovernorEvent, GovernorState> start() {
+    return Journaled.start(Streams.GOVERNOR, GovernorState.EMPTY, GovernorState::after);
+  }
+
+  @Override
+  protected void applied(JournalRecord record) {
+    super.applied(record);
+    record.correlation().ifPresent(subject -> newest.put(subject.id(), record));
+  }
+
+  @Override
+  public final boolean shouldSnapshot(
+      Journaled<GovernorEvent, GovernorState> journal, Linked<GovernorEvent> event, long sequence) {
+    return interval > 0 && sequence - snapshotAt >= interval;
+  }
+
+  @Override
+  public final SnapshotAdapter<Journaled<GovernorEvent, GovernorState>> snapshotAdapter() {
+    return new SnapshotAdapter<>() {
+      @Override
+      public Object toJournal(Journaled<GovernorEvent, GovernorState> journal) {
+        snapshotAt = journal.chain().sequence();
+        return new GovernorSnapshot(journal.chain(), newest.values(), journal.state());
+      }
+
+      @Override
+      public Journaled<GovernorEvent, GovernorState> fromJournal(Object stored) {
+        GovernorSnapshot snapshot = (GovernorSnapshot) stored;
+        snapshotAt = snapshot.position().sequence();
+        snapshot.newest().forEach(GovernorJournal.this::applied);
+        return new Journaled<>(snapshot.position(), snapshot.state(), GovernorState::after);
+      }
+    };
+  }
+}

@@ -1,0 +1,106 @@
+package org.alphadelta.actor.governance;
+
+import akka.actor.ActorSystem;
+import akka.dispatch.Futures;
+import akka.persistence.SelectedSnapshot;
+import akka.persistence.SnapshotMetadata;
+import akka.persistence.SnapshotSelectionCriteria;
+import akka.persistence.query.PersistenceQuery;
+import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import akka.persistence.snapshot.japi.SnapshotStore;
+import akka.stream.javadsl.Sink;
+import com.typesafe.config.Config;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.alphadelta.journal.GovernorSnapshot;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.ListFile;
+import org.alphadelta.store.StoreDamage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.FutureConverters;
+
+/**
+ * Akka's store of snapshots: one file, of stream {@code governor}. A snapshot is a cache. It is
+ * offered only when the journal, in LevelDB or PostgreSQL, has the link that it names; otherwise it
+ * is deleted and all events are replayed.
+ */
+public final class GovernorSnapshotStore extends SnapshotStore {
+  private static final Logger LOG = LoggerFactory.getLogger(GovernorSnapshotStore.class);
+
+  private final ActorSystem system = context().system();
+  private final ListFile file;
+
+  /** Akka calls this, on a thread of the store's own, which may wait for the disk. */
+  public GovernorSnapshotStore(Config config) {
+    this.file = new ListFile(new FileDisk(), Path.of(config.getString("dir"), Streams.GOVERNOR));
+  }
+
+  @Override
+  public Future<Optional<SelectedSnapshot>> doLoadAsync(
+      String stream, SnapshotSelectionCriteria criteria) {
+    Optional<GovernorSnapshot> found = stream.equals(Streams.GOVERNOR) ? read() : Optional.empty();
+    return found
+        .map(snapshot -> FutureConverters.asScala(confirmed(snapshot)))
+        .orElseGet(() -> Futures.successful(Optional.empty()));
+  }
+
+  private Optional<GovernorSnapshot> read() {
+    try {
+      return file.read(GovernorSnapshot::decode);
+    } catch (StoreDamage damage) {
+      return dropped(damage.what());
+    }
+  }
+
+  private CompletionStage<Optional<SelectedSnapshot>> confirmed(GovernorSnapshot snapshot) {
+    LinkChain at = snapshot.position();
+    SnapshotMetadata place = new SnapshotMetadata(Streams.GOVERNOR, at.sequence(), 0);
+    return PersistenceQuery.get(system)
+        .getReadJournalFor(
+            CurrentEventsByPersistenceIdQuery.class,
+            system.settings().config().getString("adn-read-journal"))
+        .currentEventsByPersistenceId(Streams.GOVERNOR, at.sequence(), at.sequence())
+        .filter(
+            found ->
+                found.event() instanceof Linked<?> linked
+                    && linked.record().link().equals(at.link()))
+        .map(found -> SelectedSnapshot.create(place, snapshot))
+        .runWith(Sink.headOption(), system)
+        .thenApply(
+            found ->
+                found.or(() -> dropped("the journal does not have its record " + at.sequence())));
+  }
+
+  private <T> Optional<T> dropped(String why) {
+    LOG.warn("{} is dropped, and all events are replayed: {}", file.path(), why);
+    file.disk().delete(file.path());
+    return Optional.empty();
+  }
+
+  @Override
+  public Future<Void> doSaveAsync(SnapshotMetadata place, Object snapshot) {
+    return now(() -> file.replace(((GovernorSnapshot) snapshot).encode()));
+  }
+
+  /** The next snapshot replaces this one. */
+  @Override
+  public Future<Void> doDeleteAsync(SnapshotMetadata place) {
+    return now(() -> {});
+  }
+
+  @Override
+  public Future<Void> doDeleteAsync(String stream, SnapshotSelectionCriteria criteria) {
+    return now(() -> {});
+  }
+
+  private static Future<Void> now(Runnable work) {
+    return FutureConverters.asScala(CompletableFuture.runAsync(work, Runnable::run));
+  }
+}

@@ -1,0 +1,85 @@
+package org.alphadelta.bench;
+
+import akka.Done;
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
+import com.typesafe.config.ConfigFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.alphadelta.actor.governance.GovernorJournal;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.serial.AdnSerialization;
+import org.alphadelta.serial.MessageCodecs;
+
+/** One life of a {@link GovernorRecorder}, in an actor system with a node's settings. */
+final class RecorderRun implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  private final GovernorRecorder.Recovery recovery =
+      new GovernorRecorder.Recovery(new CompletableFuture<>());
+  private final ActorSystem<GovernorRecorder.Record> system;
+
+  /** Returns when the state is recovered. {@code snapshotEvents}: events between two snapshots. */
+  RecorderRun(Path journal, Path snapshots, int snapshotEvents) {
+    Map<String, Object> values =
+        Map.of(
+            "akka.actor.provider",
+            "local",
+            "akka.persistence.journal.leveldb.dir",
+            journal.toString(),
+            "akka.persistence.snapshot-store.local.dir",
+            snapshots.toString(),
+            GovernorJournal.SNAPSHOT_EVENTS,
+            snapshotEvents,
+            "akka.loglevel",
+            "ERROR");
+    system =
+        ActorSystem.create(
+            GovernorRecorder.create(recovery),
+            "bench",
+            ActorSystemSetup.create(
+                BootstrapSetup.create(
+                    ConfigFactory.parseMap(values)
+                        .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
+                        .withFallback(ConfigFactory.defaultReferenceUnresolved())
+                        .resolve()),
+                AdnSerialization.setup(
+                    NodeEvents.codecs(), MessageCodecs.of(List.of(), List.of()))));
+    system
+        .getWhenTerminated()
+        .thenRun(
+            () ->
+                recovery
+                    .end()
+                    .completeExceptionally(
+                        new IllegalStateException("the journal was not recovered")));
+    recovery.end().join();
+  }
+
+  GovernorRecorder.Recovered recovered() {
+    return recovery.end().join();
+  }
+
+  /** Returns when the events are durable. */
+  void record(List<GovernorEvent> events) {
+    AskPattern.<GovernorRecorder.Record, Done>ask(
+            system,
+            replyTo -> new GovernorRecorder.Record(events, replyTo),
+            PATIENCE,
+            system.scheduler())
+        .toCompletableFuture()
+        .join();
+  }
+
+  @Override
+  public void close() {
+    system.terminate();
+    system.getWhenTerminated().toCompletableFuture().join();
+  }
+}
