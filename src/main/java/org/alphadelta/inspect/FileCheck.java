@@ -57,7 +57,10 @@ final class FileCheck {
     torn.addAll(files.torn());
   }
 
-  /** As {@link #journal()}, of one that is not in this home; its actors check every link. */
+  /**
+   * As {@link #journal()}, of one that is not in this home; its actors check the links that they
+   * replay.
+   */
   void journal(RecordSource records) {
     AnchorFindings.begin(home).with(records).stream()
         .map(finding -> new StoreDamage(home.journalAnchor(), 0, finding.sentence()))

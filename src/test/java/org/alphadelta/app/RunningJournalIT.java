@@ -8,11 +8,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.EventClient;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +26,10 @@ class RunningJournalIT {
   @Test
   void aRunningNodeAnswersEveryCommandAndIsFollowedOverARestart() throws Exception {
     try (SoleValidator sole = SoleValidator.found(directory)) {
+      Files.writeString(
+          new HomeLayout(sole.home()).config(),
+          "\nadn.journal.snapshot-events = 2\n",
+          StandardOpenOption.APPEND);
       sole.start();
       Typed followed = new Typed();
       Thread tail =
@@ -36,20 +42,7 @@ class RunningJournalIT {
           "/v1/journal/streams/governor/events",
           a -> a.body().toString().contains("governor.tally-recorded"));
 
-      for (String words :
-          List.of(
-              "streams",
-              "stats",
-              "show",
-              "grep " + proposal,
-              "event node 1",
-              "explain proposal " + proposal,
-              "explain join",
-              "export",
-              "checkpoint",
-              "verify")) {
-        assertThat(run(sole, words.split(" "))).as(words).isNotBlank();
-      }
+      answersEveryCommand(sole, proposal);
       replayGivesTheStatesOfTheLiveActors(sole);
 
       reader.catchUpAndLeave();
@@ -57,6 +50,14 @@ class RunningJournalIT {
       sole.start();
       reader.connect();
       reader.catchUpAndLeave();
+      sole.until(
+          "/v1/journal/state",
+          a ->
+              a.body()
+                  .findValuesAsText("stream")
+                  .containsAll(List.of("genesis", "governor", "node")));
+      assertThat(sole.home().resolve("snapshots/governor")).as("taken, not dropped").exists();
+      replayGivesTheStatesOfTheLiveActors(sole);
       await()
           .atMost(SoleValidator.PATIENCE)
           .until(() -> followed.out().split("Started version", -1).length == 3);
@@ -72,6 +73,23 @@ class RunningJournalIT {
           .containsExactlyElementsOf(all.subList(0, all.size() - 1));
       assertThat(Main.run(new Typed().shell(), "journal", "diff", export.toString(), home(sole)))
           .isZero();
+    }
+  }
+
+  private static void answersEveryCommand(SoleValidator sole, String proposal) {
+    for (String words :
+        List.of(
+            "streams",
+            "stats",
+            "show",
+            "grep " + proposal,
+            "event node 1",
+            "explain proposal " + proposal,
+            "explain join",
+            "export",
+            "checkpoint",
+            "verify")) {
+      assertThat(run(sole, words.split(" "))).as(words).isNotBlank();
     }
   }
 

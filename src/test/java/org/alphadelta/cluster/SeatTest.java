@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.bench.RecordedJournal;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.core.Bytes;
@@ -408,5 +409,29 @@ class SeatTest extends OnPostgres {
             });
     machine("m0").fill();
     assertThatThrownBy(() -> mistake.check().run(this)).isInstanceOf(Throwable.class);
+  }
+
+  @Test
+  void aMachinesSnapshotCountsWhileTheDatabaseHasItsRecord() throws Exception {
+    Machine machine = machine("m1");
+    Path mine = machine.home().snapshots();
+    try (HeldSeat seat = machine.take()) {
+      RecordedJournal journal =
+          new RecordedJournal(SharedJournal.settings(machine.database(), seat.seat()));
+      journal.recoverAndRecord(mine, 0);
+      journal.recoverAndRecord(machine("m2").home().snapshots(), 1);
+      assertThat(journal.recoverAndRecord(mine, 2))
+          .as("one cause, and what the other machine wrote")
+          .isEqualTo(1 + 100);
+    }
+    server().renew();
+    Machine restored = machine("m3");
+    restored.fill();
+    try (HeldSeat seat = restored.take()) {
+      assertThat(
+              new RecordedJournal(SharedJournal.settings(restored.database(), seat.seat()))
+                  .recoverAndRecord(mine, 0))
+          .isZero();
+    }
   }
 }

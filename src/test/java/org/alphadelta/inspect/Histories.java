@@ -109,7 +109,7 @@ public final class Histories {
             new DoubleAttestation(attestation(1), attestation(1, OTHER_PAIR))));
   }
 
-  static List<GovernorEvent> governor() {
+  public static List<GovernorEvent> governor() {
     List<GovernorEvent> events = new ArrayList<>();
     events.add(
         new GovernorEvent.ProposalRecorded(
@@ -148,7 +148,7 @@ public final class Histories {
   }
 
   /** A proposal, three votes, two tallies, and its end. */
-  static List<GovernorEvent> rejected() {
+  public static List<GovernorEvent> rejected() {
     Proposal proposal =
         new Proposal(
             REJECTED,
@@ -212,7 +212,7 @@ public final class Histories {
         Optional.of(PAIR.chain(ChainKind.ALPHA)), new Evidence.DoubleVote(one, other));
   }
 
-  static GovernorEvent.VoteRecorded vote(int voter, Role role, Ballot ballot, long height) {
+  public static GovernorEvent.VoteRecorded vote(int voter, Role role, Ballot ballot, long height) {
     return new GovernorEvent.VoteRecorded(
         CHAIN,
         PROPOSAL,

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,7 @@ import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.serial.MessageCodecs;
+import org.alphadelta.store.FileDisk;
 
 /** One life of a {@link GovernorRecorder}, in an actor system with a node's settings. */
 final class RecorderRun implements AutoCloseable {
@@ -27,18 +29,16 @@ final class RecorderRun implements AutoCloseable {
 
   /** Returns when the state is recovered. {@code snapshotEvents}: events between two snapshots. */
   RecorderRun(Path journal, Path snapshots, int snapshotEvents) {
-    Map<String, Object> values =
-        Map.of(
-            "akka.actor.provider",
-            "local",
-            "akka.persistence.journal.leveldb.dir",
-            journal.toString(),
-            "akka.persistence.snapshot-store.local.dir",
-            snapshots.toString(),
-            GovernorJournal.SNAPSHOT_EVENTS,
-            snapshotEvents,
-            "akka.loglevel",
-            "ERROR");
+    this(inLevelDb(journal), snapshots, snapshotEvents);
+  }
+
+  /** {@code journal}: settings of Akka Persistence. */
+  RecorderRun(Map<String, Object> journal, Path snapshots, int snapshotEvents) {
+    Map<String, Object> values = new HashMap<>(journal);
+    values.put("akka.actor.provider", "local");
+    values.put("akka.loglevel", "ERROR");
+    values.put("akka.persistence.snapshot-store.local.dir", snapshots.toString());
+    values.put(GovernorJournal.SNAPSHOT_EVENTS, snapshotEvents);
     system =
         ActorSystem.create(
             GovernorRecorder.create(recovery),
@@ -60,6 +60,11 @@ final class RecorderRun implements AutoCloseable {
                     .completeExceptionally(
                         new IllegalStateException("the journal was not recovered")));
     recovery.end().join();
+  }
+
+  private static Map<String, Object> inLevelDb(Path journal) {
+    new FileDisk().mkdirs(journal);
+    return Map.of("akka.persistence.journal.leveldb.dir", journal.toString());
   }
 
   GovernorRecorder.Recovered recovered() {

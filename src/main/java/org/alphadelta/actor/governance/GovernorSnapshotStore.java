@@ -18,6 +18,7 @@ import org.alphadelta.journal.GovernorSnapshot;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.ListFile;
 import org.alphadelta.store.StoreDamage;
@@ -86,21 +87,26 @@ public final class GovernorSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata place, Object snapshot) {
-    return now(() -> file.replace(((GovernorSnapshot) snapshot).encode()));
+    try {
+      file.replace(((GovernorSnapshot) snapshot).encode());
+    } catch (DiskFailure failure) {
+      LOG.warn("no snapshot was written, so a start replays more: {}", failure.getMessage());
+    }
+    return done();
   }
 
   /** The next snapshot replaces this one. */
   @Override
   public Future<Void> doDeleteAsync(SnapshotMetadata place) {
-    return now(() -> {});
+    return done();
   }
 
   @Override
   public Future<Void> doDeleteAsync(String stream, SnapshotSelectionCriteria criteria) {
-    return now(() -> {});
+    return done();
   }
 
-  private static Future<Void> now(Runnable work) {
-    return FutureConverters.asScala(CompletableFuture.runAsync(work, Runnable::run));
+  private static Future<Void> done() {
+    return FutureConverters.asScala(CompletableFuture.allOf());
   }
 }
