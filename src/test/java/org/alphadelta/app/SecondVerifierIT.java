@@ -184,17 +184,25 @@ class SecondVerifierIT {
     int size = Math.toIntExact(Files.size(home.resolve(file)));
     for (int i = 0; i < (anywhere ? PLACES : 1); i++) {
       int at = i == 0 ? size / 2 : random.nextInt(size);
-      Path copy = Files.createTempDirectory(directory, "damaged").resolve("v1");
-      HomeTree.copy(home, copy);
-      damage.to(copy.resolve(file), at, before);
-      assertThat(SecondVerifier.second(copy).ofBytes())
-          .as("%s, %s at byte %d", file, damage, at)
-          .isEqualTo(SecondVerifier.first(copy).ofBytes());
+      agreeOn(copyOf(home, directory), file, damage, at, before);
     }
   }
 
+  static Path copyOf(Path home, Path directory) throws IOException {
+    Path copy = Files.createTempDirectory(directory, "damaged").resolve("v1");
+    HomeTree.copy(home, copy);
+    return copy;
+  }
+
+  static void agreeOn(Path copy, Path file, Damage damage, int at, Path before) throws IOException {
+    damage.to(copy.resolve(file), at, before);
+    assertThat(SecondVerifier.second(copy).ofBytes())
+        .as("%s, %s at byte %d", file, damage, at)
+        .isEqualTo(SecondVerifier.first(copy).ofBytes());
+  }
+
   /** The files of a journal and its anchor, relative to the home. */
-  private static List<Path> journalFiles(Path home) throws IOException {
+  static List<Path> journalFiles(Path home) throws IOException {
     try (Stream<Path> files = Files.list(home.resolve("journal"))) {
       return Stream.concat(files, Stream.of(home.resolve("signing").resolve("journal.anchor")))
           .filter(file -> file.toFile().length() > 0 && !file.endsWith("LOG"))

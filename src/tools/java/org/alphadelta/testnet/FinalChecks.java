@@ -56,25 +56,34 @@ final class FinalChecks {
     }
   }
 
-  /** Every journal tells of the upgrade, and none contradicts the first. */
+  /** Every journal tells of the upgrade and agrees with the first, or tells how its node joined. */
   private Check explained(Map<String, Path> decided) {
     String first = decided.values().iterator().next().toString();
     List<String> failed = new ArrayList<>();
+    StoryCheck stories = new StoryCheck(run.runner());
     decided.forEach(
         (name, home) -> {
           String at = home.toString();
-          if (run.runner().type("journal", "explain", "upgrade", "--home", at).exitCode() != 0
+          if (!stories.isTold("upgrade", home)
               || run.runner().type("journal", "diff", first, at).exitCode() != 0) {
             failed.add(name);
           }
         });
+    List<Participant> joiners =
+        started.stream().filter(node -> !decided.containsKey(node.name())).toList();
+    joiners.stream()
+        .filter(node -> !stories.isTold("join", node.home()))
+        .forEach(node -> failed.add(node.name()));
     return Check.of(
         "journals.explained",
         failed.isEmpty(),
         failed.isEmpty()
-            ? decided.size() + " journals tell the upgrade and agree"
+            ? decided.size()
+                + " journals tell the upgrade and agree, "
+                + joiners.size()
+                + " the join"
             : "not " + failed,
-        "each journal tells the upgrade, as the first does");
+        "each journal tells the upgrade, as the first does, or its join, by events that it has");
   }
 
   /** Stops all processes, unless they are to be kept. */
