@@ -10,12 +10,21 @@ public final class Printable {
 
   /** The text as one line; unchanged when all of it is visible. */
   public static String line(String text) {
-    if (text.codePoints().allMatch(Printable::isVisible)) {
+    if (isPlainAscii(text)) {
       return text;
     }
     StringBuilder line = new StringBuilder();
     text.codePoints().forEach(c -> append(line, c));
     return line.toString();
+  }
+
+  private static boolean isPlainAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static void append(StringBuilder line, int character) {

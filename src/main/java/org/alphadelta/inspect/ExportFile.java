@@ -2,7 +2,6 @@ package org.alphadelta.inspect;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.Codec;
@@ -24,6 +25,7 @@ public final class ExportFile implements RecordSource {
   /** The bytes of the largest record in hexadecimal, and its other fields. */
   private static final int MAX_LINE = 2 * JournalRecord.MAX_PAYLOAD + Codec.SMALL_BYTES;
 
+  private static final int PIECE = 64 * 1024;
   private static final JsonMapper JSON = new JsonMapper();
 
   /** Takes a line and where it begins, in bytes; returns whether to go on. */
@@ -31,8 +33,32 @@ public final class ExportFile implements RecordSource {
     boolean take(long offset, byte[] line);
   }
 
+  /** Where the lines of a stream are, so that a page is read without all those before it. */
+  private static final class Index {
+    private static final int LINES_APART = 500;
+
+    /** No line before an offset has a sequence number above its key. */
+    private final NavigableMap<Long, Long> offsets = new TreeMap<>();
+
+    private long lines;
+    private long highest;
+    private long lastOffset;
+
+    private void add(long sequence, long offset) {
+      if (sequence > highest && lines++ % LINES_APART == 0) {
+        offsets.put(highest, offset);
+      }
+      highest = Math.max(highest, sequence);
+      lastOffset = offset;
+    }
+
+    private long begin(long from) {
+      return Objects.requireNonNull(offsets.lowerEntry(Math.max(1, from))).getValue();
+    }
+  }
+
   private final Path file;
-  private final SortedMap<String, Long> begins = new TreeMap<>();
+  private final SortedMap<String, Index> streams = new TreeMap<>();
   private final List<Finding> findings = new ArrayList<>();
 
   private ExportFile(Path file) {
@@ -46,7 +72,11 @@ public final class ExportFile implements RecordSource {
         0,
         (offset, line) -> {
           try {
-            export.begins.putIfAbsent(record(line).stream(), offset);
+            JournalRecord record = record(line);
+            export
+                .streams
+                .computeIfAbsent(record.stream(), name -> new Index())
+                .add(record.sequence(), offset);
           } catch (IllegalArgumentException e) {
             export.add(offset, "no journal record: " + e.getMessage());
           }
@@ -68,17 +98,19 @@ public final class ExportFile implements RecordSource {
 
   @Override
   public List<String> streams() {
-    return List.copyOf(begins.keySet());
+    return List.copyOf(streams.keySet());
   }
 
   @Override
   public void read(String stream, long from, Visitor visitor) {
-    Long begin = begins.get(stream);
-    if (begin == null) {
+    Index index = streams.get(stream);
+    if (index == null) {
       return;
     }
     try {
-      lines(begin, (offset, line) -> take(line, stream, from, visitor));
+      lines(
+          index.begin(from),
+          (offset, line) -> take(line, stream, from, visitor) && offset < index.lastOffset);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -107,24 +139,29 @@ public final class ExportFile implements RecordSource {
   }
 
   private void lines(long from, Lines lines) throws IOException {
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+    try (InputStream in = Files.newInputStream(file)) {
       in.skipNBytes(from);
       ByteArrayOutputStream line = new ByteArrayOutputStream();
       long begin = from;
       long at = from;
-      boolean more = true;
-      for (int next = in.read(); more && next >= 0; next = in.read()) {
-        at++;
-        if (next != '\n') {
-          line.write(next);
+      byte[] piece = new byte[PIECE];
+      for (int size = in.read(piece); size >= 0; size = in.read(piece)) {
+        int rest = 0;
+        for (int i = 0; i < size; i++) {
+          if (piece[i] == '\n' || at + i - begin > MAX_LINE) {
+            line.write(piece, rest, i - rest);
+            if (!lines.take(begin, line.toByteArray())) {
+              return;
+            }
+            line.reset();
+            rest = i + 1;
+            begin = at + rest;
+          }
         }
-        if (next == '\n' || line.size() > MAX_LINE) {
-          more = lines.take(begin, line.toByteArray());
-          line.reset();
-          begin = at;
-        }
+        line.write(piece, rest, size - rest);
+        at += size;
       }
-      if (more && line.size() > 0) {
+      if (line.size() > 0) {
         lines.take(begin, line.toByteArray());
       }
     }

@@ -60,6 +60,18 @@ final class JournalScan implements LevelFiles.Entries {
     }
   }
 
+  /** A pass that is enough for {@link #source}, and several times as fast: it decodes no record. */
+  LevelFiles.Entries withoutRecords() {
+    return (file, offset, change, name, value) -> {
+      AkkaKey key = AkkaKey.of(name);
+      if (key.kind() == AkkaKey.Kind.RECORD) {
+        counters.putIfAbsent(key.stream(), 0L);
+      } else {
+        take(file, offset, change, name, value);
+      }
+    };
+  }
+
   private static long counter(Bytes content) {
     if (content.length() != Long.BYTES) {
       throw new IllegalArgumentException("a counter of " + content.length() + " bytes");

@@ -30,6 +30,30 @@ public interface RecordSource {
     return OptionalLong.empty();
   }
 
+  /** A sequence number that a stream has reached, at most a thousand below its last one. */
+  default long nearEnd(String stream) {
+    OptionalLong remembered = highest(stream);
+    if (remembered.isPresent()) {
+      return remembered.getAsLong();
+    }
+    long reached = 0;
+    long step = 1_000;
+    while (step < Integer.MAX_VALUE && reaches(stream, reached + step)) {
+      reached += step;
+      step *= 2;
+    }
+    for (step /= 2; step >= 1_000; step /= 2) {
+      reached += reaches(stream, reached + step) ? step : 0;
+    }
+    return reached;
+  }
+
+  private boolean reaches(String stream, long sequence) {
+    List<StoredEntry> first = new ArrayList<>();
+    read(stream, sequence, entry -> !first.add(entry));
+    return !first.isEmpty();
+  }
+
   /** All entries of a stream that is known to be short. */
   default List<StoredEntry> entries(String stream) {
     List<StoredEntry> entries = new ArrayList<>();

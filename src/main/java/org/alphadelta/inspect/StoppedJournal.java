@@ -73,7 +73,7 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
   /** The journal in a directory that nobody writes to. */
   static StoppedJournal of(Path directory) {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
-    LevelFiles.Report files = LevelFiles.look(directory, scan);
+    LevelFiles.Report files = LevelFiles.look(directory, scan.withoutRecords());
     return new StoppedJournal(scan.source(directory), files);
   }
 }
