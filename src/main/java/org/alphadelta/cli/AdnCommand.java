@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
  */
 public abstract class AdnCommand extends HelpfulCommand implements Callable<Integer> {
   private final Shell shell;
+  private final ProgressLine progress;
 
   @Option(
       names = {"-o", "--output"},
@@ -21,6 +22,7 @@ public abstract class AdnCommand extends HelpfulCommand implements Callable<Inte
 
   protected AdnCommand(Shell shell) {
     this.shell = shell;
+    this.progress = new ProgressLine(shell);
   }
 
   /** Executes the command. Anything thrown becomes one line and an exit code. */
@@ -28,9 +30,16 @@ public abstract class AdnCommand extends HelpfulCommand implements Callable<Inte
 
   @Override
   public final Integer call() throws Exception {
-    int exitCode = run();
-    shell.out().flush();
-    return exitCode;
+    try {
+      return run();
+    } finally {
+      progress.erase();
+      shell.out().flush();
+    }
+  }
+
+  final ProgressLine progress() {
+    return progress;
   }
 
   protected final Shell shell() {
@@ -50,6 +59,7 @@ public abstract class AdnCommand extends HelpfulCommand implements Callable<Inte
    * Prints a line of data that is too much to hold in memory; returns whether anybody still reads.
    */
   protected final boolean printLine(String line) {
+    progress.beforeOutput();
     shell.out().println(Printable.line(line));
     return !shell.out().checkError();
   }
@@ -59,6 +69,7 @@ public abstract class AdnCommand extends HelpfulCommand implements Callable<Inte
    * but visible text; a line break inside a line neither.
    */
   protected final void print(List<String> lines, JsonNode json) {
+    progress.erase();
     List<String> shown =
         switch (format) {
           case TEXT -> lines;

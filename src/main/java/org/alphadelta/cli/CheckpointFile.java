@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
@@ -20,11 +21,11 @@ final class CheckpointFile {
   private CheckpointFile() {}
 
   /** The key that must have signed: the one named, or that of the journal's home. */
-  static PublicKey key(Optional<String> named, Journal journal) {
+  static PublicKey key(Optional<String> named, Optional<Home> of) {
     try {
       return named
           .map(PublicKey::ofHex)
-          .or(() -> journal.home().flatMap(home -> KeyFile.publicKey(home.nodeKey())))
+          .or(() -> of.flatMap(home -> KeyFile.publicKey(home.nodeKey())))
           .orElseThrow(() -> CommandFailure.usage("--node-key", "none", "the key that signed"));
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage(

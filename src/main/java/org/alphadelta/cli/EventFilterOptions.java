@@ -8,7 +8,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Hash;
 import org.alphadelta.inspect.EventFilter;
 import org.alphadelta.journal.EventCodecs;
 import picocli.CommandLine.Option;
@@ -29,8 +28,8 @@ final class EventFilterOptions {
   @Option(
       names = "--proposal",
       paramLabel = "ID",
-      description = "What belongs to this proposal and its upgrade.")
-  private Optional<Hash> proposal = Optional.empty();
+      description = "What belongs to this proposal and its upgrade; the first digits will do.")
+  private Optional<String> proposal = Optional.empty();
 
   @Option(
       names = "--stream",
@@ -58,7 +57,7 @@ final class EventFilterOptions {
     return new EventFilter(
         since.map(text -> time("--since", text)),
         until.map(text -> time("--until", text)),
-        proposal,
+        proposal.map(id -> TypedIds.subject("--proposal", id, journal.source(), codecs)),
         streams,
         wanted);
   }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.inspect.AnchorFindings;
@@ -54,8 +55,23 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
   }
 
   /** The same; a person at a terminal sees how far a command has read. */
-  Journal counted(Shell shell) {
-    return new Journal(CountedRecords.of(source, shell), findings, home, running);
+  Journal counted(ProgressLine line) {
+    return through(CountedRecords.of(source, line));
+  }
+
+  /** The same, read through a view of its source. */
+  Journal through(RecordSource view) {
+    return new Journal(view, findings, home, running);
+  }
+
+  /**
+   * Says what is deleted or wrong, after {@code read} was read; returns whether anything is wrong.
+   */
+  boolean report(CheckedRecords read, EventCodecs codecs, Consumer<String> say) {
+    deletions(codecs).forEach(say);
+    read.faults().forEach(say);
+    findings.stream().map(Finding::sentence).forEach(say);
+    return isDamaged() || !read.faults().isEmpty();
   }
 
   /** A home, an exported file or the public port of a node, by the form of the text. */

@@ -36,9 +36,7 @@ final class JournalCheckpoint extends JournalVerb {
   @Override
   protected int show(Journal journal) throws IOException {
     Home home =
-        journal
-            .home()
-            .orElseThrow(() -> CommandFailure.usage("--home", "none", "the home with the key"));
+        home().orElseThrow(() -> CommandFailure.usage("--home", "none", "the home with the key"));
     if (journal.isDamaged()) {
       return ExitCodes.NO; // nobody should keep a promise about it
     }

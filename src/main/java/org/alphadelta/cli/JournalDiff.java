@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "diff",
     description =
-        "Compare what two journals say was decided; exit code 3 if they contradict each other, 4 if"
-            + " they have nothing in common. Times and order are no difference.",
+        "Compare what two journals say was decided; exit code 3 if they contradict each other or one is damaged, 4 if they have nothing in common. Times and order are no difference.",
     footer = {
       "Examples:",
       "  adn journal diff node1 node2",
@@ -43,16 +42,28 @@ final class JournalDiff extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    Map<String, Fact> first = facts(one);
-    Map<String, Fact> second = facts(other);
+    Journal a = Journal.of(one, context);
+    Journal b = Journal.of(other, context);
+    CheckedRecords ofA = new CheckedRecords(a.counted(progress()).source());
+    CheckedRecords ofB = new CheckedRecords(b.counted(progress()).source());
+    // One name for a validator, though the two may have begun on different networks.
+    EventCodecs codecs = Story.named(Story.named(context.codecs(), ofB), ofA);
+    DecidedFacts.Both facts = DecidedFacts.of(ofA, ofB, codecs);
+    int exitCode = compare(facts.first(), facts.second());
+    boolean isAWrong = a.report(ofA, codecs, line -> shell().say(one + ": " + line));
+    boolean isBWrong = b.report(ofB, codecs, line -> shell().say(other + ": " + line));
+    return isAWrong || isBWrong ? ExitCodes.NO : exitCode;
+  }
+
+  private int compare(Map<String, Fact> first, Map<String, Fact> second) {
     List<String> lines = new ArrayList<>();
     ObjectNode json = JsonText.object();
     ArrayNode differences = json.putArray("differences");
     first.forEach(
         (about, fact) -> {
           Fact another = second.get(about);
-          if (another != null && !another.content().equals(fact.content())) {
-            lines.add("differs: " + about);
+          if (another != null && fact.contradicts(another)) {
+            lines.add((lines.isEmpty() ? "first difference: " : "differs: ") + about);
             lines.add("  " + one + ": " + told(fact));
             lines.add("  " + other + ": " + told(another));
             differences
@@ -74,20 +85,13 @@ final class JournalDiff extends AdnCommand {
     return common == 0 ? ExitCodes.CANNOT_TELL : ExitCodes.DONE;
   }
 
-  private Map<String, Fact> facts(String place) throws IOException {
-    Journal journal = Journal.of(place, context).counted(shell());
-    journal.findings().forEach(finding -> shell().say(place + ": " + finding.sentence()));
-    journal.deletions(context.codecs()).forEach(line -> shell().say(place + ": " + line));
-    EventCodecs codecs = Story.named(context.codecs(), journal.source());
-    return DecidedFacts.of(journal.source(), codecs);
-  }
-
   private static ArrayNode only(
       String place, Map<String, Fact> mine, Map<String, Fact> others, List<String> lines) {
     List<String> events = new ArrayList<>();
     mine.forEach(
         (about, fact) -> {
-          if (!others.containsKey(about)) {
+          Fact another = others.get(about);
+          if (another == null || another.isReplacedBy(fact)) {
             lines.add("only " + place + ": " + told(fact));
             events.add(fact.event().toString());
           }

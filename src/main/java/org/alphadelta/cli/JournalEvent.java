@@ -57,13 +57,7 @@ final class JournalEvent extends JournalVerb {
   }
 
   private int event(Journal journal) {
-    String text = String.join(" ", id);
-    EventId wanted;
-    try {
-      wanted = EventId.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw CommandFailure.usage("event", "'" + text + "'", "a stream and a number: governor 7");
-    }
+    EventId wanted = TypedIds.event("event", String.join(" ", id));
     EventFilterOptions.require(journal, wanted.stream());
     List<StoredEntry> found = new ArrayList<>();
     journal.source().read(wanted.stream(), wanted.sequence(), entry -> !found.add(entry));
@@ -104,9 +98,10 @@ final class JournalEvent extends JournalVerb {
                     CommandFailure.usage(
                         "--at-byte", "no stopped node", "--home of a node that does not run"));
     int colon = text.lastIndexOf(':');
-    String file = text.substring(0, Math.max(0, colon));
+    // A start and 'verify -o json' name the file with its folders.
+    String file = text.substring(0, Math.max(0, colon)).replaceFirst("^(.*/)?journal/", "");
     Path path = folder.resolve(file);
-    if (file.isEmpty() || !Files.isRegularFile(path)) {
+    if (file.contains("/") || !Files.isRegularFile(path)) {
       throw CommandFailure.usage("--at-byte", "'" + text + "'", "a file in " + folder + ":BYTE");
     }
     long offset = offset(text.substring(colon + 1), Files.size(path));

@@ -36,11 +36,6 @@ final class JournalEventCommands {
       return options.filter(journal, codecs());
     }
 
-    @Override
-    protected final boolean printsAtTheEnd() {
-      return false;
-    }
-
     protected final EventLines lines() {
       return new EventLines(codecs(), format());
     }
@@ -212,6 +207,7 @@ final class JournalEventCommands {
             }
             return true;
           });
+      progress().erase();
       boolean read = newest.stream().allMatch(item -> printLine(lines().of(item)));
       while (read && follow && pause()) {
         read = goOn(filter);
@@ -222,7 +218,7 @@ final class JournalEventCommands {
     /** No stream has more of the newest events than were asked for. */
     private void skipOlder(RecordSource source) {
       for (String stream : source.streams()) {
-        next.put(stream, Math.max(1, source.highest(stream).orElse(0) - count + 1));
+        next.put(stream, Math.max(1, source.nearEnd(stream) - count + 1));
       }
     }
 

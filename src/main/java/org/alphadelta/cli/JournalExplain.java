@@ -2,17 +2,19 @@ package org.alphadelta.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
+import org.alphadelta.inspect.BlockTimes;
 import org.alphadelta.inspect.NodeStories;
 import org.alphadelta.inspect.ProposalStory;
 import org.alphadelta.inspect.RecordSource;
 import org.alphadelta.inspect.Story;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.Streams;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -49,12 +51,11 @@ final class JournalExplain extends JournalVerb {
 
   @Parameters(
       index = "1",
-      arity = "0..1",
+      arity = "0..2",
       paramLabel = "ID",
       description =
-          "A proposal's id, the hash of Alpha's genesis, a height, or the event of a stop, like"
-              + " 'node 7' (default, but for a height: the newest).")
-  private Optional<String> id = Optional.empty();
+          "A proposal's id or the hash of Alpha's genesis, or their first digits; a height; or the event of a stop, like node 7 (default, but for a height: the newest).")
+  private List<String> words = new ArrayList<>();
 
   JournalExplain(CliContext context) {
     super(context);
@@ -66,8 +67,8 @@ final class JournalExplain extends JournalVerb {
     if (story.sentences().isEmpty()) {
       throw CommandFailure.no(
           subject.toString().toLowerCase(Locale.ROOT),
-          "no event of " + id.orElse("one"),
-          "one that this journal tells of");
+          id().map(text -> "no event of " + text).orElse("none"),
+          "one that this journal tells of; 'adn journal explain join' says where it begins");
     }
     ObjectNode json = JsonText.object();
     ArrayNode sentences = json.putArray("sentences");
@@ -81,28 +82,44 @@ final class JournalExplain extends JournalVerb {
 
   private Story story(RecordSource source) {
     return switch (subject) {
-      case UPGRADE, PROPOSAL ->
-          given("64 hexadecimal digits", Hash::ofHex)
-              .or(() -> ProposalStory.newest(source, codecs()))
-              .map(proposal -> ProposalStory.of(proposal, source, codecs()))
-              .orElse(new Story(List.of()));
-      case JOIN -> NodeStories.join(given("64 hexadecimal digits", Hash::ofHex), source, codecs());
-      case HEIGHT ->
-          NodeStories.height(
-              given("a whole number", Digits::toLong)
-                  .orElseThrow(() -> CommandFailure.usage("ID", "none", "a height")),
+      case UPGRADE ->
+          proposal(hash(source).or(() -> ProposalStory.newestUpgrade(source, codecs())), source);
+      case PROPOSAL -> proposal(hash(source), source);
+      case JOIN -> NodeStories.join(hash(source), source, codecs());
+      case HEIGHT -> NodeStories.height(height(), source, codecs());
+      case STOP ->
+          NodeStories.stop(
+              id().map(
+                      text ->
+                          TypedIds.event(
+                              "ID", text.matches("[0-9]+") ? Streams.NODE + " " + text : text)),
               source,
               codecs());
-      case STOP ->
-          NodeStories.stop(given("an event, like 'node 7'", EventId::parse), source, codecs());
     };
   }
 
-  private <T> Optional<T> given(String expected, Function<String, T> parser) {
+  private Story proposal(Optional<Hash> named, RecordSource source) {
+    BlockTimes times = home().map(HomeFiles::layout).map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
+    return named
+        .or(() -> ProposalStory.newest(source, codecs()))
+        .map(proposal -> ProposalStory.of(proposal, source, codecs(), times))
+        .orElse(new Story(List.of()));
+  }
+
+  private Optional<String> id() {
+    return words.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", words));
+  }
+
+  private Optional<Hash> hash(RecordSource source) {
+    return id().map(text -> TypedIds.subject("ID", text, source, codecs()));
+  }
+
+  private long height() {
+    String text = id().orElseThrow(() -> CommandFailure.usage("ID", "none", "a height"));
     try {
-      return id.map(parser);
+      return Digits.toLong(text);
     } catch (IllegalArgumentException e) {
-      throw CommandFailure.usage("ID", "'" + id.orElse("") + "'", expected);
+      throw CommandFailure.usage("ID", "'" + text + "'", "a whole number");
     }
   }
 }

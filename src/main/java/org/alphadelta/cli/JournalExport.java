@@ -27,13 +27,8 @@ final class JournalExport extends JournalVerb {
   }
 
   @Override
-  protected boolean printsAtTheEnd() {
-    return false;
-  }
-
-  @Override
   protected int show(Journal journal) {
-    boolean[] whole = {true};
+
     for (String stream : journal.source().streams()) {
       Timeline.read(
           journal.source(),
@@ -42,13 +37,9 @@ final class JournalExport extends JournalVerb {
               switch (item) {
                 case Timeline.Told told ->
                     printLine(CanonicalJson.of(RecordJson.exported(told.record())));
-                case Timeline.Skipped skipped -> {
-                  whole[0] = false;
-                  shell().say(skipped.sentence());
-                  yield true;
-                }
+                case Timeline.Skipped skipped -> true; // named at the end
               });
     }
-    return whole[0] ? ExitCodes.DONE : ExitCodes.NO;
+    return ExitCodes.DONE;
   }
 }

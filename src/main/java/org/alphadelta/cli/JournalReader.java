@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.config.Home;
 import picocli.CommandLine.Option;
 
 /** Which journal to look at: a home's, a running node's or an exported one. A mixin. */
@@ -36,5 +37,10 @@ final class JournalReader {
     return file.isPresent()
         ? Journal.ofExport(file.get())
         : Journal.ofHome(home.orElseThrow(), context);
+  }
+
+  /** The home that was named, also where its journal is in a database. */
+  Optional<Home> home() {
+    return home.map(HomeFiles::existing);
   }
 }

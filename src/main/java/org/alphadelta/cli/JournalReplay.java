@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.core.Hash;
@@ -59,18 +61,25 @@ final class JournalReplay extends JournalVerb {
   @Override
   protected int show(Journal journal) {
     stream.ifPresent(name -> EventFilterOptions.require(journal, name));
-    Optional<EventId> event = to.filter(text -> text.contains(" ")).map(JournalReplay::event);
+    Optional<EventId> event =
+        to.filter(TypedIds::isEvent).map(text -> TypedIds.event("--to", text));
     Optional<Instant> time =
         to.filter(text -> event.isEmpty()).map(text -> EventFilterOptions.time("--to", text));
+    // Streams that have passed the time; a clock that was set back opens none again.
+    Set<String> past = new HashSet<>();
     boolean[] reached = {event.isEmpty()};
     Timeline.read(
         journal.source(),
         journal.source().streams(),
         item -> {
+          if (past.contains(item.at().stream())) {
+            return true;
+          }
           if (!(item instanceof Timeline.Told(JournalRecord record))) {
             throw CommandFailure.no("journal", item.at() + " that cannot be read", "all events");
           }
           if (time.filter(Instant.ofEpochMilli(record.timeMillis())::isAfter).isPresent()) {
+            past.add(record.stream());
             return true; // another stream may have earlier ones after it
           }
           replay(record);
@@ -83,25 +92,22 @@ final class JournalReplay extends JournalVerb {
     return print();
   }
 
-  private static EventId event(String text) {
-    try {
-      return EventId.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw CommandFailure.usage("--to", "'" + text + "'", "an event, like 'governor 7'");
-    }
-  }
-
   private void replay(JournalRecord record) {
     Journaled<?, ?> state = states.get(record.stream());
-    if (state != null && codecs().read(record) instanceof EventReading.Known known) {
-      try {
-        states.put(record.stream(), state.replay(record, known.event()));
-      } catch (IllegalStateException | ClassCastException e) {
-        throw CommandFailure.no(
-            record.stream() + " " + record.sequence(),
-            "a record that does not follow",
-            "the next one; see 'adn journal verify'");
-      }
+    if (state == null) {
+      return;
+    }
+    if (!(codecs().read(record) instanceof EventReading.Known known)) {
+      throw new CommandFailure(
+          ExitCodes.CANNOT_TELL, record.id() + ": " + codecs().sentence(record));
+    }
+    try {
+      states.put(record.stream(), state.replay(record, known.event()));
+    } catch (IllegalStateException | ClassCastException e) {
+      throw CommandFailure.no(
+          record.id().toString(),
+          "a record that does not follow",
+          "the next one; see 'adn journal verify'");
     }
   }
 

@@ -1,7 +1,8 @@
 package org.alphadelta.cli;
 
 import java.io.IOException;
-import org.alphadelta.inspect.Finding;
+import java.util.Optional;
+import org.alphadelta.config.Home;
 import org.alphadelta.inspect.Story;
 import org.alphadelta.journal.EventCodecs;
 import picocli.CommandLine.Mixin;
@@ -30,9 +31,8 @@ abstract class JournalVerb extends AdnCommand {
     return codecs;
   }
 
-  /** Whether nothing else tells a person that the command is at work. */
-  protected boolean printsAtTheEnd() {
-    return true;
+  protected final Optional<Home> home() {
+    return reader.home();
   }
 
   /** The journal as it is now. */
@@ -44,9 +44,16 @@ abstract class JournalVerb extends AdnCommand {
   protected final int run() throws IOException {
     Journal journal = journal();
     codecs = Story.named(codecs, journal.source());
-    int exitCode = show(printsAtTheEnd() ? journal.counted(shell()) : journal);
-    journal.deletions(codecs).forEach(shell()::say);
-    journal.findings().stream().map(Finding::sentence).forEach(shell()::say);
-    return journal.isDamaged() ? ExitCodes.NO : exitCode;
+    CheckedRecords read = new CheckedRecords(journal.source());
+    int exitCode;
+    boolean isWrong;
+    try {
+      exitCode = show(journal.through(read).counted(progress()));
+    } finally {
+      // Also when an event was not found: a damage may be why.
+      progress().erase();
+      isWrong = journal.report(read, codecs, shell()::say);
+    }
+    return isWrong ? ExitCodes.NO : exitCode;
   }
 }

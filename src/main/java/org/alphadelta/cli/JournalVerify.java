@@ -57,8 +57,9 @@ final class JournalVerify extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    Journal journal = reader.read(context).counted(shell());
+    Journal journal = reader.read(context).counted(progress());
     VerificationReport report = verify(journal);
+    progress().erase();
     String verdict = report.verdict().label();
     List<String> lines = new ArrayList<>();
     ObjectNode json = JsonText.object();
@@ -91,7 +92,8 @@ final class JournalVerify extends AdnCommand {
     List<Finding> known = new ArrayList<>(journal.findings());
     if (checkpoint.isPresent()) {
       known.addAll(
-          CheckpointFile.compare(checkpoint.get(), CheckpointFile.key(nodeKey, journal), journal));
+          CheckpointFile.compare(
+              checkpoint.get(), CheckpointFile.key(nodeKey, reader.home()), journal));
     }
     if (journal.home().isEmpty()) {
       return verifier.verify(journal.source(), known);

@@ -59,7 +59,8 @@ public final class NodeStories {
         + String.join(
             ", ",
             accepted.attestations().stream()
-                .map(signed -> codecs.name(signed.attestation().governor()))
+                .map(
+                    signed -> codecs.name(accepted.pair().alpha(), signed.attestation().governor()))
                 .toList())
         + ".";
   }

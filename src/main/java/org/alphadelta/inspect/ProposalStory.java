@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -21,6 +22,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
 
 /**
  * Tells of one proposal and the upgrade that it became: who voted what, what was decided by which
@@ -39,6 +41,7 @@ public final class ProposalStory {
   private final Hash id;
   private final EventCodecs codecs;
   private final Story.Draft draft;
+  private final Downtime downtime;
   private final Map<PublicKey, Vote> votes = new TreeMap<>();
   private Optional<Vote> own = Optional.empty();
   private Optional<GovernorEvent.ProposalRecorded> proposal = Optional.empty();
@@ -48,96 +51,103 @@ public final class ProposalStory {
   /** The newest approval of another proposal, which makes this one lapse. */
   private Optional<JournalRecord> other = Optional.empty();
 
-  /** The newest event of the process, and the one before it. */
-  private Optional<JournalRecord> process = Optional.empty();
-
   /** What keeps the upgrade from going on. */
   private Optional<EventId> blocked = Optional.empty();
 
-  private boolean startedSince;
   private boolean upgraded;
 
-  private record Vote(Ballot ballot, Role role, EventId at) {}
+  private record Vote(Hash chain, Ballot ballot, Role role, EventId at) {}
 
-  private ProposalStory(Hash id, EventCodecs codecs) {
+  private ProposalStory(Hash id, EventCodecs codecs, BlockTimes times) {
     this.id = id;
     this.codecs = codecs;
     this.draft = new Story.Draft(codecs);
+    this.downtime = new Downtime(draft, times);
   }
 
-  public static Story of(Hash proposal, RecordSource source, EventCodecs codecs) {
-    ProposalStory story = new ProposalStory(proposal, codecs);
-    Timeline.read(
-        source,
-        source.streams(),
-        item -> {
-          if (item instanceof Timeline.Told(JournalRecord record)) {
-            story.take(record);
-          }
-          return true;
-        });
+  public static Story of(Hash proposal, RecordSource source, EventCodecs codecs, BlockTimes times) {
+    ProposalStory story = new ProposalStory(proposal, codecs, times);
+    Timeline.records(source, story::take);
     story.end();
     return story.draft.story();
   }
 
   /** The proposal to which anything happened last. */
   public static Optional<Hash> newest(RecordSource source, EventCodecs codecs) {
-    List<Hash> newest = new ArrayList<>();
-    Timeline.read(
+    return last(
         source,
-        source.streams(),
-        item -> {
-          if (item instanceof Timeline.Told(JournalRecord record)) {
+        record -> codecs.subject(record).filter(of -> of.subject() != Correlation.Subject.JOIN));
+  }
+
+  /** The last proposal that was approved, or that this node prepared for. */
+  public static Optional<Hash> newestUpgrade(RecordSource source, EventCodecs codecs) {
+    return last(
+        source,
+        record ->
             codecs
                 .subject(record)
-                .filter(subject -> subject.subject() != Correlation.Subject.JOIN)
+                .filter(
+                    of ->
+                        of.subject() == Correlation.Subject.UPGRADE
+                            ? !is(record, "dropped")
+                            : is(record, "proposal-approved")));
+  }
+
+  private static Optional<Hash> last(
+      RecordSource source, Function<JournalRecord, Optional<Correlation>> subject) {
+    List<Hash> last = new ArrayList<>();
+    Timeline.records(
+        source,
+        record ->
+            subject
+                .apply(record)
                 .ifPresent(
-                    subject -> {
-                      newest.clear();
-                      newest.add(subject.id());
-                    });
-          }
-          return true;
-        });
-    return newest.stream().findFirst();
+                    found -> {
+                      last.clear();
+                      last.add(found.id());
+                    }));
+    return last.stream().findFirst();
+  }
+
+  /** By name, because a build without upgrades reads their records too. */
+  private static boolean is(JournalRecord record, String kind) {
+    return EventCodecs.kind(record.manifest()).equals(kind);
   }
 
   private void take(JournalRecord record) {
-    boolean belongs = codecs.subject(record).map(Correlation::id).equals(Optional.of(id));
-    switch (codecs.read(record)) {
-      case EventReading.Known known when known.event() instanceof NodeEvent event ->
-          process(record, event);
-      case EventReading.Known known when belongs -> {
-        switch (known.event()) {
-          case GovernorEvent event -> governor(record, event);
-          case RatifierEvent event -> decided(record, event);
-          default -> upgraded(record);
-        }
-        // The decision brings its status with it.
-        startedSince &= known.event() instanceof GovernorEvent.StatusRecorded;
-      }
-      case EventReading.Known known when known.event() instanceof RatifierEvent.ProposalApproved ->
-          other = Optional.of(record);
-      case EventReading.Known known -> {}
-      case EventReading.Unknown unknown when belongs -> upgraded(record);
-      case EventReading.Unknown unknown -> {}
-      case EventReading.Malformed malformed -> {}
+    Optional<Correlation> subject =
+        codecs
+            .subject(record)
+            .filter(of -> of.id().equals(id) && of.subject() != Correlation.Subject.JOIN);
+    if (subject.isPresent()) {
+      tell(record, subject.get().subject());
+    } else if (is(record, "proposal-approved")) {
+      other = Optional.of(record);
+    } else if (record.stream().equals(Streams.NODE)
+        && codecs.read(record) instanceof EventReading.Known known
+        && known.event() instanceof NodeEvent event) {
+      downtime.see(record, event);
     }
   }
 
-  /** A start while the proposal was under way follows a time in which nothing was observed. */
-  private void process(JournalRecord record, NodeEvent event) {
-    if (event instanceof NodeEvent.NodeStarted started && draft.last().isPresent()) {
-      draft.say(
-          "The node was not running for a while before "
-              + Timeline.time(record.timeMillis())
-              + ": "
-              + started.lastEnd()
-              + ".",
-          process.map(before -> List.of(before.id(), record.id())).orElse(List.of(record.id())));
-      startedSince = true;
+  /** An event that this class does not know says its own sentence, so that none is left out. */
+  private void tell(JournalRecord record, Correlation.Subject subject) {
+    EventReading reading = codecs.read(record);
+    // The decision brings its status with it.
+    boolean followsStart = !is(record, "status-recorded") && downtime.tell();
+    if (reading instanceof EventReading.Known known
+        && known.event() instanceof GovernorEvent event) {
+      governor(record, event);
+    } else if (reading instanceof EventReading.Known known
+        && known.event() instanceof RatifierEvent event) {
+      tellVotes();
+      downtime.tellDecision(record, event, followsStart);
+      decided(record, event);
+    } else if (subject == Correlation.Subject.UPGRADE) {
+      upgraded(record);
+    } else {
+      draft.say(record);
     }
-    process = Optional.of(record);
   }
 
   private void governor(JournalRecord record, GovernorEvent event) {
@@ -147,9 +157,9 @@ public final class ProposalStory {
         draft.say(record);
       }
       case GovernorEvent.VoteRecorded e ->
-          votes.put(e.voter(), new Vote(e.cast().ballot(), e.role(), record.id()));
+          votes.put(e.voter(), new Vote(e.chain(), e.cast().ballot(), e.role(), record.id()));
       case GovernorEvent.VoteCast e -> {
-        own = Optional.of(new Vote(e.ballot(), Role.GOVERNOR, record.id()));
+        own = Optional.of(new Vote(e.chain(), e.ballot(), Role.GOVERNOR, record.id()));
         draft.say(record);
       }
       case GovernorEvent.Own e -> draft.say(record);
@@ -166,21 +176,14 @@ public final class ProposalStory {
         .isPresent()) {
       draft.say(record);
       draft.say(
-          codecs.name(event.voter()) + " computed another genesis than the proposal expects.",
+          codecs.name(event.chain(), event.voter())
+              + " computed another genesis than the proposal expects.",
           record.id());
     }
   }
 
   private void decided(JournalRecord record, RatifierEvent event) {
-    tellVotes();
-    if (startedSince) {
-      draft.say(
-          "Height "
-              + event.height()
-              + " was decided while the node was down or catching up: it recorded the decision"
-              + " after that start.",
-          record.id());
-    }
+
     draft.say(record);
     decision = Optional.of(event);
     decidedAt = Optional.of(record.id());
@@ -228,7 +231,7 @@ public final class ProposalStory {
         votes.forEach(
             (voter, vote) -> {
               if (vote.role() == role && vote.ballot() == ballot) {
-                voters.add(codecs.name(voter));
+                voters.add(codecs.name(vote.chain(), voter));
                 events.add(vote.at());
               }
             });
@@ -238,18 +241,21 @@ public final class ProposalStory {
         }
       }
     }
+    votes.clear();
   }
 
   private void upgraded(JournalRecord record) {
     upgraded = decision.isPresent() || upgraded;
-    boolean isBlocked = EventCodecs.kind(record.manifest()).equals("blocked");
-    blocked = isBlocked ? Optional.of(record.id()) : Optional.empty();
+    blocked = is(record, "blocked") ? Optional.of(record.id()) : Optional.empty();
     draft.say(record);
   }
 
   private void end() {
+    if (decision.isEmpty() || blocked.isPresent()) {
+      downtime.tell();
+    }
+    tellVotes(); // a node that catches up may record them after the decision
     if (decision.isEmpty()) {
-      tellVotes();
       proposal.ifPresent(
           open ->
               draft.say(
@@ -259,7 +265,8 @@ public final class ProposalStory {
                       + open.proposal().terms().activationHeight()
                       + " decides.",
                   draft.last().orElseThrow()));
-    } else if (decision.get() instanceof RatifierEvent.ProposalApproved && !upgraded) {
+    } else if (decision.get() instanceof RatifierEvent.ProposalApproved
+        && (!upgraded || blocked.isPresent())) {
       stayed();
     }
   }

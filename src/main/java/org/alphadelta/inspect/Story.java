@@ -8,6 +8,7 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.PairStarted;
 import org.alphadelta.journal.Streams;
 
 /** What happened, in sentences; empty when the journal knows nothing of it. */
@@ -29,21 +30,25 @@ public record Story(List<Sentence> sentences) {
     sentences = List.copyOf(sentences);
   }
 
-  /** Codecs whose sentences name validators as on the network of a journal. */
+  /** Codecs whose sentences name validators as on the networks of a journal. */
   public static EventCodecs named(EventCodecs codecs, RecordSource source) {
-    List<EventCodecs> found = new ArrayList<>();
-    source.read(
-        Streams.GENESIS,
-        1,
-        entry -> {
-          if (entry instanceof StoredEntry.Recorded(long sequence, JournalRecord record)
-              && codecs.read(record) instanceof EventReading.Known known
-              && known.event() instanceof GenesisEvent event) {
-            found.add(codecs.on(event.pair().network()));
+    EventCodecs[] named = {codecs};
+    List<String> without = List.of(Streams.GOVERNOR, Streams.RATIFIER, Streams.NODE);
+    Timeline.read(
+        source,
+        source.streams().stream().filter(stream -> !without.contains(stream)).toList(),
+        item -> {
+          if (item instanceof Timeline.Told told
+              && codecs.read(told.record()) instanceof EventReading.Known known) {
+            if (known.event() instanceof GenesisEvent event) {
+              named[0] = named[0].knowing(event.pair());
+            } else if (known.event() instanceof PairStarted event) {
+              named[0] = named[0].knowing(event.target());
+            }
           }
-          return found.isEmpty();
+          return true;
         });
-    return found.isEmpty() ? codecs : found.get(0);
+    return named[0];
   }
 
   /** Collects sentences. */

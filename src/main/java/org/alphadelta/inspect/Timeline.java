@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
@@ -72,6 +73,19 @@ public final class Timeline {
   /** A record's time as people read it: to the millisecond, in UTC. */
   public static String time(long millis) {
     return TIME.format(Instant.ofEpochMilli(millis));
+  }
+
+  /** Visits every record that can be read. */
+  public static void records(RecordSource source, Consumer<JournalRecord> visitor) {
+    read(
+        source,
+        source.streams(),
+        item -> {
+          if (item instanceof Told told) {
+            visitor.accept(told.record());
+          }
+          return true;
+        });
   }
 
   /** Visits whole streams. */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 
@@ -37,12 +39,17 @@ public final class EventCodecs {
 
   /** These codecs, whose sentences name validators by their addresses on a network. */
   public EventCodecs on(NetworkId network) {
-    return new EventCodecs(List.copyOf(byManifest.values()), new Names(Optional.of(network)));
+    return new EventCodecs(List.copyOf(byManifest.values()), names.on(network));
   }
 
-  /** The name of a validator, as sentences use it. */
-  public String name(PublicKey validator) {
-    return names.of(validator);
+  /** These codecs, whose sentences about a pair have the addresses of its network. */
+  public EventCodecs knowing(GenesisPairId pair) {
+    return new EventCodecs(all(), names.knowing(pair));
+  }
+
+  /** The name of a validator of an Alpha chain, as sentences use it. */
+  public String name(Hash chain, PublicKey validator) {
+    return names.on(chain).of(validator);
   }
 
   /** All codecs, by manifest. */

@@ -42,7 +42,7 @@ final class GenesisCodecs {
                   AttestedTwice.CODEC,
                   (e, names) ->
                       "Governor "
-                          + names.of(e.evidence().offender())
+                          + names.on(e.pair().network()).of(e.evidence().offender())
                           + " attested both "
                           + e.pair()
                           + " and "

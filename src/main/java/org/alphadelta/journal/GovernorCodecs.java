@@ -37,7 +37,7 @@ final class GovernorCodecs {
                           + " of "
                           + e.role()
                           + " "
-                          + names.of(e.voter())
+                          + names.on(e.chain()).of(e.voter())
                           + " on proposal "
                           + e.proposal().brief()
                           + "."),
@@ -49,7 +49,7 @@ final class GovernorCodecs {
                       "Height "
                           + e.readiness().height()
                           + " recorded that "
-                          + names.of(e.voter())
+                          + names.on(e.chain()).of(e.voter())
                           + " computed alpha "
                           + e.readiness().alpha().brief()
                           + " and delta "
@@ -151,7 +151,7 @@ final class GovernorCodecs {
         + " took proposal "
         + event.proposal().id().brief()
         + " of "
-        + names.of(event.proposal().proposer())
+        + names.on(event.chain()).of(event.proposal().proposer())
         + ": to "
         + event.proposal().terms().targetNetwork()
         + " generation "

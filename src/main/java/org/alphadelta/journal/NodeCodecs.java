@@ -48,14 +48,19 @@ final class NodeCodecs {
               "node.sign-state-created.1",
               SignStateCreated.class,
               SignStateCreated.CODEC,
-              (e, names) -> "Key " + names.of(e.key()) + " may sign on " + e.chain() + "."),
+              (e, names) ->
+                  "Key "
+                      + names.on(e.chain().network()).of(e.key())
+                      + " may sign on "
+                      + e.chain()
+                      + "."),
           new EventCodec<>(
               "node.sign-state-raised.1",
               SignStateRaised.class,
               SignStateRaised.CODEC,
               (e, names) ->
                   "An operator forbade key "
-                      + names.of(e.key())
+                      + names.on(e.chain().network()).of(e.key())
                       + " to sign on "
                       + e.chain()
                       + " up to height "
@@ -67,7 +72,7 @@ final class NodeCodecs {
               SignStateEnded.CODEC,
               (e, names) ->
                   "Key "
-                      + names.of(e.key())
+                      + names.on(e.chain().network()).of(e.key())
                       + " never signs above height "
                       + e.lastHeight()
                       + " of "

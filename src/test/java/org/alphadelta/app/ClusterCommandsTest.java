@@ -65,6 +65,7 @@ class ClusterCommandsTest extends OnPostgres {
     }
     JsonNode signed = SoleValidator.command("signer", "status", "--home", home.toString());
     assertThat(signed.path("sign_states")).hasSize(2);
+    assertThat(type("journal", "checkpoint", "--home", home.toString()).exitCode()).isZero();
     assertThat(type("journal", "streams", "--home", home.toString()).exitCode())
         .isEqualTo(ExitCodes.DONE);
     assertThat(type("cluster", "status", "--home", home.toString()).exitCode())

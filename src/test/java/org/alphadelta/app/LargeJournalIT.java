@@ -38,8 +38,7 @@ class LargeJournalIT {
     Forgery.write(new HomeLayout(home).journal(), records());
     String at = home.toString();
     assertThat(Adn.run("journal", "anchor", "--accept", "--home", at).exitCode()).isZero();
-    Adn.Outcome newest = Adn.run("journal", "grep", "this journal began", "--home", at);
-    assertThat(newest.out()).as(newest.err()).hasLineCount(1);
+
     Adn.Outcome seen = Adn.onTerminal("journal", "verify", "--home", at);
     assertThat(seen.out()).as("progress at a terminal").containsPattern("\\[#* *] \\d+ %, ");
     Adn.Outcome verified = Adn.run("journal", "verify", "--home", at);

@@ -7,9 +7,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Linked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,5 +175,62 @@ class JournalCommandsTest {
     int wanted = Math.min(all.size(), Integer.parseInt(count.substring(3)));
     assertThat(journal(OK, "tail", "-n", count.substring(3), "--home", home).out().lines())
         .containsExactlyElementsOf(all.subList(all.size() - wanted, all.size()));
+  }
+
+  @Test
+  void idsAreTakenAsTheyArePrinted() throws IOException {
+    for (String words : List.of("explain proposal ", "explain upgrade ", "show --proposal ")) {
+      assertThat(typed(OK, words + Histories.PROPOSAL.brief() + " --home " + home).out())
+          .isEqualTo(typed(OK, words + Histories.PROPOSAL + " --home " + home).out());
+    }
+    assertThat(typed(OK, "replay --to governor:7 --home " + home).out())
+        .contains("governor 7, state");
+    assertThat(
+            typed(
+                    NO,
+                    "event --at-byte "
+                        + Path.of("").toAbsolutePath().relativize(JournalHome.damage(home, 4_000))
+                        + ":4000 --home "
+                        + home)
+                .out())
+        .contains("damaged from byte");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "show --file",
+        "stats --file",
+        "explain proposal --file",
+        "export --file",
+        "diff HOME"
+      })
+  void everyCommandSaysWhatAnExportLacksOrWhatWasChangedInIt(String words) throws IOException {
+    String export =
+        journal(OK, "export", "--home", home)
+            .out()
+            .replaceAll(".*\"sequence\":\"4\",\"stream\":\"governor\".*\n", "")
+            .replace("\"1006\"", "\"1007\"");
+    Path file = Files.writeString(directory.resolve("edited.jsonl"), export);
+    assertThat(typed(NO, words.replace("HOME", home.toString()) + " " + file).err())
+        .contains("governor 4 cannot be read", "governor 7 is not linked");
+  }
+
+  @Test
+  void replayToATimeEndsThereThoughTheClockWasSetBack() throws IOException {
+    List<JournalRecord> records = new ArrayList<>();
+    LinkChain at = LinkChain.start("governor");
+    for (long time : List.of(1_000L, 3_000L, 1_500L)) {
+      Linked<?> next = at.next(Histories.governor().get(records.size()), Histories.CODECS, time);
+      records.add(next.record());
+      at = at.after(next);
+    }
+    Path other = JournalHome.of(directory.resolve("node2"), records);
+    assertThat(typed(OK, "replay --to 1970-01-01T00:00:02Z --home " + other).out())
+        .startsWith("governor 1, state");
+  }
+
+  private Cli.Outcome typed(int exitCode, String words) {
+    return journal(exitCode, (Object[]) words.split(" "));
   }
 }

@@ -51,7 +51,8 @@ class ProposalStoryTest {
   @Test
   void everySentenceRestsOnEventsThatExist() {
     RecordSource source = RecordSource.of(Histories.records());
-    Story story = ProposalStory.of(Histories.PROPOSAL, source, Histories.CODECS);
+    Story story =
+        ProposalStory.of(Histories.PROPOSAL, source, Histories.CODECS, BlockTimes.UNKNOWN);
     List<EventId> known = Histories.records().stream().map(JournalRecord::id).toList();
     assertThat(story.sentences())
         .isNotEmpty()
@@ -62,7 +63,8 @@ class ProposalStoryTest {
     List<JournalRecord> records = new ArrayList<>();
     Histories.linked("governor", governor).forEach(linked -> records.add(linked.record()));
     Histories.linked("ratifier", ratifier, 2_000).forEach(linked -> records.add(linked.record()));
-    return ProposalStory.of(Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS);
+    return ProposalStory.of(
+        Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS, BlockTimes.UNKNOWN);
   }
 
   private static String last(Story story) {

@@ -5,19 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.core.Canonical;
+import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.NetworkId;
+import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.inspect.BlockTimes;
+import org.alphadelta.inspect.DecidedFacts;
+import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.NodeStories;
 import org.alphadelta.inspect.ProposalStory;
 import org.alphadelta.inspect.RecordSource;
 import org.alphadelta.inspect.Story;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.journal.PairStarted;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,12 +61,21 @@ class GoldenStoriesTest {
         title, String.join("\n", story.sentences().stream().map(Object::toString).toList()));
   }
 
+  private static BlockTimes at(String time) {
+    return decision -> Optional.of(Instant.parse("2026-01-31T" + time + "Z").toEpochMilli());
+  }
+
   private void newest(String title, List<JournalRecord> journal) {
+    newest(title, journal, at("03:12:00"));
+  }
+
+  private void newest(String title, List<JournalRecord> journal, BlockTimes times) {
     tell(
         title,
         journal,
         (source, codecs) ->
-            ProposalStory.of(ProposalStory.newest(source, codecs).orElseThrow(), source, codecs));
+            ProposalStory.of(
+                ProposalStory.newest(source, codecs).orElseThrow(), source, codecs, times));
   }
 
   @Test
@@ -63,12 +84,14 @@ class GoldenStoriesTest {
     newest("blocked", JournalBook.blocked());
     newest("handed over", JournalBook.handedOver());
     newest("stayed, and was down at the height of the decision", JournalBook.stayed());
+    newest("stayed, and was back in time", JournalBook.stayed(), at("03:13:41"));
     newest("withdrawn", JournalBook.closed(ProposalStatus.WITHDRAWN));
     newest("lapsed", JournalBook.closed(ProposalStatus.LAPSED));
     tell(
         "rejected",
         JournalBook.upgraded(),
-        (source, codecs) -> ProposalStory.of(JournalBook.REJECTED.id(), source, codecs));
+        (source, codecs) ->
+            ProposalStory.of(JournalBook.REJECTED.id(), source, codecs, BlockTimes.UNKNOWN));
     tell(
         "joined",
         JournalBook.upgraded(),
@@ -87,5 +110,47 @@ class GoldenStoriesTest {
       Files.writeString(GOLDEN, all);
     }
     assertThat(Files.readString(GOLDEN)).isEqualTo(all.toString());
+  }
+
+  @Test
+  void anUpgradedNodeAndALaterJoinerHaveTheGenesisInCommon() {
+    GenesisPairId target =
+        JournalBook.upgraded().stream()
+            .map(record -> ((EventReading.Known) CODECS.read(record)).event())
+            .filter(PairStarted.class::isInstance)
+            .map(event -> ((PairStarted) event).target())
+            .findFirst()
+            .orElseThrow();
+    RecordSource joiner =
+        RecordSource.of(List.of(first("genesis", new GenesisEvent.GenesisImported(target))));
+    DecidedFacts.Both facts =
+        DecidedFacts.of(RecordSource.of(JournalBook.upgraded()), joiner, CODECS);
+    assertThat(facts.second())
+        .hasSize(1)
+        .allSatisfy(
+            (about, fact) -> assertThat(facts.first().get(about).contradicts(fact)).isFalse());
+  }
+
+  @Test
+  void aVoterHasTheAddressOfTheNetworkOnWhichItVoted() {
+    Hash old = Histories.PROPOSAL;
+    RecordSource journal =
+        RecordSource.of(
+            List.of(
+                first(
+                    "genesis",
+                    new GenesisEvent.GenesisImported(
+                        new GenesisPairId(NetworkId.DEVNET, 0, old, old))),
+                first(
+                    "succession",
+                    new ChainSwapEvent.AlphaStarted(
+                        old, new GenesisPairId(NetworkId.TESTNET, 0, Histories.CHAIN, old)))));
+    assertThat(
+            Story.named(CODECS, journal).sentence(first("governor", Histories.governor().get(1))))
+        .contains("axtest1");
+  }
+
+  private static JournalRecord first(String stream, Canonical event) {
+    return LinkChain.start(stream).next(event, CODECS, 0).record();
   }
 }

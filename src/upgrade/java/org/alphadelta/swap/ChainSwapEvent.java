@@ -9,6 +9,7 @@ import org.alphadelta.core.FieldType;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.journal.PairStarted;
 
 /** Events on the way from a source chain to its successor. Stream {@code succession}. */
 public sealed interface ChainSwapEvent extends Canonical {
@@ -82,7 +83,7 @@ public sealed interface ChainSwapEvent extends Canonical {
    * Sign-state, attestation, chain directory and pointer of the new pair are durable; its Alpha
    * runs.
    */
-  record AlphaStarted(Hash proposal, GenesisPairId target) implements ChainSwapEvent {
+  record AlphaStarted(Hash proposal, GenesisPairId target) implements ChainSwapEvent, PairStarted {
     public static final Codec<AlphaStarted> CODEC =
         Codec.of(
             "alpha started",

@@ -1,0 +1,8 @@
+package org.alphadelta.journal;
+
+import org.alphadelta.core.GenesisPairId;
+
+/** An event after which the node runs another pair than the one that it joined. */
+public interface PairStarted {
+  GenesisPairId target();
+}

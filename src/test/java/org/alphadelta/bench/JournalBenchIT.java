@@ -1,0 +1,105 @@
+package org.alphadelta.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.app.Main;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.Typed;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/**
+ * The benchmark's journal, read by each verb in a heap that its records do not fit into. For a
+ * million: {@code -Dadn.test.events=1000000 -Dadn.test.mib=96}.
+ */
+@NotInMainnetBuild
+class JournalBenchIT {
+  private static final int EVENTS = Integer.getInteger("adn.test.events", 60_000);
+  private static final int HEAP_MIB = Integer.getInteger("adn.test.mib", 32);
+
+  @TempDir private Path directory;
+
+  @Test
+  void everyVerbReadsItInASmallHeap() throws Exception {
+    Typed typed = new Typed();
+    int exitCode =
+        new CommandLine(new JournalBench())
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .setOut(typed.shell().out())
+            .execute(
+                "--events",
+                "" + EVENTS,
+                "--keep",
+                directory.resolve("home").toString(),
+                "-o",
+                "json");
+    assertThat(exitCode).isZero();
+    assertThat(new JsonMapper().readTree(typed.out()).path("recovered_per_second").asLong())
+        .isPositive();
+
+    Path log = directory.resolve("log");
+    Process verbs =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx" + HEAP_MIB + "m",
+                "-XX:+UseSerialGC",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Verbs.class.getName())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      assertThat(verbs.waitFor(10, TimeUnit.MINUTES)).isTrue();
+    } finally {
+      verbs.destroyForcibly();
+    }
+    assertThat(verbs.exitValue()).as(Files.readString(log)).isZero();
+    assertThat(Files.readString(directory.resolve("tail"))).contains("governor " + EVENTS);
+    assertThat(Files.readString(directory.resolve("verify"))).contains("ok: " + EVENTS);
+  }
+
+  /** Runs the verbs, each with its output in a file of its name. */
+  static final class Verbs {
+    private Verbs() {}
+
+    public static void main(String[] none) throws IOException {
+      for (String words :
+          List.of(
+              "streams --home home",
+              "stats --home home",
+              "show --home home",
+              "grep rejected --home home",
+              "event governor 777 --home home",
+              "explain proposal --home home",
+              "replay --home home",
+              "export --home home",
+              "tail --file export",
+              "verify --file export",
+              "diff home export")) {
+        String[] arguments = ("journal " + words).split(" ");
+        try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(Path.of(arguments[1])))) {
+          Shell own = Shell.ofProcess();
+          if (Main.run(
+                  new Shell(out, own.err(), Map.of(), Optional.empty(), own.random()), arguments)
+              != 0) {
+            throw new IllegalStateException(words + " failed");
+          }
+        }
+      }
+    }
+  }
+}
