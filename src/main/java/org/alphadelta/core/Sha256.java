@@ -40,8 +40,9 @@ public final class Sha256 {
     MessageDigest digest = digest();
     digest.update((byte) name.length);
     digest.update(name);
+    ByteBuffer length = ByteBuffer.allocate(Long.BYTES);
     for (Bytes part : parts) {
-      digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, part.length()).array());
+      digest.update(length.putLong(0, part.length()).array());
       part.update(digest);
     }
     return new Hash(Bytes.owned(digest.digest()));

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.store.LevelFiles;
 
@@ -74,7 +73,7 @@ public final class EventPlace implements LevelFiles.Entries {
   private static Optional<EventId> record(byte[] key, byte[] value) {
     return key.length == AkkaKey.BYTES
             && AkkaKey.of(key).kind() == AkkaKey.Kind.RECORD
-            && StoredEntry.of(AkkaKey.of(key).sequence(), Bytes.of(value))
+            && StoredEntry.of(AkkaKey.of(key).sequence(), value)
                 instanceof StoredEntry.Recorded recorded
         ? Optional.of(recorded.record().id())
         : Optional.empty();

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.LevelEntries;
 import org.alphadelta.store.StoreDamage;
@@ -95,7 +94,7 @@ record JournalFiles(Path directory, SortedMap<String, Integer> numbers, Map<Stri
       AkkaKey key = AkkaKey.of(found.key());
       return Optional.of(
           key.kind() == AkkaKey.Kind.RECORD && found.value().isPresent()
-              ? StoredEntry.of(key.sequence(), Bytes.of(found.value().get()))
+              ? StoredEntry.of(key.sequence(), found.value().get())
               : new StoredEntry.Unreadable(key.sequence(), "a deletion mark"));
     }
   }

@@ -41,10 +41,10 @@ final class JournalScan implements LevelFiles.Entries {
           new LevelFiles.Damage(file, offset, "a deletion, though nothing is ever deleted"));
       return;
     }
-    Bytes content = Bytes.of(value.get());
+    byte[] content = value.get();
     switch (key.kind()) {
-      case NAME -> names.put(key.mapping(), content.utf8());
-      case COUNTER -> counters.merge(key.stream(), counter(content), Long::max);
+      case NAME -> names.put(key.mapping(), Bytes.of(content).utf8());
+      case COUNTER -> counters.merge(key.stream(), counter(Bytes.of(content)), Long::max);
       case DELETION -> {}
       case RECORD -> {
         counters.putIfAbsent(key.stream(), 0L);

@@ -1,6 +1,5 @@
 package org.alphadelta.inspect;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Decoded;
 import org.alphadelta.journal.AkkaEnvelope;
 import org.alphadelta.journal.JournalRecord;
@@ -17,7 +16,7 @@ public sealed interface StoredEntry {
   record Unreadable(long sequence, String why) implements StoredEntry {}
 
   /** Reads Akka's envelope of one event. */
-  static StoredEntry of(long sequence, Bytes envelope) {
+  static StoredEntry of(long sequence, byte[] envelope) {
     AkkaEnvelope read;
     try {
       read = AkkaEnvelope.parse(envelope);

@@ -28,15 +28,15 @@ public record AkkaEnvelope(
    *
    * @throws IllegalArgumentException when it is no protobuf
    */
-  public static AkkaEnvelope parse(Bytes bytes) {
+  public static AkkaEnvelope parse(byte[] bytes) {
     try {
-      CodedInputStream in = CodedInputStream.newInstance(bytes.toArray());
+      CodedInputStream in = CodedInputStream.newInstance(bytes);
       long sequence = 0;
       String persistenceId = "";
       AkkaEnvelope payload = new AkkaEnvelope(0, "", 0, Bytes.EMPTY, Bytes.EMPTY);
       for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
         switch (WireFormat.getTagFieldNumber(tag)) {
-          case PAYLOAD -> payload = payload(in.readByteArray());
+          case PAYLOAD -> payload = payload(in, bytes);
           case SEQUENCE_NR -> sequence = in.readInt64();
           case PERSISTENCE_ID -> persistenceId = in.readString();
           default -> in.skipField(tag);
@@ -65,20 +65,28 @@ public record AkkaEnvelope(
         .toArray();
   }
 
-  private static AkkaEnvelope payload(byte[] bytes) throws IOException {
-    CodedInputStream in = CodedInputStream.newInstance(bytes);
+  private static AkkaEnvelope payload(CodedInputStream in, byte[] bytes) throws IOException {
+    int outer = in.pushLimit(in.readRawVarint32());
     int serializer = 0;
     Bytes manifest = Bytes.EMPTY;
     Bytes content = Bytes.EMPTY;
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (WireFormat.getTagFieldNumber(tag)) {
         case SERIALIZER_ID -> serializer = in.readInt32();
-        case CONTENT -> content = Bytes.of(in.readByteArray());
-        case MANIFEST -> manifest = Bytes.of(in.readByteArray());
+        case CONTENT -> content = field(in, bytes);
+        case MANIFEST -> manifest = field(in, bytes);
         default -> in.skipField(tag);
       }
     }
+    in.popLimit(outer);
     return new AkkaEnvelope(0, "", serializer, manifest, content);
+  }
+
+  /** Copies a field once; a start does this for every record. */
+  private static Bytes field(CodedInputStream in, byte[] bytes) throws IOException {
+    int length = in.readRawVarint32();
+    in.skipRawBytes(length);
+    return Bytes.between(bytes, in.getTotalBytesRead() - length, in.getTotalBytesRead());
   }
 
   /** Whether the payload is a journal record. */
