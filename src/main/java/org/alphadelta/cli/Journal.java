@@ -67,8 +67,8 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
   /**
    * Says what is deleted or wrong, after {@code read} was read; returns whether anything is wrong.
    */
-  boolean report(CheckedRecords read, EventCodecs codecs, Consumer<String> say) {
-    deletions(codecs).forEach(say);
+  boolean report(CheckedRecords read, List<String> deletions, Consumer<String> say) {
+    deletions.forEach(say);
     read.faults().forEach(say);
     findings.stream().map(Finding::sentence).forEach(say);
     return isDamaged() || !read.faults().isEmpty();

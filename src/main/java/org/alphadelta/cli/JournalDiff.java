@@ -50,8 +50,8 @@ final class JournalDiff extends AdnCommand {
     EventCodecs codecs = Story.named(Story.named(context.codecs(), ofB), ofA);
     DecidedFacts.Both facts = DecidedFacts.of(ofA, ofB, codecs);
     int exitCode = compare(facts.first(), facts.second());
-    boolean isAWrong = a.report(ofA, codecs, line -> shell().say(one + ": " + line));
-    boolean isBWrong = b.report(ofB, codecs, line -> shell().say(other + ": " + line));
+    boolean isAWrong = a.report(ofA, a.deletions(codecs), line -> shell().say(one + ": " + line));
+    boolean isBWrong = b.report(ofB, b.deletions(codecs), line -> shell().say(other + ": " + line));
     return isAWrong || isBWrong ? ExitCodes.NO : exitCode;
   }
 

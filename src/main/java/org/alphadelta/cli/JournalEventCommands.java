@@ -181,6 +181,8 @@ final class JournalEventCommands {
     /** A home that was read to its end, in which nothing happens until a node runs there. */
     private Optional<Home> settled = Optional.empty();
 
+    private final FollowedJournal followed = new FollowedJournal(this::journal);
+
     private Optional<String> trouble = Optional.empty();
 
     Tail(CliContext context) {
@@ -230,7 +232,7 @@ final class JournalEventCommands {
       try {
         boolean read =
             settled.isPresent() && AdminFile.ofRunning(settled.get()).isEmpty()
-                || read(journal(), filter, item -> printLine(lines().of(item)));
+                || read(followed.current(), filter, item -> printLine(lines().of(item)));
         trouble = Optional.empty();
         return read;
       } catch (CommandFailure failure) {
@@ -238,6 +240,7 @@ final class JournalEventCommands {
       } catch (IOException | DiskFailure | StoreDamage changing) {
         say(String.valueOf(changing.getMessage()));
       }
+      followed.forget();
       return true;
     }
 

@@ -1,6 +1,7 @@
 package org.alphadelta.cli;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.config.Home;
 import org.alphadelta.inspect.Story;
@@ -44,6 +45,7 @@ abstract class JournalVerb extends AdnCommand {
   protected final int run() throws IOException {
     Journal journal = journal();
     codecs = Story.named(codecs, journal.source());
+    List<String> deletions = journal.deletions(codecs);
     CheckedRecords read = new CheckedRecords(journal.source());
     int exitCode;
     boolean isWrong;
@@ -52,7 +54,7 @@ abstract class JournalVerb extends AdnCommand {
     } finally {
       // Also when an event was not found: a damage may be why.
       progress().erase();
-      isWrong = journal.report(read, codecs, shell()::say);
+      isWrong = journal.report(read, deletions, shell()::say);
     }
     return isWrong ? ExitCodes.NO : exitCode;
   }

@@ -35,6 +35,11 @@ record RemoteRecords(NodeHttpClient node, String path, Page page, List<String> s
     return new RemoteRecords(node, path, page, streams);
   }
 
+  /** With the streams that the node has now, over the same connection. */
+  RecordSource renewed() {
+    return of(node, path, page);
+  }
+
   @Override
   public void read(String stream, long from, Visitor visitor) {
     List<JournalRecord> some = streams.contains(stream) ? next(stream, from) : List.of();

@@ -10,7 +10,7 @@ public final class Printable {
 
   /** The text as one line; unchanged when all of it is visible. */
   public static String line(String text) {
-    if (isPlainAscii(text)) {
+    if (isPlainAscii(text) || text.codePoints().allMatch(Printable::isVisible)) {
       return text;
     }
     StringBuilder line = new StringBuilder();

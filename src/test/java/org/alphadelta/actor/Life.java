@@ -26,6 +26,7 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.serial.MessageCodecs;
+import org.alphadelta.store.FileDisk;
 
 /**
  * One life of a node's actor system: the node's own settings and a real journal in its home; the
@@ -71,6 +72,7 @@ public final class Life implements AutoCloseable {
   }
 
   private static ActorTestKit system(Path home, Config clock) {
+    new FileDisk().mkdirs(home);
     Config config =
         clock
             .withFallback(

@@ -35,6 +35,8 @@ class RunningJournalIT {
       Thread tail =
           Thread.startVirtualThread(
               () -> Main.run(followed.shell(), "journal", "tail", "-f", "--home", home(sole)));
+      // It begins with the ten newest events, so no more may come before it has looked.
+      awaitStarts(followed, 1);
       EventReader reader = new EventReader(sole);
       String proposal = sole.propose(sole.draft("terms", 400)).path("proposal_id").asText();
       sole.vote(proposal, "no");
@@ -50,17 +52,8 @@ class RunningJournalIT {
       sole.start();
       reader.connect();
       reader.catchUpAndLeave();
-      sole.until(
-          "/v1/journal/state",
-          a ->
-              a.body()
-                  .findValuesAsText("stream")
-                  .containsAll(List.of("genesis", "governor", "node")));
-      assertThat(sole.home().resolve("snapshots/governor")).as("taken, not dropped").exists();
-      replayGivesTheStatesOfTheLiveActors(sole);
-      await()
-          .atMost(SoleValidator.PATIENCE)
-          .until(() -> followed.out().split("Started version", -1).length == 3);
+      recoveredFromItsSnapshot(sole);
+      awaitStarts(followed, 2);
       assertThat(followed.out()).contains("Stopped with exit code").contains("voted no");
       tail.interrupt();
       tail.join(SoleValidator.PATIENCE);
@@ -74,6 +67,27 @@ class RunningJournalIT {
       assertThat(Main.run(new Typed().shell(), "journal", "diff", export.toString(), home(sole)))
           .isZero();
     }
+  }
+
+  private static void awaitStarts(Typed followed, int starts) {
+    await()
+        .atMost(SoleValidator.PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(followed.out().split("Started version", -1))
+                    .as(followed.err())
+                    .hasSize(starts + 1));
+  }
+
+  private static void recoveredFromItsSnapshot(SoleValidator sole) throws Exception {
+    sole.until(
+        "/v1/journal/state",
+        a ->
+            a.body()
+                .findValuesAsText("stream")
+                .containsAll(List.of("genesis", "governor", "node")));
+    assertThat(sole.home().resolve("snapshots/governor")).as("taken, not dropped").exists();
+    replayGivesTheStatesOfTheLiveActors(sole);
   }
 
   private static void answersEveryCommand(SoleValidator sole, String proposal) {

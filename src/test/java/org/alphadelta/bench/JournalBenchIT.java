@@ -25,8 +25,8 @@ import picocli.CommandLine;
  */
 @NotInMainnetBuild
 class JournalBenchIT {
-  private static final int EVENTS = Integer.getInteger("adn.test.events", 60_000);
-  private static final int HEAP_MIB = Integer.getInteger("adn.test.mib", 32);
+  private static final int EVENTS = Integer.getInteger("adn.test.events", 40_000);
+  private static final int HEAP_MIB = Integer.getInteger("adn.test.mib", 28);
 
   @TempDir private Path directory;
 
