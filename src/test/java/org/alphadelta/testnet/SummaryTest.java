@@ -60,7 +60,7 @@ class SummaryTest {
   @Test
   void theTableHasARowPerNodeAlsoForOneThatDidNotAnswer() {
     Participant silent =
-        new Participant(
+        Participant.of(
             "v6",
             NetworkId.TESTNET,
             Optional.empty(),
@@ -87,7 +87,7 @@ class SummaryTest {
   }
 
   private static Participant v1() {
-    return new Participant(
+    return Participant.of(
         "v1",
         NetworkId.TESTNET,
         Optional.of(Ballot.YES),

@@ -130,7 +130,7 @@ final class Bootstrap {
     arguments.addAll(more);
     JsonNode made = run.runner().demand(STEP, arguments.toArray(String[]::new));
     String address = made.path("validator").path("address").asText("");
-    return new Participant(name, network, vote, home, p2p, rest, address);
+    return Participant.of(name, network, vote, home, p2p, rest, address);
   }
 
   private BootstrappedNetwork.Pair genesis(

@@ -105,7 +105,7 @@ final class HandoverStep {
     List<Participant> archives = new ArrayList<>();
     for (Participant leaver : leavers.subList(0, ARCHIVES)) {
       Participant archive =
-          new Participant(
+          Participant.of(
               leaver.name() + "-archive",
               network.first().generation().network(),
               Optional.empty(),

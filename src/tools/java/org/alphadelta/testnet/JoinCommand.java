@@ -140,7 +140,7 @@ final class JoinCommand extends AdnCommand {
       JsonNode entry = ports.path(one.name());
       if (entry.isObject()) {
         Participant participant =
-            new Participant(
+            Participant.of(
                 one.name(),
                 NetworkId.TESTNET,
                 Optional.empty(),

@@ -24,16 +24,26 @@ record Participant(
     Path home,
     int p2pPort,
     int restPort,
-    String address) {
+    String address,
+    NodeHttpClient node) {
   private static final String HOST = "127.0.0.1";
 
-  NodeHttpClient node() {
-    return NodeHttpClient.at(URI.create("http://" + HOST + ":" + restPort));
+  static Participant of(
+      String name,
+      NetworkId network,
+      Optional<Ballot> vote,
+      Path home,
+      int p2pPort,
+      int restPort,
+      String address) {
+    URI url = URI.create("http://" + HOST + ":" + restPort);
+    return new Participant(
+        name, network, vote, home, p2pPort, restPort, address, NodeHttpClient.at(url));
   }
 
   /** The public port's address. */
   String rest() {
-    return node().toString();
+    return node.toString();
   }
 
   /** The validator's address as a network writes it. */
@@ -56,7 +66,7 @@ record Participant(
    */
   Optional<JsonNode> ask(String path) {
     try {
-      return node().find(path);
+      return node.find(path);
     } catch (CommandFailure failure) {
       if (failure.exitCode() == ExitCodes.UNREACHABLE) {
         return Optional.empty();
