@@ -10,8 +10,7 @@
  *
  * <p>A shell turns messages into inputs of a pure package, and its outputs into sends, timers and
  * journal writes. Decisions of a shell are in values and plain collaborators beside it, without an
- * actor's context. Its door, {@code createReceive} with one exhaustive switch behind it, is written
- * out in each shell: a shared base would save five lines and hide where messages enter.
+ * actor's context. Messages enter at {@code onMessage}, one exhaustive switch.
  *
  * <p>Must not know: any package below, HTTP, JSON, the command line, the upgrade code. Read first:
  * {@code actor.node.Node}, then {@code actor.chain.ChainPair}, then {@code

@@ -2,10 +2,9 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,7 @@ import org.alphadelta.wire.PeerMessage;
  * Shell of one chain's {@link BlockSync}: tells peers the newest height, fetches missing blocks
  * from them, and gives the ledger those that are certified, one at a time.
  */
-public final class BlockFetcher extends AbstractBehavior<BlockFetcher.Command> {
+public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -104,11 +103,7 @@ public final class BlockFetcher extends AbstractBehavior<BlockFetcher.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
-  }
-
-  private Behavior<Command> onCommand(Command command) {
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Event event -> onEvent(event.event());
       case Advanced advanced -> advanced(advanced.head());

@@ -1,10 +1,9 @@
 package org.alphadelta.actor.chain;
 
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -31,7 +30,7 @@ import org.alphadelta.wire.PeerMessage.BlocksResponse;
  *
  * <p>It shares nothing with agreement but the store, of which it reads finished blocks.
  */
-public final class BlockServer extends AbstractBehavior<BlockServer.Command> {
+public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -84,11 +83,7 @@ public final class BlockServer extends AbstractBehavior<BlockServer.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
-  }
-
-  private Behavior<Command> onCommand(Command command) {
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Event event -> onEvent(event.event());
       case Sent sent -> sent(sent.to());

@@ -2,10 +2,9 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -41,7 +40,7 @@ import org.alphadelta.ledger.SignedTransaction;
  * and stores final blocks. It hears nothing of peers; {@link BlockFetcher} and {@link BlockServer}
  * talk to them.
  */
-public final class ChainLedger extends AbstractBehavior<ChainLedger.Command> {
+public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -162,11 +161,7 @@ public final class ChainLedger extends AbstractBehavior<ChainLedger.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
-  }
-
-  private Behavior<Command> onCommand(Command command) {
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Judge judge -> {
         agreement = Optional.of(judge.replyTo());

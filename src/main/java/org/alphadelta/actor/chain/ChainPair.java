@@ -2,13 +2,12 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.ChildFailed;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.Signal;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -42,7 +41,7 @@ import org.alphadelta.wire.Scope;
  * Delta D+1, because it is in no later committee. Until D is final it votes on Delta; then the pair
  * is only served.
  */
-public final class ChainPair extends AbstractBehavior<ChainPair.Command> {
+public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -162,21 +161,17 @@ public final class ChainPair extends AbstractBehavior<ChainPair.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(Command.class, this::onCommand)
-        .onSignal(ChildFailed.class, ChildFailures::escalate)
-        .onSignal(
-            PostStop.class,
-            stopped -> {
-              delta.ifPresent(LoadingChain::close);
-              chain(ChainKind.ALPHA).store().close();
-              return this;
-            })
-        .build();
+  public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PostStop) {
+      delta.ifPresent(LoadingChain::close);
+      chain(ChainKind.ALPHA).store().close();
+      return this;
+    }
+    return ChildFailures.escalate(signal);
   }
 
-  private Behavior<Command> onCommand(Command command) {
+  @Override
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case StartDelta start -> loadDelta();
       case DeltaLoaded loaded -> {

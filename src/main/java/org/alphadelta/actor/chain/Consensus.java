@@ -2,10 +2,9 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.Collection;
@@ -39,7 +38,7 @@ import org.alphadelta.wire.PeerMessage;
  * Shell of one chain's {@link Engine}: messages, timers and validation results in; sends, timers
  * and decided blocks out.
  */
-public final class Consensus extends AbstractBehavior<Consensus.Command> {
+public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -131,11 +130,7 @@ public final class Consensus extends AbstractBehavior<Consensus.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
-  }
-
-  private Behavior<Command> onCommand(Command command) {
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Start start -> start(start);
       case StopAfter stop -> run(new EngineInput.StopAfter(stop.height()));

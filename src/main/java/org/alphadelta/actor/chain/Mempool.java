@@ -2,10 +2,9 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +33,7 @@ import org.alphadelta.ledger.TransactionPool.Source;
  *
  * <p>Peers do not reach it: {@link TransactionRelay} hands over what they send, a little at a time.
  */
-public final class Mempool extends AbstractBehavior<Mempool.Command> {
+public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -125,11 +124,7 @@ public final class Mempool extends AbstractBehavior<Mempool.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
-  }
-
-  private Behavior<Command> onCommand(Command command) {
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Screen screen ->
           screen

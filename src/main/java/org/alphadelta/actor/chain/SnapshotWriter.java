@@ -3,10 +3,9 @@ package org.alphadelta.actor.chain;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
@@ -30,7 +29,7 @@ import org.alphadelta.store.StateFiles;
  * Delta, which may make many blocks to one of Alpha. It reads whole states, on a thread that may
  * block, and shares nothing with agreement but the stores.
  */
-final class SnapshotWriter extends AbstractBehavior<SnapshotWriter.Command> {
+final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Command> {
   sealed interface Command extends LocalMessage {}
 
   /** A chain has a new head. */
@@ -68,8 +67,10 @@ final class SnapshotWriter extends AbstractBehavior<SnapshotWriter.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Advanced.class, this::advanced).build();
+  public Behavior<Command> onMessage(Command command) {
+    return switch (command) {
+      case Advanced now -> advanced(now);
+    };
   }
 
   private Behavior<Command> advanced(Advanced now) {

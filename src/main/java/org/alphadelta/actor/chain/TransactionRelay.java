@@ -2,10 +2,9 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -43,7 +42,7 @@ import org.alphadelta.wire.PeerMessage.TransactionGossip;
  * handled one after the other, because a transaction applies after its predecessor only; sources
  * take turns.
  */
-public final class TransactionRelay extends AbstractBehavior<TransactionRelay.Command> {
+public final class TransactionRelay extends AbstractOnMessageBehavior<TransactionRelay.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -161,11 +160,7 @@ public final class TransactionRelay extends AbstractBehavior<TransactionRelay.Co
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
-  }
-
-  private Behavior<Command> onCommand(Command command) {
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Submit(SignedTransaction transaction, ActorRef<CommandResult> replyTo) ->
           take(new Submitted(transaction, replyTo));

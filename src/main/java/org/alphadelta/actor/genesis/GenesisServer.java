@@ -2,10 +2,9 @@ package org.alphadelta.actor.genesis;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -40,7 +39,7 @@ import org.alphadelta.wire.StateMessage;
  * next one is made when that has left, after the others had their turn, so that a peer that asks
  * for everything and reads nothing costs one item of memory.
  */
-final class GenesisServer extends AbstractBehavior<GenesisServer.Command> {
+final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Command> {
   sealed interface Command extends LocalMessage {}
 
   /** What there is to serve from now on, beside the parameter files. */
@@ -89,11 +88,7 @@ final class GenesisServer extends AbstractBehavior<GenesisServer.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
-  }
-
-  private Behavior<Command> onCommand(Command command) {
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Offer now -> offer = now;
       case Asked asked -> asked(asked);

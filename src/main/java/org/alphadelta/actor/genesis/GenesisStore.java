@@ -2,12 +2,11 @@ package org.alphadelta.actor.genesis;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.ChildFailed;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.Signal;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -41,7 +40,7 @@ import org.alphadelta.wire.StateMessage;
  * parameter files. It collects attestations and fetches parameter files; {@link GenesisServer}
  * serves all of it. {@link GenesisFetcher} decides which genesis to accept.
  */
-public final class GenesisStore extends AbstractBehavior<GenesisStore.Command> {
+public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -170,14 +169,12 @@ public final class GenesisStore extends AbstractBehavior<GenesisStore.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(Command.class, this::onCommand)
-        .onSignal(ChildFailed.class, ChildFailures::escalate)
-        .build();
+  public Behavior<Command> onSignal(Signal signal) {
+    return ChildFailures.escalate(signal);
   }
 
-  private Behavior<Command> onCommand(Command command) {
+  @Override
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Event event -> onEvent(event.event());
       case Hold hold -> hold(hold);

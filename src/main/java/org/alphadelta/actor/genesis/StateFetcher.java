@@ -2,10 +2,9 @@ package org.alphadelta.actor.genesis;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -37,7 +36,7 @@ import org.alphadelta.wire.StateMessage;
  * Fetches the accounts of genesis blocks from peers, and checks them one chunk a message, because
  * it shares its thread with others that serve peers. It does not know which genesis is accepted.
  */
-final class StateFetcher extends AbstractBehavior<StateFetcher.Command> {
+final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command> {
   sealed interface Command extends LocalMessage {}
 
   /** Fetch these accounts; {@link Fetched} answers. */
@@ -123,11 +122,7 @@ final class StateFetcher extends AbstractBehavior<StateFetcher.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
-  }
-
-  private Behavior<Command> onCommand(Command command) {
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Fetch fetch -> fetch(fetch);
       case Answered answered -> answered(answered.message(), answered.answer());

@@ -2,11 +2,10 @@ package org.alphadelta.actor.governance;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +29,8 @@ import org.alphadelta.genesis.UpgradeCertificates;
  * snapshot may lack blocks with votes. Then tells the upgrade to act if the certificate has this
  * validator's Yes, with every approval that comes until the upgrade has left the source.
  */
-public final class CertificateAssembler extends AbstractBehavior<CertificateAssembler.Command> {
+public final class CertificateAssembler
+    extends AbstractOnMessageBehavior<CertificateAssembler.Command> {
 
   public sealed interface Command permits Opened, Left, Ratifier.Approved, Private {}
 
@@ -104,11 +104,7 @@ public final class CertificateAssembler extends AbstractBehavior<CertificateAsse
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
-  }
-
-  private Behavior<Command> onCommand(Command command) {
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Opened opened -> pairs.put(opened.pair(), opened.chains());
       case Left left -> approvals = approvals.leave(left.source());

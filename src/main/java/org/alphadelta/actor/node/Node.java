@@ -5,11 +5,11 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Signal;
 import akka.actor.typed.Terminated;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.persistence.typed.internal.JournalFailureException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -44,7 +44,7 @@ import org.alphadelta.store.DiskFailure;
  * <p>Order of a start: governor, ratifier and upgrade recovered; genesis verified (unless the
  * upgrade names a later pair); earlier pairs opened; current pair opened.
  */
-public final class Node extends AbstractBehavior<Node.Command> {
+public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -157,16 +157,13 @@ public final class Node extends AbstractBehavior<Node.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(Command.class, this::onCommand)
-        .onSignal(
-            ChildFailed.class,
-            failed -> failed(Stop.of(failed.getRef().path().name(), failed.getCause())))
-        .onSignal(
-            Terminated.class,
-            gone -> failed(new Stop(FAILURE, gone.getRef().path().name() + " has ended")))
-        .build();
+  public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof ChildFailed failure) {
+      return failed(Stop.of(failure.getRef().path().name(), failure.getCause()));
+    }
+    return signal instanceof Terminated gone
+        ? failed(new Stop(FAILURE, gone.getRef().path().name() + " has ended"))
+        : Behaviors.unhandled();
   }
 
   private Behavior<Command> failed(Stop why) {
@@ -180,7 +177,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
    * What fails here ends the node in order, as the failure of a child does; until then it answers
    * and does nothing more.
    */
-  private Behavior<Command> onCommand(Command command) {
+  @Override
+  public Behavior<Command> onMessage(Command command) {
     boolean question =
         command instanceof Asked || command instanceof AskServices || command instanceof Ending;
     if (failed && !question) {

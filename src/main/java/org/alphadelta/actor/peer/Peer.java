@@ -3,10 +3,10 @@ package org.alphadelta.actor.peer;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.Signal;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.HashSet;
@@ -31,7 +31,7 @@ import org.alphadelta.wire.WireMessage;
  * One connection to another operator's node: handshake, frames, limits, and the reason it ended.
  * Each message goes to the recipients of its kind.
  */
-public final class Peer extends AbstractBehavior<Peer.Command> {
+public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -140,20 +140,16 @@ public final class Peer extends AbstractBehavior<Peer.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(Command.class, this::onCommand)
-        .onSignal(
-            PostStop.class,
-            stop -> {
-              writer.release();
-              reader.giveUp();
-              return this;
-            })
-        .build();
+  public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PostStop) {
+      writer.release();
+      reader.giveUp();
+    }
+    return this;
   }
 
-  private Behavior<Command> onCommand(Command command) {
+  @Override
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case FromSocket(PeerSocket.Event event) -> {
         return onSocket(event);

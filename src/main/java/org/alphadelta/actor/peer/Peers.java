@@ -3,10 +3,9 @@ package org.alphadelta.actor.peer;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Tcp;
@@ -33,7 +32,7 @@ import org.alphadelta.wire.Scope;
  * Listens, dials, and tells the chains and the genesis store about connections. Of messages it
  * handles only addresses of nodes.
  */
-public final class Peers extends AbstractBehavior<Peers.Command> {
+public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -167,11 +166,7 @@ public final class Peers extends AbstractBehavior<Peers.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
-  }
-
-  private Behavior<Command> onCommand(Command command) {
+  public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Serve serve -> serve(serve);
       case Bootstrap search -> served.search(search.to());
