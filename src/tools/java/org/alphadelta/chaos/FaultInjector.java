@@ -33,6 +33,11 @@ final class FaultInjector {
   /** A planned fault; its mark exists from the moment it is injected until its cause is gone. */
   record Plan(InjectedFault fault, FaultPoint point, Path mark) {}
 
+  /** Where the parameter files are as they were before the fault with this mark. */
+  static Path backup(Path mark) {
+    return mark.resolveSibling(mark.getFileName() + ".params");
+  }
+
   private final HomeLayout home;
   private final Path points;
   private final Optional<Plan> plan;
@@ -126,22 +131,23 @@ final class FaultInjector {
           throw new DiskFailure(planned.point().operation(), path, planned.fault().reason());
       case PARAMETERS_GONE, PARAMETERS_DAMAGED -> {
         if (first) {
-          parameters(planned.fault() == InjectedFault.PARAMETERS_DAMAGED);
+          parameters(planned.fault() == InjectedFault.PARAMETERS_DAMAGED, backup(planned.mark()));
         }
       }
     }
   }
 
-  private void parameters(boolean damaged) {
+  private void parameters(boolean damaged, Path backup) {
     if (!Files.isDirectory(home.parameters())) {
       return; // none was fetched yet
     }
     try (Stream<Path> files = Files.list(home.parameters())) {
-      for (Path file : files.toList()) {
+      Files.createDirectories(backup);
+      // A file that is still being written has a suffix, and is about to be renamed.
+      for (Path file : files.filter(f -> !f.getFileName().toString().contains(".")).toList()) {
+        Files.move(file, backup.resolve(file.getFileName()));
         if (damaged) {
           Files.writeString(file, "{}");
-        } else {
-          Files.delete(file);
         }
       }
     } catch (IOException e) {

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.store.HomeLayout;
 
 /**
  * Lets a node take its way to a goal again and again: its home is restored, one fault is injected,
@@ -75,6 +78,7 @@ final class UpgradeTrial {
     } finally {
       network.kill(node);
     }
+    returnParameters();
     return new Outcome(
         reached,
         blocked,
@@ -82,9 +86,29 @@ final class UpgradeTrial {
         (System.nanoTime() - began) / 1e9);
   }
 
+  /**
+   * A node fetches again only what it needs. One that reached its goal without the files gets them
+   * back from its operator, to whom {@code journal verify} rightly reports them as lost.
+   */
+  private void returnParameters() {
+    Path backup = FaultInjector.backup(file);
+    if (!Files.isDirectory(backup)) {
+      return;
+    }
+    try (Stream<Path> lost = Files.list(backup)) {
+      Path folder = new HomeLayout(node.home()).parameters();
+      for (Path one : lost.toList()) {
+        Files.move(one, folder.resolve(one.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private void begin(List<String> options) {
     network.kill(node);
     home.restore();
+    VictimHome.delete(FaultInjector.backup(file));
     VictimHome.delete(file);
     List<String> all = new ArrayList<>(options);
     all.add("-D" + FaultyNode.FILE + "=" + file);
