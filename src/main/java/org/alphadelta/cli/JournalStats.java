@@ -1,6 +1,5 @@
 package org.alphadelta.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,36 +13,31 @@ import picocli.CommandLine.Command;
     name = "stats",
     description = "Count the events of each stream and type, with their times and sizes.",
     footer = {"Examples:", "  adn journal stats --home node1", ""})
-final class JournalStats extends JournalVerb {
+final class JournalStats extends JournalSummaryVerb {
   JournalStats(CliContext context) {
-    super(context);
+    super(context, "no events");
   }
 
   @Override
-  protected int show(Journal journal) {
+  List<String> lines(StreamSummary stream) {
     List<String> lines = new ArrayList<>();
-    ObjectNode json = JsonText.object();
-    ArrayNode streams = json.putArray("streams");
-    for (StreamSummary stream : StreamSummary.of(journal.source())) {
-      lines.add(
-          String.format(
-              Locale.ROOT,
-              "%s: %d events, %d bytes, %s to %s",
-              stream.stream(),
-              stream.count(),
-              stream.payloadBytes(),
-              Timeline.time(stream.firstTimeMillis()),
-              Timeline.time(stream.lastTimeMillis())));
-      stream
-          .manifests()
-          .forEach((type, count) -> lines.add(String.format(Locale.ROOT, "%9d %s", count, type)));
-      streams.add(json(stream));
-    }
-    print(lines.isEmpty() ? List.of("no events") : lines, json);
-    return ExitCodes.DONE;
+    lines.add(
+        String.format(
+            Locale.ROOT,
+            "%s: %d events, %d bytes, %s to %s",
+            stream.stream(),
+            stream.count(),
+            stream.payloadBytes(),
+            Timeline.time(stream.firstTimeMillis()),
+            Timeline.time(stream.lastTimeMillis())));
+    stream
+        .manifests()
+        .forEach((type, count) -> lines.add(String.format(Locale.ROOT, "%9d %s", count, type)));
+    return lines;
   }
 
-  private static ObjectNode json(StreamSummary stream) {
+  @Override
+  ObjectNode json(StreamSummary stream) {
     ObjectNode json = JsonText.object();
     json.put("stream", stream.stream())
         .put("count", String.valueOf(stream.count()))

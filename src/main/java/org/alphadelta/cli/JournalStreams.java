@@ -1,8 +1,6 @@
 package org.alphadelta.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.alphadelta.core.Hash;
@@ -19,29 +17,32 @@ import picocli.CommandLine.Command;
       "  adn journal streams --node http://127.0.0.1:4180",
       ""
     })
-final class JournalStreams extends JournalVerb {
+final class JournalStreams extends JournalSummaryVerb {
   JournalStreams(CliContext context) {
-    super(context);
+    super(context, "no streams");
   }
 
   @Override
-  protected int show(Journal journal) {
-    List<String> lines = new ArrayList<>();
-    ObjectNode json = JsonText.object();
-    ArrayNode streams = json.putArray("streams");
-    for (StreamSummary stream : StreamSummary.of(journal.source())) {
-      String link = stream.lastLink().map(Hash::hex).orElse("");
-      lines.add(
-          String.format(
-              Locale.ROOT, "%-20s %6d events, newest %s", stream.stream(), stream.count(), link));
-      streams
-          .addObject()
-          .put("stream", stream.stream())
-          .put("count", String.valueOf(stream.count()))
-          .put("last", String.valueOf(stream.last()))
-          .put("link", link);
-    }
-    print(lines.isEmpty() ? List.of("no streams") : lines, json);
-    return ExitCodes.DONE;
+  List<String> lines(StreamSummary stream) {
+    return List.of(
+        String.format(
+            Locale.ROOT,
+            "%-20s %6d events, newest %s",
+            stream.stream(),
+            stream.count(),
+            link(stream)));
+  }
+
+  @Override
+  ObjectNode json(StreamSummary stream) {
+    return JsonText.object()
+        .put("stream", stream.stream())
+        .put("count", String.valueOf(stream.count()))
+        .put("last", String.valueOf(stream.last()))
+        .put("link", link(stream));
+  }
+
+  private static String link(StreamSummary stream) {
+    return stream.lastLink().map(Hash::hex).orElse("");
   }
 }
