@@ -29,15 +29,15 @@ class NoTestSwitchTest {
 
   /** Made by Akka and Logback from their configuration, and by picocli from an annotation. */
   private static final List<String> MADE_BY_REFLECTION =
-      List.of("ClusterTls", "LogLine", "Overrides");
+      List.of("ClusterTls", "GovernorSnapshotStore", "LogLine", "Overrides");
 
   /** Abstract: what every command, and every journaled actor, shares. Those of a tool do, too. */
   private static final List<String> MADE_TO_BE_EXTENDED =
-      List.of("AdnCommand", "Group", "JournaledBehavior");
+      List.of("AdnCommand", "GovernorJournal", "Group", "JournaledBehavior");
 
   /** What a user or the launcher sets, or the JDK tells. */
   private static final List<String> READERS_OF_PROPERTIES =
-      List.of("Commands", "LevelEngine", "VersionCommand");
+      List.of("Commands", "LevelEngine", "ProgressLine", "VersionCommand");
 
   @Test
   void noTestOrToolExtendsAClassOfTheProduct() throws URISyntaxException {

@@ -95,12 +95,8 @@ public final class BlockSync<P> {
 
   /**
    * @param self this validator, which may leave the chain
+   * @param stranger whether a peer is neither a member nor pinned
    */
-  public BlockSync(Optional<PublicKey> self, long nowMillis) {
-    this(self, peer -> false, nowMillis);
-  }
-
-  /** Among peers of which some are neither members nor pinned. */
   public BlockSync(Optional<PublicKey> self, Predicate<P> stranger, long nowMillis) {
     this.self = self;
     this.stranger = stranger;

@@ -15,7 +15,7 @@ class BlockSyncTest {
   private static final long START = 1_000;
 
   private final TestChains chains = new TestChains(committee(4, 1), 0);
-  private final BlockSync<String> sync = new BlockSync<>(Optional.empty(), 0);
+  private final BlockSync<String> sync = new BlockSync<>(Optional.empty(), peer -> false, 0);
   private final ChainHead genesis = chains.alpha;
 
   @Test
@@ -223,7 +223,7 @@ class BlockSyncTest {
   }
 
   private static boolean asks(PublicKey self, ChainHead head) {
-    BlockSync<String> own = new BlockSync<>(Optional.of(self), 0);
+    BlockSync<String> own = new BlockSync<>(Optional.of(self), peer -> false, 0);
     own.joined("a");
     own.claimed("a", FAR);
     return own.due(head, START).isPresent();

@@ -6,6 +6,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.typed.javadsl.Effect;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,9 @@ final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
     }
   }
 
+  /** Any time that takes as many bytes as a real one. */
+  private static final Instant RECORDED = Instant.parse("2026-01-01T00:00:00Z");
+
   private final Recovery recovery;
   private final MonotonicClock clock = MonotonicClock.system();
   private final long begin = clock.nanos();
@@ -51,7 +55,7 @@ final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
   private GovernorRecorder(ActorContext<Record> context, Recovery recovery, StreamStates states) {
     super(
         context,
-        new Journaling(NodeEvents.codecs(), InstantSource.system(), position -> {}, states));
+        new Journaling(NodeEvents.codecs(), InstantSource.fixed(RECORDED), position -> {}, states));
     this.recovery = recovery;
     this.states = states;
   }

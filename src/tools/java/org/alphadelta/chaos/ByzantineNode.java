@@ -32,7 +32,7 @@ final class ByzantineNode implements SimPeer {
   private final Misdeed misdeed;
   private final ByzantineBehavior behavior;
   private final SimLedger ledger;
-  private final BlockSync<Integer> sync = new BlockSync<>(Optional.empty(), 0);
+  private final BlockSync<Integer> sync = new BlockSync<>(Optional.empty(), peer -> false, 0);
   private Optional<Engine> brain = Optional.empty();
   private int incarnation;
 

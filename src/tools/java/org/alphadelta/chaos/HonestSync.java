@@ -41,7 +41,7 @@ final class HonestSync {
     this.index = index;
     this.process = process;
     this.ledger = new SimLedger(world, index, alpha);
-    this.sync = new BlockSync<>(Optional.of(world.key(index)), world.time.now());
+    this.sync = new BlockSync<>(Optional.of(world.key(index)), peer -> false, world.time.now());
   }
 
   SimLedger ledger() {
