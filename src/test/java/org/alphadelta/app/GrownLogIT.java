@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 class GrownLogIT {
   private static final long GROWN = 200L * 1024 * 1024;
   private static final long SMALL = 1024 * 1024;
-  private static final String LATEST = "/network/alpha/height/latest";
 
   @TempDir private Path directory;
 
@@ -29,7 +28,8 @@ class GrownLogIT {
   void aValidatorStartsWithALogLargerThanItsHeap() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.start();
-      long before = height(sole, 5);
+      long alpha = height(sole, "alpha", 5);
+      long delta = height(sole, "delta", 1);
       sole.stop();
       List<Path> logs = logs(sole.home());
       assertThat(logs).hasSize(2);
@@ -37,7 +37,8 @@ class GrownLogIT {
         grow(log);
       }
       sole.start();
-      height(sole, before + 5);
+      height(sole, "alpha", height(sole, "alpha", alpha) + 5);
+      height(sole, "delta", height(sole, "delta", delta) + 2);
       sole.stop();
       for (Path log : logs) {
         assertThat(log)
@@ -47,8 +48,10 @@ class GrownLogIT {
     }
   }
 
-  private static long height(SoleValidator sole, long atLeast) {
-    return sole.until(LATEST, answer -> answer.body().path("height").asLong() >= atLeast)
+  private static long height(SoleValidator sole, String chain, long atLeast) {
+    return sole.until(
+            "/network/" + chain + "/height/latest",
+            answer -> answer.body().path("height").asLong() >= atLeast)
         .body()
         .path("height")
         .asLong();
