@@ -28,8 +28,7 @@ class GrownLogIT {
   void aValidatorStartsWithALogLargerThanItsHeap() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.start();
-      long alpha = height(sole, "alpha", 5);
-      long delta = height(sole, "delta", 1);
+      sole.awaitBlocks(2);
       sole.stop();
       List<Path> logs = logs(sole.home());
       assertThat(logs).hasSize(2);
@@ -37,8 +36,7 @@ class GrownLogIT {
         grow(log);
       }
       sole.start();
-      height(sole, "alpha", height(sole, "alpha", alpha) + 5);
-      height(sole, "delta", height(sole, "delta", delta) + 2);
+      sole.awaitBlocks(5);
       sole.stop();
       for (Path log : logs) {
         assertThat(log)
@@ -46,15 +44,6 @@ class GrownLogIT {
             .satisfies(l -> assertThat(Files.size(l)).isLessThan(SMALL));
       }
     }
-  }
-
-  private static long height(SoleValidator sole, String chain, long atLeast) {
-    return sole.until(
-            "/network/" + chain + "/height/latest",
-            answer -> answer.body().path("height").asLong() >= atLeast)
-        .body()
-        .path("height")
-        .asLong();
   }
 
   private static List<Path> logs(Path home) throws IOException {

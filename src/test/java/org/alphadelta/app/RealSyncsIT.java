@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NotInMainnetBuild
 class RealSyncsIT {
   private static final int HEIGHTS = 5;
-  private static final String LATEST = "/network/alpha/height/latest";
+
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir private Path directory;
@@ -38,7 +38,7 @@ class RealSyncsIT {
         await().atMost(PATIENCE).until(() -> Files.exists(calls) || !observer.isAlive());
         assumeTrue(observer.isAlive(), "strace may not look at processes here");
         mappings.addAll(mappings(node.pid()));
-        height(sole, height(sole, 0) + HEIGHTS);
+        sole.awaitBlocks(HEIGHTS);
         mappings.addAll(mappings(node.pid()));
         sole.stop(); // which is journaled
       } finally {
@@ -100,12 +100,5 @@ class RealSyncsIT {
       assumeTrue(false, "strace is not installed");
       throw new IllegalStateException(absent);
     }
-  }
-
-  private static long height(SoleValidator sole, long atLeast) {
-    return sole.until(LATEST, answer -> answer.body().path("height").asLong() >= atLeast)
-        .body()
-        .path("height")
-        .asLong();
   }
 }

@@ -226,6 +226,15 @@ final class SoleValidator implements AutoCloseable {
         .until(() -> get(asked, path), condition);
   }
 
+  /** Waits until each chain has so many more blocks; an idle Delta is slower than Alpha. */
+  void awaitBlocks(int more) {
+    for (String chain : List.of("alpha", "delta")) {
+      String latest = "/network/" + chain + "/height/latest";
+      long goal = get(latest).body().path("height").asLong() + more;
+      until(latest, answer -> answer.body().path("height").asLong() >= goal);
+    }
+  }
+
   /** Posts a signed transaction to the public port. */
   Answer broadcast(SignedTransaction transaction) {
     return send(
