@@ -49,6 +49,9 @@
     <scala.version>2.13.18</scala.version>
     <akka.version>2.8.5</akka.version>
     <akka.persistence.jdbc.version>5.2.1</akka.persistence.jdbc.version>
+    <akka.management.version>1.4.0</akka.management.version>
+    <akka.http.version>10.5.3</akka.http.version>
+    <flyway.version>11.8.2</flyway.version>
     <postgresql.version>42.7.14</postgresql.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <leveldb.version>0.12</leveldb.version>
@@ -91,6 +94,41 @@
         <scope>import</scope>
       </dependency>
       <!-- Overrides: several libraries ask for different versions of these. -->
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-actor_${scala.binary}</artifactId>
+        <version>${akka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-stream_${scala.binary}</artifactId>
+        <version>${akka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-cluster_${scala.binary}</artifactId>
+        <version>${akka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-discovery_${scala.binary}</artifactId>
+        <version>${akka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-http_${scala.binary}</artifactId>
+        <version>${akka.http.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-http-core_${scala.binary}</artifactId>
+        <version>${akka.http.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-http-spray-json_${scala.binary}</artifactId>
+        <version>${akka.http.version}</version>
+      </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
@@ -213,6 +251,32 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
       <version>${postgresql.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-core</artifactId>
+      <version>${flyway.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-database-postgresql</artifactId>
+      <version>${flyway.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-coordination_${scala.binary}</artifactId>
+      <version>${akka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.lightbend.akka.management</groupId>
+      <artifactId>akka-management_${scala.binary}</artifactId>
+      <version>${akka.management.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.lightbend.akka.management</groupId>
+      <artifactId>akka-management-cluster-bootstrap_${scala.binary}</artifactId>
+      <version>${akka.management.version}</version>
     </dependency>
 
     <!-- Bytes. -->
@@ -459,6 +523,7 @@
                   </excludes>
                   <includes>
                     <include>com.typesafe.akka:*:[${akka.version}]</include>
+                    <include>com.typesafe.akka:*:[${akka.http.version}]</include>
                   </includes>
                   <message>Akka is pinned to the newest releases under Apache 2.0; [2.8.6,) and milestones are under another licence.</message>
                 </bannedDependencies>
@@ -520,7 +585,6 @@
               </sourceDirectories>
               <includes>
                 <include>serial.proto</include>
-                <include>upgrade_messages.proto</include>
               </includes>
             </configuration>
           </execution>
@@ -540,7 +604,6 @@
               </sourceDirectories>
               <excludes>
                 <exclude>serial.proto</exclude>
-                <exclude>upgrade_messages.proto</exclude>
               </excludes>
               <javaEnabled>false</javaEnabled>
               <registerAsCompilationRoot>false</registerAsCompilationRoot>
@@ -774,6 +837,8 @@
                 <dependency>com.typesafe.akka:akka-slf4j_${scala.binary}</dependency>
                 <!-- Named in the settings of a clustered validator's journal. -->
                 <dependency>com.lightbend.akka:akka-persistence-jdbc_${scala.binary}</dependency>
+                <!-- Found by Flyway. -->
+                <dependency>org.flywaydb:flyway-database-postgresql</dependency>
                 <!-- Found by the JUnit platform: they run the tests. -->
                 <dependency>org.junit.jupiter:junit-jupiter-engine</dependency>
                 <dependency>com.tngtech.archunit:archunit-junit5-engine</dependency>

@@ -20,6 +20,7 @@
   <logger name="akka.io.TcpListener" level="OFF"/>
   <!-- The pool of a clustered validator's journal: what matters there ends the epoch, and the node says so. -->
   <logger name="com.zaxxer.hikari" level="ERROR"/>
+  <logger name="org.flywaydb" level="OFF"/>
   <logger name="com.tngtech.archunit" level="WARN"/>
 
   <root level="${ADN_LOG:-INFO}">

@@ -12,7 +12,6 @@ import org.alphadelta.config.Setting;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.inspect.MeaningCheck;
 import org.alphadelta.journal.EventCodec;
-import org.alphadelta.serial.MessageCodec;
 
 /** This build follows the chain it runs and has nothing to offer here. */
 public final class Upgrades {
@@ -29,11 +28,6 @@ public final class Upgrades {
 
   /** Codecs of further events. */
   public static List<EventCodec<?>> codecs() {
-    return List.of();
-  }
-
-  /** Codecs of further messages between the machines of one validator. */
-  public static List<MessageCodec<?, ?>> messages() {
     return List.of();
   }
 

@@ -18,7 +18,7 @@ import org.alphadelta.governance.Proposal;
 
 /**
  * Protocol between a node and the code that carries out an approved upgrade, which some builds do
- * not have. Commands go to a cluster singleton, so each of them can be serialized.
+ * not have.
  *
  * <p>Any message may be repeated. Every command and every notification names a state, not a change,
  * and is repeated by whoever owns that state until its effect is seen; each may come late, twice,
@@ -28,7 +28,7 @@ public final class UpgradeProtocol {
   private UpgradeProtocol() {}
 
   /** Commands of the node to the upgrade. */
-  public sealed interface Command extends ClusterMessage {}
+  public sealed interface Command extends LocalMessage {}
 
   /**
    * This validator voted Yes on an open proposal and both parameter files are pinned: prepare and
@@ -90,7 +90,7 @@ public final class UpgradeProtocol {
    * Notifications of the upgrade to the node on its machine. Each is idempotent and may be repeated
    * after a restart.
    */
-  public sealed interface Notification extends ClusterMessage {}
+  public sealed interface Notification extends LocalMessage {}
 
   /**
    * The journal is recovered and this disk has everything decided so far. {@code current}: the pair

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Decoded;
@@ -25,8 +26,10 @@ final class AdminRoutes {
       new Operation.Body(List.of("application/octet-stream"), Limits.PARAMETERS_BYTES);
 
   private final NodePort node;
+  private final ValidatorPort validator;
 
-  AdminRoutes(NodePort node) {
+  AdminRoutes(NodePort node, ValidatorPort validator) {
+    this.validator = validator;
     this.node = node;
   }
 
@@ -49,7 +52,7 @@ final class AdminRoutes {
             "/v1/admin/upgrades/retry",
             "Tries a blocked upgrade again",
             Operation.Body.NONE,
-            call -> node.retryUpgrade().thenApply(ChainRoutes::verdict)),
+            call -> validator.retryUpgrade().thenApply(ChainRoutes::verdict)),
         Operation.get("/v1/admin/status", "Status of the node", this::status),
         Operation.get("/v1/admin/journal/streams", "The streams of the journal", this::streams),
         Operation.get(
@@ -70,7 +73,7 @@ final class AdminRoutes {
         Ballot.ofLabel(named)
             .orElseThrow(
                 () -> Problem.malformed("ballot", Call.brief(named), expected).exception());
-    return node.castVote(proposal, ballot).thenApply(ChainRoutes::verdict);
+    return validator.castVote(proposal, ballot).thenApply(ChainRoutes::verdict);
   }
 
   private CompletionStage<Answer> propose(Call call) {
@@ -89,7 +92,7 @@ final class AdminRoutes {
   }
 
   private CompletionStage<Answer> onAlpha(Payload payload) {
-    return node.submit(ChainKind.ALPHA, payload).thenApply(ChainRoutes::verdict);
+    return validator.submit(ChainKind.ALPHA, payload).thenApply(ChainRoutes::verdict);
   }
 
   private CompletionStage<Answer> transfer(Call call) {
@@ -102,7 +105,8 @@ final class AdminRoutes {
     String to = Call.textField(json, "to", "an address");
     long amount = Call.numberField(json, "amount", 1);
     PublicKey recipient = Call.key("to", node.network(), to);
-    return node.submit(kind, new Payload.TransferPublic(recipient, amount))
+    return validator
+        .submit(kind, new Payload.TransferPublic(recipient, amount))
         .thenApply(ChainRoutes::verdict);
   }
 

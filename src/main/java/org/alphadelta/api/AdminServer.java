@@ -3,6 +3,7 @@ package org.alphadelta.api;
 import java.security.MessageDigest;
 import java.util.Optional;
 import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -21,16 +22,17 @@ public final class AdminServer {
   private final HttpGateway gateway;
 
   /**
-   * A server that accepts this token.
+   * A server that accepts this token; the validator may be on another machine than the node.
    *
    * @throws IllegalArgumentException when the token has fewer than 32 characters
    */
-  public AdminServer(NodePort node, String token) {
+  public AdminServer(NodePort node, ValidatorPort validator, String token) {
     if (token.length() < MIN_TOKEN) {
       throw new IllegalArgumentException(
           "found a token of " + token.length() + " characters, expected at least " + MIN_TOKEN);
     }
-    this.gateway = new HttpGateway(new RouteTable(new AdminRoutes(node).endpoints()), gate(token));
+    this.gateway =
+        new HttpGateway(new RouteTable(new AdminRoutes(node, validator).endpoints()), gate(token));
   }
 
   /** Listens on 127.0.0.1; see {@link RestServer#bind}. */

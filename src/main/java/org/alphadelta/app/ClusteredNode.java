@@ -1,17 +1,26 @@
 package org.alphadelta.app;
 
+import akka.actor.setup.ActorSystemSetup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.actor.chain.MemberHeights;
+import org.alphadelta.actor.machine.ClusterTls;
+import org.alphadelta.actor.machine.HolderRoute;
+import org.alphadelta.actor.machine.Membership;
+import org.alphadelta.actor.machine.MembershipSettings;
 import org.alphadelta.actor.node.Node;
 import org.alphadelta.actor.node.SeatReport;
+import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
@@ -23,13 +32,20 @@ import org.alphadelta.cluster.SharedJournal;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.inspect.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.AnchorFile;
 import org.alphadelta.store.Disk;
+import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.HomeLayout;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +55,12 @@ import org.jspecify.annotations.Nullable;
  * the others follow the chains without the validator's key.
  */
 final class ClusteredNode {
-  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+  private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+
+  /** A holder that is told to stop waits so long for a moment between votes. */
+  private static final Duration LULL = Duration.ofSeconds(3);
+
+  private static final Duration ENDING = Duration.ofSeconds(30);
 
   private final CliContext context;
   private final Pins pins;
@@ -51,14 +72,20 @@ final class ClusteredNode {
   private final Database database;
   private final SeatCandidate candidate;
   private final Machines machines;
+  private final Membership membership;
+  private final HolderRoute route = new HolderRoute();
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile boolean stopping;
+
+  /** Ends the node that runs. */
+  private volatile Runnable stop = () -> {};
 
   /** What is journaled at the start of the next node that follows. */
   private volatile Optional<NodeEvent> change = Optional.empty();
 
   private ClusteredNode(
       CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, Disk disk)
-      throws ConfigException {
+      throws IOException, ConfigException, KeyFileException {
     this.context = context;
     this.pins = pins;
     this.keys = keys;
@@ -71,8 +98,24 @@ final class ClusteredNode {
             Map.of(ConfigKeys.ROLE.key(), NodeConfig.NodeRole.OBSERVER.label()),
             context);
     this.database = new Database(ClusterSettings.of(config));
-    database.requireUsable(keys.validator().orElseThrow().publicKey());
-    this.machines = new Machines(database, home, keys.node().publicKey(), this::say);
+    MembershipSettings finding = ClusterSettings.membership(config.settings());
+    KeyPair clusterKey = ClusterKey.read(config);
+    Machines.Identity identity =
+        new Machines.Identity(
+            keys.node().publicKey(),
+            keys.validator().orElseThrow().publicKey(),
+            clusterKey.publicKey());
+    database.requireUsable(home, identity);
+    this.machines = new Machines(database, home, identity, this::say);
+    this.membership =
+        new Membership(
+            finding,
+            ActorSystemSetup.create(
+                AdnSerialization.ofMessages(),
+                new ClusterTls.Identity(NodeTls.of(clusterKey), clusterKey.publicKey())),
+            machines,
+            route,
+            this::say);
     this.candidate =
         new SeatCandidate(
             NodeStorage.local(disk, home, config),
@@ -80,16 +123,41 @@ final class ClusteredNode {
             machines,
             keys.validator().orElseThrow().publicKey(),
             this::say);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stopping = true));
+    Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
   }
 
   /** Runs until the process has to end; returns the exit code. The caller holds the home's lock. */
   static int run(CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, Disk disk)
-      throws IOException, ConfigException {
+      throws IOException, ConfigException, KeyFileException {
     return new ClusteredNode(context, config, pins, keys, disk).run();
   }
 
+  private void stop() {
+    stopping = true;
+    if (!ended.isDone()) {
+      stop.run();
+      ended.completeOnTimeout(false, ENDING.toSeconds(), TimeUnit.SECONDS).join();
+    }
+  }
+
+  /** A signal may have come before this node. */
+  private void onStop(Runnable end) {
+    stop = end;
+    if (stopping) {
+      end.run();
+    }
+  }
+
   private int run() throws IOException {
+    try (membership;
+        machines) {
+      return takeTurns();
+    } finally {
+      ended.complete(true);
+    }
+  }
+
+  private int takeTurns() throws IOException {
     while (true) {
       AtomicReference<SeatCandidate.@Nullable Taken> taken = new AtomicReference<>();
       Optional<Node.Stop> end = unlessStopping(follow(taken));
@@ -121,19 +189,25 @@ final class ClusteredNode {
       AnchorFile.create(disk, own, JournalAnchor.EMPTY.canonical()).close();
     }
     List<String> recovered = StartCheck.run(disk, own);
-    MemberHeights heights = new MemberHeights();
+    MemberHeights heights = machines.nextHeights();
+    long began = MonotonicClock.system().millis();
+    ValidatorPort holder = route.follows();
     Turn turn =
         new Turn(
             new NodeProcess(
                 new NodeProcess.Definition(context, following, pins),
                 new NodeProcess.Keys(keys.node(), Optional.empty(), keys.self()),
-                NodeStorage.local(disk, own, following).on(report(change), heights),
+                NodeStorage.local(disk, own, following)
+                    .among(
+                        new NodeStorage.OtherMachines(
+                            report(change), heights, SharedBlocks.NONE, node -> holder)),
                 Ed25519.verifier(),
                 journaling -> (node, environment) -> Optional.empty()));
+    onStop(() -> turn.over("told to stop"));
     return turn.run(
         recovered,
         () -> {
-          taken.set(candidate.take(heights));
+          taken.set(candidate.take(heights, began));
           turn.over("this machine has taken the seat, or asks its peers anew where they are");
         });
   }
@@ -151,7 +225,14 @@ final class ClusteredNode {
       shared.putFollowedAside(keys.validator().orElseThrow().publicKey());
       List<String> recovered = StartCheck.run(shared.disk(), home, new SharedJournal(seat));
       say("holds the seat at epoch " + seat.seat().epoch());
-      Turn turn = new Turn(validator(taken));
+      MemberHeights heights = machines.nextHeights();
+      Turn turn = new Turn(validator(taken, heights));
+      onStop(
+          () ->
+              heights
+                  .nextLull()
+                  .completeOnTimeout(false, LULL.toSeconds(), TimeUnit.SECONDS)
+                  .thenRun(() -> turn.over("told to stop")));
       seat.lost().thenAccept(why -> turn.over("the seat is lost"));
       Optional<Node.Stop> end = turn.run(recovered, () -> watch(seat));
       if (end.filter(why -> why.exitCode() != ExitCodes.DONE).isPresent()) {
@@ -159,7 +240,13 @@ final class ClusteredNode {
         // all.
         seat.check();
       }
+      seat.giveUp();
       return end;
+    } catch (DiskFailure failure) {
+      if (!seat.lost().toCompletableFuture().isDone()) {
+        throw failure;
+      }
+      return Optional.empty();
     } catch (SeatLost lost) {
       return Optional.empty();
     } finally {
@@ -172,7 +259,7 @@ final class ClusteredNode {
     change = Optional.of(new NodeEvent.SeatLost(database.machine(), epoch, why));
   }
 
-  private NodeProcess validator(SeatCandidate.Taken taken) {
+  private NodeProcess validator(SeatCandidate.Taken taken, MemberHeights heights) {
     Seat seat = taken.seat().seat();
     return new NodeProcess(
         new NodeProcess.Definition(context, holding, pins),
@@ -181,16 +268,23 @@ final class ClusteredNode {
             taken.shared().disk(),
             home,
             SharedJournal.settings(database, seat),
-            report(
-                Optional.of(
-                    new NodeEvent.SeatTaken(database.machine(), seat.epoch(), taken.reason()))),
-            new MemberHeights()),
+            new NodeStorage.OtherMachines(
+                report(
+                    Optional.of(
+                        new NodeEvent.SeatTaken(database.machine(), seat.epoch(), taken.reason()))),
+                heights,
+                taken.shared().blocks(),
+                route::signs)),
         Ed25519.verifier(),
         journaling -> Upgrades.succession(journaling, context::runs));
   }
 
-  private static void watch(HeldSeat seat) throws InterruptedException {
+  private void watch(HeldSeat seat) throws InterruptedException {
     while (true) {
+      machines.requireFit();
+      if (machines.secondPrimary().isPresent()) {
+        seat.giveUp();
+      }
       seat.check();
       Thread.sleep(LOOK_EVERY);
     }

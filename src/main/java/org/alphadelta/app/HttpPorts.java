@@ -6,6 +6,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.alphadelta.actor.node.LiveNode;
 import org.alphadelta.actor.node.Node;
+import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.AdminServer;
 import org.alphadelta.api.HttpServer;
 import org.alphadelta.api.RestServer;
@@ -21,12 +22,13 @@ record HttpPorts(CliContext context, NodeConfig config, HomeLayout home, NodeShu
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Opens both; returns where the public one listens. */
-  ListenAddress open(ActorSystem<Node.Command> system, LiveNode node) throws IOException {
+  ListenAddress open(ActorSystem<Node.Command> system, LiveNode node, ValidatorPort validator)
+      throws IOException {
     HttpServer rest =
         new RestServer(node, context.codecs()).bind(config.rest().host(), config.rest().port());
     shutdown.closeFirst(system, rest);
     String token = token();
-    HttpServer admin = new AdminServer(node, token).bind(config.adminPort());
+    HttpServer admin = new AdminServer(node, validator, token).bind(config.adminPort());
     shutdown.closeFirst(system, admin);
     AdminFile.write(home.admin(), admin.port(), token, config.rest().local(rest.port()));
     return new ListenAddress(config.rest().host(), rest.port());

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.Setting;
@@ -24,7 +25,12 @@ final class Listening {
     require(ConfigKeys.P2P_PORT, config.p2p().host(), config.p2p().port());
     require(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port());
     require(ConfigKeys.ADMIN_PORT, LOOPBACK, config.adminPort());
-    require(ConfigKeys.CLUSTER_PORT, LOOPBACK, config.clusterPort());
+    if (config.clustered()) {
+      String host = config.settings().get(ClusterKeys.HOST);
+      require(ClusterKeys.PORT, host, config.clusterPort());
+      require(
+          ClusterKeys.MANAGEMENT_PORT, host, config.settings().get(ClusterKeys.MANAGEMENT_PORT));
+    }
   }
 
   private static void require(Setting<Integer> key, String host, int port) {

@@ -2,8 +2,6 @@ package org.alphadelta.app;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
-import akka.cluster.typed.Cluster;
-import akka.cluster.typed.Join;
 import akka.stream.StreamTcpException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -156,9 +154,8 @@ final class NodeProcess {
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peers(tls, clock);
     ActorSystem<Node.Command> system =
-        ActorSystem.create(
-            Node.create(setup(peers, recovered)), "adn", settings.akka(tls, storage));
-    Cluster.get(system).manager().tell(Join.create(Cluster.get(system).selfMember().address()));
+        ActorSystem.create(Node.create(setup(peers, recovered)), "adn", settings.akka(storage));
+
     shutdown.follow(system);
     RoomWatch.start(system, room, shortage -> shutdown.begin(ExitCodes.NO_ROOM, shortage));
     try {
@@ -221,7 +218,9 @@ final class NodeProcess {
                 system, Node.AskServices::new, PATIENCE, system.scheduler()));
     answered(system, PeerPort.bind(system, peers, services.peers()));
     LiveNode node = new LiveNode(system, () -> network, services, states);
-    ListenAddress rest = new HttpPorts(context, config, home, shutdown).open(system, node);
+    ListenAddress rest =
+        new HttpPorts(context, config, home, shutdown)
+            .open(system, node, storage.others().commands().apply(node));
     context
         .shell()
         .say(
@@ -272,12 +271,13 @@ final class NodeProcess {
             nodeKey.publicKey(),
             clock,
             MonotonicClock.system(),
-            storage.heights()),
+            storage.others().heights(),
+            storage.others().blocks()),
         journaling,
         upgrades.apply(journaling),
         context.build().kind().label(),
         context.build().version(),
-        new NodeStart(settings.digest(), recovered, anchor.before(), storage.seat()),
+        new NodeStart(settings.digest(), recovered, anchor.before(), storage.others().seat()),
         room,
         running -> network = running,
         shutdown::begin);

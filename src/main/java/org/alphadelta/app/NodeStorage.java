@@ -1,27 +1,37 @@
 package org.alphadelta.app;
 
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.node.SeatReport;
+import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.HomeLayout;
 
 /**
- * Where a node keeps what it must not forget, and what it tells the validator's other machines.
+ * Where a node keeps what it must not forget.
  *
- * @param journal settings of Akka Persistence
- * @param heights hears where the other validators are
+ * @param akka settings of its actor system, the journal's above all
  */
-record NodeStorage(
-    Disk disk,
-    HomeLayout home,
-    Map<String, Object> journal,
-    SeatReport seat,
-    MemberHeights heights) {
+record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMachines others) {
   NodeStorage {
-    journal = Map.copyOf(journal);
+    akka = Map.copyOf(akka);
   }
+
+  /**
+   * What a node has to do with the validator's other machines.
+   *
+   * @param heights hears where the chains are
+   * @param commands given this node, the one that carries out an operator's commands
+   */
+  record OtherMachines(
+      SeatReport seat,
+      MemberHeights heights,
+      SharedBlocks blocks,
+      UnaryOperator<ValidatorPort> commands) {}
 
   /** Everything on this machine, the journal in LevelDB. */
   static NodeStorage local(Disk disk, HomeLayout home, NodeConfig config) {
@@ -33,12 +43,15 @@ record NodeStorage(
             home.journal().toString(),
             "akka.persistence.journal.leveldb.native",
             config.journalNative()),
-        SeatReport.ONLY_MACHINE,
-        new MemberHeights());
+        new OtherMachines(
+            SeatReport.ONLY_MACHINE,
+            new MemberHeights(MonotonicClock.system()),
+            SharedBlocks.NONE,
+            node -> node));
   }
 
   /** The same on one machine of several. */
-  NodeStorage on(SeatReport machine, MemberHeights others) {
-    return new NodeStorage(disk, home, journal, machine, others);
+  NodeStorage among(OtherMachines machines) {
+    return new NodeStorage(disk, home, akka, machines);
   }
 }

@@ -3,20 +3,22 @@ package org.alphadelta.app;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.Machines;
+import org.alphadelta.cluster.PostgresStore;
 import org.alphadelta.cluster.SeatLost;
+import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
 import org.alphadelta.core.ChainId;
 import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.Disk;
@@ -47,8 +49,7 @@ final class SeatCandidate {
   private final PublicKey validator;
   private final Consumer<String> say;
 
-  /** Since when the database is doubted, as it was when the node that follows began. */
-  private long asked;
+  private final MonotonicClock clock = MonotonicClock.system();
 
   /**
    * The seat, and what this machine shares while it holds it.
@@ -74,28 +75,27 @@ final class SeatCandidate {
   /**
    * Waits for a free seat, takes it, and catches up with its last holder. Returns nothing when the
    * peers have to be asked anew, because what they said before a doubt does not count.
+   *
+   * @param beganMillis before the node that follows had any connection
    */
-  @Nullable Taken take(MemberHeights heights) throws InterruptedException {
+  @Nullable Taken take(MemberHeights heights, long beganMillis) throws InterruptedException {
     while (true) {
       try {
         switch (machines.await()) {
-          case Machines.Free free -> {
+          case SeatWatch.Free free -> {
             return caughtUp(database.take(validator, free.epoch()), free.reason());
           }
-          case Machines.Remind remind -> {
+          case SeatWatch.Remind remind -> {
             try (HeldSeat seat = database.take(validator, remind.epoch())) {
-              new SharedHome(home, seat).remind();
+              share(seat).remind();
               say.accept("has told the database what it forgot (" + remind.doubt() + ")");
             }
           }
-          case Machines.Doubted doubted -> {
-            if (doubted.since() != asked) {
-              if (doubted.millis() > OTHER_MACHINES.toMillis()) {
-                asked = doubted.since();
-                return null;
-              }
-            } else {
+          case SeatWatch.Doubted doubted -> {
+            if (doubted.sinceMillis() < beganMillis) {
               forbid(doubted.epoch(), heights);
+            } else if (clock.millis() - doubted.sinceMillis() > OTHER_MACHINES.toMillis()) {
+              return null;
             }
           }
         }
@@ -107,35 +107,37 @@ final class SeatCandidate {
 
   /** Nothing is signed where the last signature may have been, as the other validators show it. */
   private void forbid(long epoch, MemberHeights heights) throws SQLException, IOException {
-    Map<ChainId, Long> last = new HashMap<>();
-    Optional<GenesisPairId> pair = new ChainPointer(disk, home).read();
-    for (ChainKind kind : ChainKind.values()) {
-      pair.map(running -> running.chain(kind))
-          .ifPresent(
-              chain -> heights.lastSigned(chain).ifPresent(height -> last.put(chain, height)));
-    }
-    if (last.size() == ChainKind.values().length) {
+    Optional<Map<ChainId, Long>> last =
+        new ChainPointer(disk, home)
+            .read()
+            .flatMap(
+                pair ->
+                    heights.lastSigned(
+                        validator, Stream.of(ChainKind.values()).map(pair::chain).toList()));
+    if (last.isPresent()) {
       try (HeldSeat seat = database.take(validator, epoch)) {
-        new SharedHome(home, seat).forbid(last);
-        say.accept("signs again above " + last.values() + ", where it may have signed before");
+        share(seat).forbid(validator, last.get());
+        say.accept(
+            "signs again above " + last.get().values() + ", where it may have signed before");
       }
     }
   }
 
+  private SharedHome share(HeldSeat seat) {
+    return new SharedHome(disk, home, new PostgresStore(seat));
+  }
+
   private Taken caughtUp(HeldSeat seat, String reason) throws InterruptedException {
-    SharedHome shared = new SharedHome(home, seat);
+    SharedHome shared = share(seat);
     try {
       shared.copyHere();
-      for (int look = 1; !shared.hasBlocks(); look++) {
+      for (int look = 1; !shared.hasBlocks(SharedHome::storedHeight, true); look++) {
         seat.check();
         Thread.sleep(CATCH_UP);
         if (look % LOOKS_FOR_PEERS == 0) {
-          shared.decideAgain();
-          if (!shared.hasBlocks()) {
-            seat.giveUp();
-            Thread.sleep(OTHERS_FIRST);
-            seat.check();
-          }
+          seat.giveUp();
+          Thread.sleep(OTHERS_FIRST);
+          seat.check();
         }
       }
       return new Taken(seat, shared, reason);

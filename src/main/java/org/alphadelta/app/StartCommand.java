@@ -10,6 +10,9 @@ import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cluster.ClusterSettings;
+import org.alphadelta.cluster.Database;
+import org.alphadelta.cluster.Migration;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
@@ -81,10 +84,20 @@ final class StartCommand extends AdnCommand {
     NodeConfig config = HomeFiles.config(existing, context);
     Optional<GenesisPairId> handedOver = Takeover.handedOver(disk, layout);
     requireBuild(config, handedOver);
+    if (handedOver.isPresent() && config.clustered()) {
+      goOnAlone(config);
+    }
+    return start(HomeFiles.config(existing, context), handedOver);
+  }
+
+  private int start(NodeConfig config, Optional<GenesisPairId> handedOver)
+      throws IOException, ConfigException, KeyFileException {
+    Home existing = config.home();
+    HomeLayout layout = HomeFiles.layout(existing);
     Pins pinned = HomeFiles.pins(config);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       if (config.clustered()) {
-        requireNotHandedOver(handedOver);
+
         return startClustered(config, pinned);
       }
       requireOnlyMachine(layout);
@@ -122,15 +135,20 @@ final class StartCommand extends AdnCommand {
     }
   }
 
-  /** Another build takes over the files of one machine. */
-  private static void requireNotHandedOver(Optional<GenesisPairId> handedOver) {
-    handedOver.ifPresent(
-        pair -> {
-          throw CommandFailure.usage(
-              ClusterKeys.MACHINE.key(),
-              "a validator of several machines, handed over to " + pair,
-              "one machine");
-        });
+  /**
+   * Another build takes over the files of one machine: the first to get here has the validator from
+   * now on, and no other one signs again.
+   */
+  private void goOnAlone(NodeConfig config) throws IOException, KeyFileException {
+    new Migration(
+            config.home(),
+            new Database(ClusterSettings.of(config)),
+            HomeFiles.validatorKey(config).publicKey())
+        .back();
+    shell()
+        .say(
+            "adn: the validator goes on with this machine alone; 'adn cluster init' with a new"
+                + " database brings it onto several again");
   }
 
   private int startClustered(NodeConfig config, Pins pins)

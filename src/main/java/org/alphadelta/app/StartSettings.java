@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.governance.GovernorJournal;
-import org.alphadelta.actor.node.ClusterTls;
 import org.alphadelta.actor.peer.HeapShare;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.cli.CliContext;
@@ -87,20 +86,21 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
                 .collect(Collectors.joining())));
   }
 
-  ActorSystemSetup akka(NodeTls tls, NodeStorage storage) {
-    Map<String, Object> values = new LinkedHashMap<>(storage.journal());
+  ActorSystemSetup akka(NodeStorage storage) {
+    Map<String, Object> values = new LinkedHashMap<>(storage.akka());
     values.put("akka.persistence.snapshot-store.local.dir", storage.home().snapshots().toString());
     values.put(
         GovernorJournal.SNAPSHOT_EVENTS, config.settings().get(ConfigKeys.JOURNAL_SNAPSHOT_EVENTS));
-    values.put("akka.remote.artery.canonical.port", config.clusterPort());
+    // A machine of several chooses the moment at which its node ends.
+    values.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", !config.clustered());
+    ClassLoader libraries = config.clustered() ? UsedLibraries.WITH_DATABASE : UsedLibraries.ALONE;
     Config akka =
         ConfigFactory.parseMap(values)
             .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
-            .withFallback(ConfigFactory.defaultReferenceUnresolved())
+            .withFallback(ConfigFactory.defaultReferenceUnresolved(libraries))
             .resolve();
     return ActorSystemSetup.create(
-        BootstrapSetup.create(akka),
-        AdnSerialization.setup(context.codecs(), ClusterMessages.codecs()),
-        new ClusterTls.Identity(tls, nodeKey.publicKey()));
+        BootstrapSetup.create(akka).withClassloader(libraries),
+        AdnSerialization.ofEvents(context.codecs()));
   }
 }

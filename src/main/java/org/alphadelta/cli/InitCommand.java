@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
@@ -181,7 +182,7 @@ final class InitCommand extends AdnCommand {
     restHost.ifPresent(v -> chosen.put(ConfigKeys.REST_HOST.key(), quoted(v)));
     restPort.ifPresent(v -> chosen.put(ConfigKeys.REST_PORT.key(), quoted(v)));
     adminPort.ifPresent(v -> chosen.put(ConfigKeys.ADMIN_PORT.key(), quoted(v)));
-    clusterPort.ifPresent(v -> chosen.put(ConfigKeys.CLUSTER_PORT.key(), quoted(v)));
+    clusterPort.ifPresent(v -> chosen.put(ClusterKeys.PORT.key(), quoted(v)));
     others.forEach(
         (key, value) -> {
           List<String> known = settings().stream().map(Setting::key).toList();

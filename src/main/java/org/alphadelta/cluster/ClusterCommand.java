@@ -15,6 +15,7 @@ public final class ClusterCommand extends Group {
 
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new ClusterCommand())
+        .addSubcommand(new SchemaCommand(context))
         .addSubcommand(new ClusterInitCommand(context))
         .addSubcommand(new ClusterStatusCommand(context))
         .addSubcommand(SeatCommand.tree(context))

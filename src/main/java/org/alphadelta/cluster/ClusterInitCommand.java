@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
 
 /**
  * Makes a home one machine of several. The first one brings the validator into the database; each
- * other one has to have its key. Everything is checked before anything is written.
+ * other one has to have its key and the cluster key. Everything is checked before anything is
+ * written.
  */
 @Command(
     name = "init",
@@ -91,6 +92,22 @@ final class ClusterInitCommand extends AdnCommand {
   @Option(names = "--no-tls", description = "The server is on this machine.")
   private boolean plain;
 
+  @Option(
+      names = "--listen",
+      paramLabel = "HOST:PORT",
+      description =
+          "Where the other machines reach this one; sets adn.cluster.host and adn.cluster.port.")
+  private Optional<String> listen = Optional.empty();
+
+  @Option(names = "--machines", paramLabel = "N", description = "Sets adn.cluster.machines.")
+  private Optional<String> machines = Optional.empty();
+
+  @Option(
+      names = "--seed",
+      paramLabel = "HOST:PORT",
+      description = "Sets adn.cluster.seeds; may be repeated.")
+  private List<String> seeds = new ArrayList<>();
+
   ClusterInitCommand(CliContext context) {
     super(context.shell());
     this.context = context;
@@ -111,6 +128,7 @@ final class ClusterInitCommand extends AdnCommand {
       if (first) {
         migration.requireSignStates();
       }
+      ClusterKey.ensure(config, database, context.shell().random());
       EditedConfig.write(existing, text -> EditedConfig.with(text, chosen()));
     }
     if (first) {
@@ -119,7 +137,10 @@ final class ClusterInitCommand extends AdnCommand {
     print(
         List.of(
             machine + " is a machine of validator " + validator.hex(),
-            first ? "its signatures and journal are in the database now" : "start it as any other"),
+            first
+                ? "its signatures and journal are in the database now; the other machines need"
+                    + " copies of keys/validator.key and keys/cluster.key"
+                : "start it as any other"),
         JsonNodeFactory.instance
             .objectNode()
             .put("machine", machine)
@@ -148,6 +169,17 @@ final class ClusterInitCommand extends AdnCommand {
             chosen.put(
                 ClusterKeys.DATABASE_PASSWORD_FILE.key(),
                 file.toAbsolutePath().normalize().toString()));
+    machines.ifPresent(value -> chosen.put(ClusterKeys.MACHINES.key(), value));
+    listen
+        .map(text -> SchemaCommand.address("--listen", text))
+        .ifPresent(
+            at -> {
+              chosen.put(ClusterKeys.HOST.key(), at.host());
+              chosen.put(ClusterKeys.PORT.key(), String.valueOf(at.port()));
+            });
+    if (!seeds.isEmpty()) {
+      chosen.put(ClusterKeys.SEEDS.key(), String.join(",", seeds));
+    }
     return chosen;
   }
 

@@ -1,8 +1,13 @@
 package org.alphadelta.cluster;
 
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.machine.MembershipSettings;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
@@ -61,5 +66,52 @@ public record ClusterSettings(
 
   static Path authority(Home home) {
     return home.configDirectory().resolve("database-ca.pem");
+  }
+
+  /** How this machine finds the others; exit code 2 when the keys contradict each other. */
+  public static MembershipSettings membership(Settings settings) throws UnknownHostException {
+    String host = settings.get(ClusterKeys.HOST);
+    InetAddress address = InetAddress.getByName(host);
+    int management = settings.get(ClusterKeys.MANAGEMENT_PORT);
+    if (address.isAnyLocalAddress()) {
+      throw CommandFailure.usage(
+          ClusterKeys.HOST.key(), host, "an address that the other machines can dial");
+    }
+    if (management != 0 && !isPrivate(address)) {
+      throw CommandFailure.usage(
+          ClusterKeys.HOST.key(),
+          host,
+          "a loopback or private address, because the management port has no password");
+    }
+    List<ListenAddress> points = settings.get(ClusterKeys.CONTACT_POINTS);
+    Optional<MembershipSettings.Discovery> discovery =
+        settings
+            .get(ClusterKeys.DNS_NAME)
+            .map(name -> new MembershipSettings.Dns(name, settings.get(ClusterKeys.DNS_SERVERS)));
+    if (!points.isEmpty()) {
+      if (discovery.isPresent()) {
+        throw CommandFailure.usage(
+            ClusterKeys.DNS_NAME.key(), "a name beside contact points", "one of the two");
+      }
+      discovery = Optional.of(new MembershipSettings.Configured(points));
+    }
+    if (discovery.isPresent() && management == 0) {
+      throw CommandFailure.usage(
+          ClusterKeys.MANAGEMENT_PORT.key(), "0", "a port, for the bootstrap");
+    }
+    return new MembershipSettings(
+        host,
+        settings.get(ClusterKeys.PORT),
+        settings.get(ClusterKeys.MACHINES),
+        settings.get(ClusterKeys.SEEDS),
+        management == 0 ? Optional.empty() : Optional.of(new ListenAddress(host, management)),
+        discovery);
+  }
+
+  /** Loopback, RFC 1918, or RFC 4193. */
+  private static boolean isPrivate(InetAddress address) {
+    return address.isLoopbackAddress()
+        || address.isSiteLocalAddress()
+        || (address instanceof Inet6Address && (address.getAddress()[0] & 0xfe) == 0xfc);
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.cluster;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.sql.SQLException;
@@ -32,30 +33,47 @@ final class ClusterStatusCommand extends DatabaseCommand {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("holder", seat.holder().isEmpty() ? null : seat.holder());
     json.put("epoch", seat.epoch());
+    json.put("since", overview.since().toString());
+    json.put("doubt", seat.doubt().exists() ? seat.doubt().reason() : null);
+    overview.settings().forEach(json.putObject("database")::put);
+    ArrayNode machines = json.putArray("machines");
     json.put("halted", seat.halted().isEmpty() ? null : seat.halted());
     List<String> lines = new ArrayList<>();
-    lines.add("epoch    " + seat.epoch());
+    lines.add("epoch    " + seat.epoch() + ", since " + overview.since());
+    if (seat.doubt().exists()) {
+      lines.add("doubt    " + seat.doubt().reason());
+    }
     if (!seat.halted().isEmpty()) {
       lines.add("halted   " + seat.halted());
     }
     for (Overview.Machine machine : overview.machines()) {
       boolean signs = machine.runs() && machine.name().equals(seat.holder());
-      json.withArray("machines")
+      machines
           .addObject()
           .put("name", machine.name())
           .put("runs", machine.runs())
           .put("signs", signs)
+          .put("joined", machine.joined())
+          .put("lag", machine.lag())
+          .put("trouble", machine.trouble().isEmpty() ? null : machine.trouble())
           .put("seen_seconds_ago", machine.secondsAgo());
-      lines.add(
-          String.format(
-              Locale.ROOT,
-              "%-8s %s",
-              machine.name(),
-              !machine.runs()
-                  ? "not seen for " + Math.round(machine.secondsAgo()) + " s"
-                  : signs ? "signs" : "follows"));
+      lines.add(String.format(Locale.ROOT, "%-8s %s", machine.name(), sentence(machine, signs)));
     }
+    overview
+        .settings()
+        .forEach((name, value) -> lines.add("database " + name + " = '" + value + "'"));
     print(lines, json);
     return overview.complete() ? ExitCodes.DONE : ExitCodes.NO;
+  }
+
+  private static String sentence(Overview.Machine machine, boolean signs) {
+    if (!machine.runs()) {
+      return machine.secondsAgo() < 0
+          ? "not seen"
+          : "not seen for " + Math.round(machine.secondsAgo()) + " s";
+    }
+    return (signs ? "signs" : "follows, blocks behind: " + machine.lag())
+        + (machine.joined() ? "" : "; has not found the other machines")
+        + (machine.trouble().isEmpty() ? "" : "; " + machine.trouble());
   }
 }

@@ -6,13 +6,13 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.store.HomeLayout;
 
 /** The seat of a validator in its PostgreSQL: who has it, and who takes it. */
 public final class Database {
@@ -47,9 +47,11 @@ public final class Database {
    * Refuses a database that this validator cannot use, with exit code 2 or 10. One that does not
    * answer may do so later.
    */
-  public void requireUsable(PublicKey validator) {
+  public void requireUsable(HomeLayout home, Machines.Identity keys) {
     try (Connection connection = sessions.open(Optional.empty())) {
-      requireOwn(seat(connection), validator.hex());
+      Seat seen = seat(connection);
+      requireOwn(seen, keys.validator().hex());
+      ClusterKey.require(seen, home, keys.cluster());
     } catch (SQLException e) {
       CommandFailure failure = failure(e);
       if (failure.exitCode() == ExitCodes.USAGE) {
@@ -103,29 +105,47 @@ public final class Database {
   }
 
   Overview overview() throws SQLException {
-    try (Connection connection = sessions.open(Optional.empty());
-        Statement query = connection.createStatement();
-        ResultSet row =
-            query.executeQuery(
-                "SELECT name, extract(epoch FROM clock_timestamp() - seen_at) FROM machine"
-                    + " ORDER BY name")) {
-      List<Overview.Machine> machines = new ArrayList<>();
-      while (row.next()) {
-        machines.add(new Overview.Machine(row.getString(1), row.getDouble(2)));
-      }
-      return new Overview(seat(connection), machines);
+    try (Connection connection = watch()) {
+      return Overview.of(connection);
+    }
+  }
+
+  /** Why signatures may be missing, after a machine has compared what it remembers. */
+  Optional<String> doubt(SeatWatch memory) throws SQLException {
+    try (Connection connection = watch()) {
+      Seat.Doubt doubt =
+          memory.look(new MachineSession(connection, machine())).look().seat().doubt();
+      return Optional.of(doubt).filter(Seat.Doubt::exists).map(Seat.Doubt::reason);
+    }
+  }
+
+  /**
+   * See {@link Machines#lease}; in a session of its own, so that nothing else can keep it waiting.
+   */
+  boolean lease(String name, String owner, Duration time) throws SQLException {
+    try (Connection connection = watch();
+        PreparedStatement take =
+            connection.prepareStatement(
+                "INSERT INTO lease VALUES (?, ?, clock_timestamp() + ? * interval '1 ms') ON"
+                    + " CONFLICT (name) DO UPDATE SET owner = excluded.owner, until ="
+                    + " excluded.until WHERE lease.owner = excluded.owner OR lease.until <"
+                    + " clock_timestamp()")) {
+      take.setString(1, name);
+      take.setString(2, owner);
+      take.setLong(3, time.toMillis());
+      return take.executeUpdate() == 1;
     }
   }
 
   /** Takes the seat from its holder, for one machine alone to take it in the next seconds. */
-  void offer(Seat seen, String machine) throws SQLException {
+  void offer(long epoch, String machine) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty());
         PreparedStatement update =
             connection.prepareStatement(
                 "UPDATE seat SET epoch = epoch + 1, holder = '', offered = ?,"
                     + " taken_at = clock_timestamp() WHERE epoch = ?")) {
       update.setString(1, machine);
-      update.setLong(2, seen.epoch());
+      update.setLong(2, epoch);
       if (update.executeUpdate() == 0) {
         throw new SQLException("another machine has taken the seat meanwhile");
       }
@@ -189,7 +209,7 @@ public final class Database {
     }
   }
 
-  private void requireOwn(Seat seen, String validator) {
+  void requireOwn(Seat seen, String validator) {
     if (!seen.halted().isEmpty()) {
       throw new CommandFailure(ExitCodes.SAFETY_STOP, "the seat is halted: " + seen.halted());
     }

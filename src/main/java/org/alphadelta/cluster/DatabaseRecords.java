@@ -19,7 +19,7 @@ public final class DatabaseRecords implements SharedRecords {
   @Override
   public void copySigning(NodeConfig config, HomeLayout to) {
     try (HeldSeat reader = reader(config)) {
-      SharedFiles files = new SharedFiles(reader);
+      SharedStore files = new PostgresStore(reader);
       files
           .entries()
           .forEach(

@@ -10,13 +10,15 @@ import java.util.Optional;
 /**
  * What the database says of the seat at one moment.
  *
+ * @param server tells one running server from every other, also from a copy of it
  * @param running how many machines run
  * @param free why any machine may ask for the seat; empty when its holder is alive
  */
-record Look(Seat seat, Witness now, int running, Optional<String> free) {
+public record Look(Seat seat, Witness now, String server, int running, Optional<String> free) {
   /**
    * The session of a holder that was killed ends at once. One that is paused or cut off is silent;
-   * one that has just taken the seat may have no session yet.
+   * one that has just taken the seat may have no session yet. A server that has just started waits
+   * for every machine to compare it with what it remembers.
    */
   private static final String QUESTION =
       "SELECT "
@@ -29,9 +31,11 @@ record Look(Seat seat, Witness now, int running, Optional<String> free) {
             (SELECT string_agg(name || ' ' || position, E'\n' ORDER BY name) FROM file),
             (SELECT string_agg(name, E'\n' ORDER BY name) FROM machine),
             (SELECT count(*) FROM machine WHERE seen_at > clock_timestamp() - interval '3 s'),
-            CASE
-              WHEN holder = '' AND offered = '' THEN 'no machine had it'
-              WHEN holder = '' AND offered = ? THEN 'an operator moved it here'
+            extract(epoch FROM pg_postmaster_start_time())::text,
+          CASE WHEN pg_postmaster_start_time() > clock_timestamp() - interval '3 s'
+              AND EXISTS (SELECT FROM machine WHERE seen_at < pg_postmaster_start_time()) THEN NULL
+            WHEN holder = '' AND offered = '' THEN 'no machine had it'
+              WHEN holder = '' AND offered = ? THEN 'it was moved here'
               WHEN taken_at > clock_timestamp() - interval '3 s' THEN NULL
               WHEN holder = '' THEN offered || ' did not take it'
               WHEN NOT EXISTS (SELECT FROM pg_stat_activity
@@ -54,14 +58,15 @@ record Look(Seat seat, Witness now, int running, Optional<String> free) {
         return new Look(
             seat,
             new Witness(
-                row.getString(10),
                 row.getString(11),
+                row.getString(12),
                 seat.epoch(),
-                row.getLong(12),
-                lines(row, 13),
-                lines(row, 14)),
-            row.getInt(15),
-            Optional.ofNullable(row.getString(16)));
+                row.getLong(13),
+                lines(row, 14),
+                lines(row, 15)),
+            row.getString(17),
+            row.getInt(16),
+            Optional.ofNullable(row.getString(18)));
       }
     }
   }

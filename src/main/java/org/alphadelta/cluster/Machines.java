@@ -1,122 +1,77 @@
 package org.alphadelta.cluster;
 
-import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.alphadelta.actor.chain.MemberHeights;
+import org.alphadelta.actor.machine.MachinePort;
+import org.alphadelta.actor.machine.MachineView;
 import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.config.ClusterKeys;
-import org.alphadelta.core.Decoded;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.store.AtomicFile;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.StoreDamage;
 
 /**
- * This machine among those of its validator: tells the database that it runs, asks whether the
- * holder of the seat still does, and notices a database that has forgotten something. Only liveness
- * rests on the first two. A holder that is wrongly taken for dead loses the seat, and the database
+ * This machine among those of its validator: tells the database that it runs, and has {@link
+ * SeatWatch} look at it. A holder that is wrongly taken for dead loses the seat, and the database
  * refuses its next write.
  */
-public final class Machines implements AutoCloseable {
+public final class Machines implements MachinePort, AutoCloseable {
   private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
-  /** What was seen is made durable at least so often. */
-  private static final Duration REMEMBER_EVERY = Duration.ofSeconds(1);
+  /** What can wait is done once in so many looks. */
+  private static final int LOOKS_BETWEEN_CHORES = 4;
 
   /** A process that was killed and started again finds its own name in use for a while. */
   private static final Duration NAME_PATIENCE = Duration.ofSeconds(10);
 
-  private static final int LIMIT = 1 << 20;
+  /** What the other machines saw counts until another coordinator can have told of them. */
+  private static final Duration VIEWS_COUNT = Duration.ofSeconds(12);
 
-  private static final String SEEN =
-      """
-      INSERT INTO machine (name, process, node_key, began_at, seen_at)
-        VALUES (?, ?, ?, clock_timestamp(), clock_timestamp())
-      ON CONFLICT (name) DO UPDATE SET process = excluded.process, node_key = excluded.node_key,
-        seen_at = excluded.seen_at, began_at =
-          CASE WHEN machine.process = excluded.process THEN machine.began_at ELSE excluded.began_at END
-        WHERE machine.process = excluded.process
-          OR machine.seen_at < clock_timestamp() - interval '3 s'
-      """;
+  /** The public keys of this machine. */
+  public record Identity(PublicKey node, PublicKey validator, PublicKey cluster) {}
 
-  /** An older machine with this node key. */
-  private static final String TWIN =
-      """
-      SELECT twin.name FROM machine own JOIN machine twin USING (node_key)
-      WHERE own.name = ? AND twin.name <> own.name AND twin.began_at < own.began_at
-        AND twin.seen_at > clock_timestamp() - interval '3 s'
-      """;
+  private record Others(List<MachineView> views, long atMillis) {}
 
   private final Database database;
   private final String name;
-  private final PublicKey nodeKey;
+  private final Identity identity;
   private final HomeLayout home;
-  private final AtomicFile memory;
+  private final SeatWatch watch;
   private final Consumer<String> say;
   private final String process = UUID.randomUUID().toString();
   private final MonotonicClock clock = MonotonicClock.system();
   private final Thread thread;
-  private Optional<Connection> session = Optional.empty();
-  private Optional<Witness> remembered = Optional.empty();
-  private long rememberedAt;
-  private Optional<CommandFailure> failure = Optional.empty();
-  private Optional<Call> call = Optional.empty();
+  private Optional<RuntimeException> failure = Optional.empty();
+  private Optional<SeatWatch.Call> call = Optional.empty();
   private long named;
-  private String trouble = "";
-  private long doubt;
-  private long doubtedAt;
   private long heldEpoch;
   private volatile SeatStatus status;
+  private volatile Optional<String> server = Optional.empty();
+  private volatile MemberHeights heights = new MemberHeights(clock);
+  private volatile Optional<Listed> self = Optional.empty();
+  private volatile List<Listed> listed = List.of();
+  private volatile Others others = new Others(List.of(), 0);
 
-  /** What this machine is to do about the seat. */
-  public sealed interface Call {}
-
-  /** Take it: nobody holds it any more. */
-  public record Free(long epoch, String reason) implements Call {}
-
-  /** Bring back what the database has forgotten and this machine remembers. */
-  public record Remind(long epoch, String doubt) implements Call {}
-
-  /**
-   * The database may have forgotten signatures that no running machine remembers.
-   *
-   * @param since names the doubt
-   * @param millis since this machine heard of it
-   */
-  public record Doubted(long epoch, long since, long millis) implements Call {}
-
-  /** Begins to look; {@code say} hears when the database is out of reach, and when it is back. */
-  public Machines(Database database, HomeLayout home, PublicKey nodeKey, Consumer<String> say) {
+  /** Begins to look; {@code say} hears when no machine can sign, and when that is over. */
+  public Machines(Database database, HomeLayout home, Identity identity, Consumer<String> say) {
     this.database = database;
     this.name = database.machine();
-    this.nodeKey = nodeKey;
+    this.identity = identity;
     this.home = home;
-    this.memory =
-        new AtomicFile(new FileDisk(), home.follower().records().resolve("database.seen"));
+    this.watch = new SeatWatch(name, new FileDisk(), home, clock, say);
     this.say = say;
     this.named = clock.millis();
-    this.remembered = memory.read(LIMIT).map(bytes -> witness(memory.path(), bytes));
     this.status =
         new SeatStatus(name, Optional.empty(), 0, 0, 0, 0, Optional.of("the database is asked"));
     this.thread = Thread.ofPlatform().daemon().name("machines").start(this::run);
-  }
-
-  private static Witness witness(Path file, org.alphadelta.core.Bytes bytes) {
-    return switch (Witness.CODEC.decode(bytes)) {
-      case Decoded.Ok<Witness> ok -> ok.value();
-      case Decoded.Malformed<Witness> malformed ->
-          throw new StoreDamage(file, 0, malformed.rejection().sentence());
-    };
   }
 
   /** The seat as this machine last saw it. */
@@ -124,84 +79,114 @@ public final class Machines implements AutoCloseable {
     return status;
   }
 
+  /** For the node that runs from now on. */
+  public MemberHeights nextHeights() {
+    heights = new MemberHeights(clock);
+    return heights;
+  }
+
   /**
    * Returns as soon as this machine is to do something about the seat.
    *
    * @throws CommandFailure when this machine must not take part
    */
-  public synchronized Call await() throws InterruptedException {
+  public synchronized SeatWatch.Call await() throws InterruptedException {
     call = Optional.empty();
     while (call.isEmpty()) {
-      if (failure.isPresent()) {
-        throw failure.get();
-      }
+      requireFit();
       wait();
     }
     return call.get();
   }
 
+  /** Throws why this machine must not take part, if so. */
+  public synchronized void requireFit() {
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
+  }
+
+  /** That another machine writes to another server, if one does: each would have a seat. */
+  public Optional<String> secondPrimary() {
+    Others last = others;
+    MachineView own = view();
+    return last.views().stream()
+        .filter(view -> clock.millis() - last.atMillis() < VIEWS_COUNT.toMillis())
+        .filter(own::contradicts)
+        .findFirst()
+        .map(
+            view ->
+                "two database servers take writes: "
+                    + view.name()
+                    + " has another one than "
+                    + name);
+  }
+
   private void run() {
     try {
       while (true) {
-        look();
+        try (Connection open = database.watch()) {
+          lookOn(new MachineSession(open, name));
+        } catch (SQLException e) {
+          unreachable(String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason"));
+        }
         Thread.sleep(LOOK_EVERY);
       }
     } catch (InterruptedException e) {
-      session.ifPresent(Database::close);
-    } catch (CommandFailure e) {
-      session.ifPresent(Database::close);
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
       found(Optional.empty(), Optional.of(e));
     }
   }
 
-  private void look() {
-    try {
-      Connection open = session.isPresent() ? session.get() : database.watch();
-      session = Optional.of(open);
-      boolean own = tell(open);
+  private void lookOn(MachineSession session) throws SQLException {
+    session.listen();
+    for (long count = 0; !Thread.currentThread().isInterrupted(); count++) {
       long asked = clock.millis();
-      Look look = Look.at(open, name);
-      tell(look, clock.millis() - asked);
-      found(own ? judge(open, look) : Optional.empty(), Optional.empty());
-      changed("");
-    } catch (SQLException e) {
-      session.ifPresent(Database::close);
-      session = Optional.empty();
-      changed(String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason"));
+      SeatWatch.Seen seen = watch.look(session);
+      database.requireOwn(seen.look().seat(), identity.validator().hex());
+      ClusterKey.require(seen.look().seat(), home, identity.cluster());
+      server = Optional.of(seen.look().server());
+      Optional<String> second = secondPrimary();
+      show(seen.look(), clock.millis() - asked, second);
+      // Only after the comparison: the others wait for this word when the server is new.
+      boolean own = beat(session, second.orElse(""));
+      if (own && count % LOOKS_BETWEEN_CHORES == 0) {
+        doChores(session);
+      }
+      found(seen.call().filter(any -> own && second.isEmpty()), Optional.empty());
+      session.awaitChange(LOOK_EVERY);
     }
+    session.leave(process);
   }
 
-  private synchronized void found(Optional<Call> next, Optional<CommandFailure> failed) {
+  private synchronized void found(
+      Optional<SeatWatch.Call> next, Optional<RuntimeException> failed) {
     call = next;
     failure = failed;
     notifyAll();
   }
 
-  private void changed(String now) {
-    if (now.isEmpty() != trouble.isEmpty()) {
-      say.accept(now.isEmpty() ? "the database is back" : "the database is out of reach: " + now);
-    }
-    trouble = now;
-    if (!now.isEmpty()) {
-      SeatStatus last = status;
-      status =
-          new SeatStatus(
-              name,
-              last.holder(),
-              last.epoch(),
-              last.takeovers(),
-              last.machines(),
-              last.answerMillis(),
-              Optional.of("the database is out of reach: " + now));
-    }
+  private void unreachable(String reason) {
+    SeatStatus last = status;
+    server = Optional.empty();
+    named = clock.millis();
+    show(
+        new SeatStatus(
+            name,
+            last.holder(),
+            last.epoch(),
+            last.takeovers(),
+            last.machines(),
+            last.answerMillis(),
+            Optional.of("the database is out of reach: " + reason)));
   }
 
-  private void tell(Look look, long answerMillis) {
+  private void show(Look look, long answerMillis, Optional<String> second) {
     Seat seat = look.seat();
     boolean taken = seat.holder().equals(name) && seat.epoch() != heldEpoch;
     heldEpoch = taken ? seat.epoch() : heldEpoch;
-    String unable = seat.halted().isEmpty() ? seat.doubt().reason() : seat.halted();
-    status =
+    show(
         new SeatStatus(
             name,
             Optional.of(seat.holder()).filter(holder -> !holder.isEmpty()),
@@ -209,67 +194,24 @@ public final class Machines implements AutoCloseable {
             status.takeovers() + (taken ? 1 : 0),
             look.running(),
             answerMillis,
-            Optional.of(unable).filter(why -> !why.isEmpty()));
+            second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty()))));
   }
 
-  private Optional<Call> judge(Connection open, Look look) throws SQLException {
-    Seat seat = look.seat();
-    if (!seat.doubt().exists()) {
-      doubt = 0;
-      Optional<String> forgotten =
-          remembered
-              .filter(last -> last.epoch() >= seat.doubt().trusted())
-              .flatMap(last -> last.forgotten(look.now()));
-      if (forgotten.isPresent()) {
-        say.accept("the database was restored: " + forgotten.get());
-        Database.doubt(open, seat, remembered.orElseThrow().epoch(), forgotten.get());
-        return Optional.empty();
-      }
-      remember(look.now());
-      return look.free().map(reason -> new Free(seat.epoch(), reason));
+  private void show(SeatStatus now) {
+    boolean isFirstAnswer = status.epoch() == 0 && now.trouble().isEmpty();
+    if (!now.trouble().equals(status.trouble()) && !isFirstAnswer) {
+      say.accept(
+          now.trouble().map(why -> "cannot sign: " + why).orElse("the database is in order"));
     }
-    if (doubt != seat.doubt().since()) {
-      doubt = seat.doubt().since();
-      doubtedAt = clock.millis();
-      Recollection.tell(
-          open,
-          doubt,
-          name,
-          SharedHome.signed(home),
-          remembered.map(Witness::machines).orElse(List.of()));
-    }
-    Recollection all = Recollection.of(open);
-    return look.free()
-        .map(
-            reason ->
-                all.needs(name)
-                    ? new Remind(seat.epoch(), seat.doubt().reason())
-                    : new Doubted(seat.epoch(), doubt, clock.millis() - doubtedAt));
-  }
-
-  /** Durable at once when the epoch is new, else from time to time. */
-  private void remember(Witness now) {
-    boolean isNews = remembered.filter(last -> last.epoch() == now.epoch()).isEmpty();
-    if (isNews || clock.millis() - rememberedAt > REMEMBER_EVERY.toMillis()) {
-      if (!remembered.equals(Optional.of(now))) {
-        memory.replace(now.canonical());
-      }
-      remembered = Optional.of(now);
-      rememberedAt = clock.millis();
-    }
+    status = now;
   }
 
   /** Whether this machine's name is its own. */
-  private boolean tell(Connection open) throws SQLException {
-    try (PreparedStatement seen = open.prepareStatement(SEEN)) {
-      seen.setString(1, name);
-      seen.setString(2, process);
-      seen.setString(3, nodeKey.hex());
-      if (seen.executeUpdate() == 1) {
-        named = clock.millis();
-        requireOwnKey(open);
-        return true;
-      }
+  private boolean beat(MachineSession session, String trouble) throws SQLException {
+    if (session.beat(
+        new MachineSession.Heartbeat(process, identity.node(), self, heights.heights(), trouble))) {
+      named = clock.millis();
+      return true;
     }
     if (clock.millis() - named > NAME_PATIENCE.toMillis()) {
       throw CommandFailure.usage(
@@ -280,17 +222,58 @@ public final class Machines implements AutoCloseable {
     return false;
   }
 
-  private void requireOwnKey(Connection open) throws SQLException {
-    try (PreparedStatement query = open.prepareStatement(TWIN)) {
-      query.setString(1, name);
-      try (ResultSet row = query.executeQuery()) {
-        if (row.next()) {
-          throw CommandFailure.usage(
-              home.nodeKey().toString(),
-              "the key of machine " + row.getString(1),
-              "one of its own, as 'adn init' makes it");
-        }
-      }
+  private void doChores(MachineSession session) throws SQLException {
+    Optional<String> twin = session.twin();
+    if (twin.isPresent()) {
+      throw CommandFailure.usage(
+          home.nodeKey().toString(),
+          "the key of machine " + twin.get(),
+          "one of its own, as 'adn init' makes it");
+    }
+    listed = session.listed();
+    if (status.held()) {
+      session.forgetStoredBlocks();
+    }
+  }
+
+  @Override
+  public MachineView view() {
+    SeatStatus now = status;
+    return new MachineView(
+        name, server, now.epoch(), now.held(), heights.hears(identity.validator()));
+  }
+
+  @Override
+  public List<Listed> listed() {
+    return listed;
+  }
+
+  @Override
+  public void list(Listed now) {
+    self = Optional.of(now);
+  }
+
+  @Override
+  public void compare(List<MachineView> views) {
+    others = new Others(views, clock.millis());
+  }
+
+  @Override
+  public void move(long epoch, String machine) {
+    try {
+      database.offer(epoch, machine);
+      say.accept("has moved the seat to " + machine + ", which hears far more validators");
+    } catch (SQLException | CommandFailure e) {
+      say.accept("could not move the seat: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public boolean lease(String lease, String owner, Duration time) {
+    try {
+      return database.lease(lease, owner, time);
+    } catch (SQLException | CommandFailure e) {
+      return false;
     }
   }
 

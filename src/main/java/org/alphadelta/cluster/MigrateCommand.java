@@ -8,7 +8,6 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
@@ -54,8 +53,10 @@ final class MigrateCommand extends AdnCommand {
     Migration migration = new Migration(existing, database, validator);
     if (back) {
       migration.back();
-      EditedConfig.write(existing, text -> EditedConfig.without(text, ClusterKeys.MACHINE.key()));
+
     } else {
+      migration.requireSignStates();
+      ClusterKey.ensure(config, database, context.shell().random());
       migration.there();
     }
     print(

@@ -3,10 +3,13 @@ package org.alphadelta.cluster;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.inspect.JournalCopy;
 import org.alphadelta.inspect.RecordSource;
@@ -24,14 +27,14 @@ import org.alphadelta.store.Quarantine;
  * Brings a validator from the home of its only machine into the database and back, as a whole, with
  * the node stopped.
  */
-final class Migration {
+public final class Migration {
   private final Disk disk = new FileDisk();
   private final Home stopped;
   private final HomeLayout home;
   private final Database database;
   private final PublicKey validator;
 
-  Migration(Home stopped, Database database, PublicKey validator) {
+  public Migration(Home stopped, Database database, PublicKey validator) {
     this.stopped = stopped;
     this.home = HomeFiles.layout(stopped);
     this.database = database;
@@ -63,7 +66,7 @@ final class Migration {
       database.fill(
           validator,
           seat -> {
-            new SharedHome(home, seat).copyThere();
+            new SharedHome(disk, home, new PostgresStore(seat)).copyThere();
             new SharedJournal(seat).copyFrom(journal);
           });
     } catch (SQLException e) {
@@ -79,11 +82,21 @@ final class Migration {
    * Brings the validator back into this home, and keeps every other machine from signing for good.
    * After a failure it is repeated, or the machines go on.
    */
-  void back() throws IOException {
+  public void back() throws IOException {
     String moved = "the validator runs on " + database.machine() + " alone";
     try (HomeLock lock = HomeFiles.lock(stopped)) {
       Seat seen = database.overview().seat();
       if (!seen.halted().equals(moved)) {
+        Optional<String> doubt =
+            database.doubt(
+                new SeatWatch(database.machine(), disk, home, MonotonicClock.system(), line -> {}));
+        if (doubt.isPresent()) {
+          throw new CommandFailure(
+              ExitCodes.SAFETY_STOP,
+              "the database may have forgotten signatures ("
+                  + doubt.get()
+                  + "): see 'adn cluster recover'");
+        }
         try (HeldSeat seat = database.take(validator, seen.epoch())) {
           fetch(seat);
           seat.halt(moved);
@@ -93,6 +106,7 @@ final class Migration {
       if (disk.exists(home.follower().records())) {
         new Quarantine(disk, home).take(home.follower().records());
       }
+      EditedConfig.write(stopped, text -> EditedConfig.without(text, ClusterKeys.MACHINE.key()));
     } catch (SQLException e) {
       throw database.failure(e);
     } catch (SeatLost e) {
@@ -101,9 +115,9 @@ final class Migration {
   }
 
   private void fetch(HeldSeat seat) throws IOException {
-    SharedHome shared = new SharedHome(home, seat);
+    SharedHome shared = new SharedHome(disk, home, new PostgresStore(seat));
     shared.copyHere();
-    if (!shared.hasBlocks()) {
+    if (!shared.hasBlocks(SharedHome::storedHeight, false)) {
       seat.giveUp();
       throw CommandFailure.no(
           "blocks of " + home.home(),

@@ -28,7 +28,7 @@ final class MoveCommand extends DatabaseCommand {
       throw CommandFailure.no("machine", machine + ", which does not run", "one that runs");
     }
     if (!now.seat().holder().equals(machine)) {
-      database.offer(now.seat(), machine);
+      database.offer(now.seat().epoch(), machine);
     }
     print(
         machine + " is to sign from now on",

@@ -1,25 +1,75 @@
 package org.alphadelta.cluster;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** The seat, and every machine that ever asked for it. */
-record Overview(Seat seat, List<Machine> machines) {
+/**
+ * The seat, every machine that ever asked for it, and the settings on which durability rests.
+ *
+ * @param since when the seat was last taken or given up, by the database's clock
+ */
+record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, String> settings) {
   /** A machine that runs tells it four times a second. Seconds. */
   private static final double SILENCE = 3;
 
-  Overview {
-    machines = List.copyOf(machines);
-  }
+  private static final String MACHINES =
+      """
+      SELECT name, CASE WHEN isfinite(seen_at) THEN extract(epoch FROM clock_timestamp() - seen_at) ELSE -1 END,
+        process <> '', joined, trouble,
+        (SELECT greatest(0, max(value::bigint - coalesce((own.heights ->> key)::bigint, 0)))
+          FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights))
+      FROM machine own ORDER BY name
+      """;
 
-  record Machine(String name, double secondsAgo) {
-    boolean runs() {
-      return secondsAgo < SILENCE;
+  private static final String SETTINGS =
+      "SELECT name, setting FROM pg_settings WHERE name IN ('server_version', 'fsync',"
+          + " 'full_page_writes', 'synchronous_commit', 'synchronous_standby_names', 'ssl')";
+
+  /**
+   * @param secondsAgo since it was seen; negative when it never was
+   * @param joined whether it is in the cluster of machines
+   * @param trouble why it must not sign; empty when it may
+   * @param lag the most blocks of one chain that it lacks of the holder's
+   */
+  record Machine(
+      String name, double secondsAgo, boolean runs, boolean joined, String trouble, long lag) {}
+
+  static Overview of(Connection open) throws SQLException {
+    List<Machine> machines = new ArrayList<>();
+    Map<String, String> settings = new TreeMap<>();
+    try (Statement query = open.createStatement()) {
+      for (ResultSet row = query.executeQuery(MACHINES); row.next(); ) {
+        boolean runs = row.getBoolean(3) && row.getDouble(2) < SILENCE;
+        machines.add(
+            new Machine(
+                row.getString(1),
+                row.getDouble(2),
+                runs,
+                runs && row.getBoolean(4),
+                row.getString(5),
+                row.getLong(6)));
+      }
+      for (ResultSet row = query.executeQuery(SETTINGS); row.next(); ) {
+        settings.put(row.getString(1), row.getString(2));
+      }
+      ResultSet row = query.executeQuery("SELECT extract(epoch FROM taken_at)::bigint FROM seat");
+      row.next();
+      return new Overview(
+          Database.seat(open), Instant.ofEpochSecond(row.getLong(1)), machines, settings);
     }
   }
 
-  /** Whether all machines run, and one of them signs. */
+  /** Whether all machines run and have found each other, and one of them signs. */
   boolean complete() {
-    return machines.stream().allMatch(Machine::runs)
+    return !seat.doubt().exists()
+        && machines.stream().allMatch(machine -> machine.joined() && machine.trouble().isEmpty())
         && machines.stream().anyMatch(machine -> machine.name().equals(seat.holder()));
   }
 }

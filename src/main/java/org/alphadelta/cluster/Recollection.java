@@ -20,9 +20,9 @@ import java.util.TreeMap;
  * @param told the same of each machine that has looked since the doubt began
  * @param silent the others
  */
-record Recollection(
+public record Recollection(
     Seat seat, List<String> database, SortedMap<String, List<String>> told, List<String> silent) {
-  Recollection {
+  public Recollection {
     database = List.copyOf(database);
     told = new TreeMap<>(told);
     silent = List.copyOf(silent);

@@ -21,7 +21,7 @@ final class ReleaseCommand extends DatabaseCommand {
   @Override
   int run(Database database) throws SQLException {
     Seat seat = database.overview().seat();
-    database.offer(seat, ANY);
+    database.offer(seat.epoch(), ANY);
     print(
         "the seat is free after epoch " + seat.epoch(),
         JsonNodeFactory.instance.objectNode().put("epoch", seat.epoch()));

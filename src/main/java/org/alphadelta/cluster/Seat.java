@@ -12,11 +12,18 @@ import java.sql.SQLException;
  * @param holder name of the machine; empty when nobody has it
  * @param halted why no machine may take it any more; empty when one may
  * @param doubt why the database may have forgotten signatures; empty when it has not
+ * @param clusterKey the public key that all machines show each other, in hex
  */
 public record Seat(
-    String validator, long epoch, String token, String holder, String halted, Doubt doubt) {
+    String validator,
+    long epoch,
+    String token,
+    String holder,
+    String halted,
+    Doubt doubt,
+    String clusterKey) {
   static final String COLUMNS =
-      "validator, epoch, token, holder, halted, doubt, doubted, complete, trusted";
+      "validator, epoch, token, holder, halted, doubt, doubted, complete, trusted, cluster_key";
 
   /**
    * Whether the database remembers every signature.
@@ -40,7 +47,8 @@ public record Seat(
         row.getString(3),
         row.getString(4),
         row.getString(5),
-        new Doubt(row.getString(6), row.getLong(7), row.getBoolean(8), row.getLong(9)));
+        new Doubt(row.getString(6), row.getLong(7), row.getBoolean(8), row.getLong(9)),
+        row.getString(10));
   }
 
   /** What every session of the holder says it holds; the database compares it at each write. */

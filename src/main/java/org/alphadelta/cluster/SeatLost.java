@@ -4,7 +4,7 @@ package org.alphadelta.cluster;
 public final class SeatLost extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  SeatLost(String reason) {
+  public SeatLost(String reason) {
     super("the seat is lost: " + reason);
   }
 }

@@ -19,8 +19,6 @@ import org.postgresql.PGConnection;
  * an address may have become another one.
  */
 record Sessions(ClusterSettings settings) {
-  private static final String SCHEMA = "adn";
-  private static final int VERSION = 1;
 
   /** By its name a holder's successor finds a session, to end it. */
   static String name(long epoch) {
@@ -47,8 +45,8 @@ record Sessions(ClusterSettings settings) {
         .collect(Collectors.joining(",", "jdbc:postgresql://", "/" + settings.database()));
   }
 
-  /** Everything else that a session needs, the password among it. */
-  Properties properties(Optional<Seat> seat) {
+  /** Who connects and how, with the password. */
+  Properties login() {
     Properties all = new Properties();
     all.setProperty("user", settings.user());
     password().ifPresent(password -> all.setProperty("password", password));
@@ -57,9 +55,15 @@ record Sessions(ClusterSettings settings) {
       all.setProperty("sslrootcert", settings.authority().toString());
     }
     all.setProperty("targetServerType", "primary");
-    all.setProperty("currentSchema", SCHEMA);
+    all.setProperty("currentSchema", Schema.NAME);
     all.setProperty("connectTimeout", "3");
     all.setProperty("loginTimeout", "5");
+    return all;
+  }
+
+  /** Everything but the address that a session of a node needs. */
+  Properties properties(Optional<Seat> seat) {
+    Properties all = login();
     all.setProperty("socketTimeout", "5");
     all.setProperty("ApplicationName", seat.map(s -> name(s.epoch())).orElse("adn"));
     all.setProperty(
@@ -97,21 +101,32 @@ record Sessions(ClusterSettings settings) {
   private void requireSchema(Connection connection) throws SQLException {
     try (Statement query = connection.createStatement();
         ResultSet row =
-            query.executeQuery("SELECT version, current_setting('fsync') FROM schema_version")) {
+            query.executeQuery(
+                "SELECT max(version::integer), current_setting('fsync'), pg_has_role((SELECT"
+                    + " nspowner FROM pg_namespace WHERE nspname = 'adn'), 'MEMBER') FROM"
+                    + " flyway_schema_history WHERE success")) {
       int found = row.next() ? row.getInt(1) : 0;
-      if (found != VERSION) {
+      if (found != Schema.VERSION) {
         throw CommandFailure.usage(
-            "schema of database " + settings.database(), "version " + found, "version " + VERSION);
+            "schema of database " + settings.database(),
+            "version " + found,
+            "version " + Schema.VERSION);
       }
       if (!row.getString(2).equals("on")) {
         throw CommandFailure.usage("database " + settings.database(), "fsync off", "fsync on");
+      }
+      if (row.getBoolean(3)) {
+        throw CommandFailure.usage(
+            "role " + settings.user(),
+            "one that may change the schema",
+            "one that cannot get around the seat");
       }
     } catch (SQLException e) {
       if ("42P01".equals(e.getSQLState())) {
         throw CommandFailure.usage(
             "database " + settings.database(),
             "no schema 'adn'",
-            "that of deploy/postgresql/schema.sql");
+            "the one that 'adn cluster schema' makes");
       }
       throw e;
     }

@@ -11,7 +11,6 @@ import org.alphadelta.store.AtomicFile;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.DiskFile;
-import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.FileSignState;
 import org.alphadelta.store.HomeLayout;
 
@@ -21,15 +20,16 @@ import org.alphadelta.store.HomeLayout;
  * this machine, which is never ahead of it; all else is on this machine alone.
  */
 public final class SharedDisk implements Disk {
-  private static final String LOG = "consensus.log";
-  private static final String SIGN_STATE = ".state";
+  static final String LOG = "consensus.log";
+  static final String SIGN_STATE = ".state";
   private static final int LIMIT = Integer.MAX_VALUE - 64;
 
-  private final Disk local = new FileDisk();
+  private final Disk local;
   private final HomeLayout home;
-  private final SharedFiles files;
+  private final SharedStore files;
 
-  SharedDisk(HomeLayout home, SharedFiles files) {
+  SharedDisk(Disk local, HomeLayout home, SharedStore files) {
+    this.local = local;
     this.home = home;
     this.files = files;
   }
@@ -67,10 +67,10 @@ public final class SharedDisk implements Disk {
 
   /** Replaces a shared file, or makes it known to the database. */
   void replace(Path file, Bytes content, Optional<String> position) {
-    write(file, SharedFiles.Change.whole(content, position));
+    write(file, SharedStore.Change.whole(content, position));
   }
 
-  private void write(Path file, SharedFiles.Change change) {
+  private void write(Path file, SharedStore.Change change) {
     try {
       files.write(home.home().relativize(file).toString(), change);
     } catch (SeatLost lost) {

@@ -18,7 +18,7 @@ import org.alphadelta.store.DiskFile;
 final class SharedFile implements DiskFile {
   private final Path path;
   private final DiskFile local;
-  private final Consumer<SharedFiles.Change> database;
+  private final Consumer<SharedStore.Change> database;
   private final List<Write> pending = new ArrayList<>();
   private long size;
 
@@ -28,7 +28,7 @@ final class SharedFile implements DiskFile {
     }
   }
 
-  SharedFile(Path path, DiskFile local, Consumer<SharedFiles.Change> database) {
+  SharedFile(Path path, DiskFile local, Consumer<SharedStore.Change> database) {
     this.path = path;
     this.local = local;
     this.database = database;
@@ -79,7 +79,7 @@ final class SharedFile implements DiskFile {
       return;
     }
     Optional<String> signed = SharedDisk.position(path, this);
-    database.accept(new SharedFiles.Change(size, signed, false, changed()));
+    database.accept(new SharedStore.Change(size, signed, false, changed()));
     pending.forEach(write -> local.write(write.position(), write.content()));
     pending.clear();
     // The copy bears witness: what a restored database forgot, locks included, is here.
@@ -89,17 +89,17 @@ final class SharedFile implements DiskFile {
   /** The blocks that hold what was written, and the one that was the last before. */
   private SortedMap<Integer, Bytes> changed() {
     SortedMap<Integer, Bytes> blocks = new TreeMap<>();
-    int last = SharedFiles.lastBlock(local.size());
-    if (last < SharedFiles.lastBlock(size)) {
-      blocks.put(last, read((long) last * SharedFiles.BLOCK, SharedFiles.BLOCK));
+    int last = SharedStore.lastBlock(local.size());
+    if (last < SharedStore.lastBlock(size)) {
+      blocks.put(last, read((long) last * SharedStore.BLOCK, SharedStore.BLOCK));
     }
     for (Write write : pending) {
-      for (long at = write.position() / SharedFiles.BLOCK;
-          at * SharedFiles.BLOCK < write.end();
+      for (long at = write.position() / SharedStore.BLOCK;
+          at * SharedStore.BLOCK < write.end();
           at++) {
         blocks.computeIfAbsent(
             Math.toIntExact(at),
-            number -> read((long) number * SharedFiles.BLOCK, SharedFiles.BLOCK));
+            number -> read((long) number * SharedStore.BLOCK, SharedStore.BLOCK));
       }
     }
     return blocks;

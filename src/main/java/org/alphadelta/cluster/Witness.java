@@ -22,7 +22,7 @@ import org.alphadelta.core.FieldType;
  * @param signed the last signature of each sign-state, as "name position"
  * @param machines names of the validator's machines
  */
-record Witness(
+public record Witness(
     String system,
     String timeline,
     long epoch,
@@ -44,7 +44,7 @@ record Witness(
           Field.list(6, "machines", MAX, FieldType.TEXT, Witness::machines),
           Witness::new);
 
-  Witness {
+  public Witness {
     signed = List.copyOf(signed);
     machines = List.copyOf(machines);
   }
@@ -60,7 +60,12 @@ record Witness(
     } else if (now.epoch < epoch) {
       return differs("epoch", String.valueOf(now.epoch), epoch + " or later");
     }
-    return newest(List.of(signed, now.signed)).equals(newest(List.of(now.signed)))
+    return now.lacks(signed);
+  }
+
+  /** That one of these signatures is later than the last that the database has, if so. */
+  Optional<String> lacks(List<String> known) {
+    return newest(List.of(known, signed)).equals(newest(List.of(signed)))
         ? Optional.empty()
         : Optional.of("signatures are missing that it had");
   }

@@ -96,12 +96,7 @@ public final class ConfigKeys {
           ValueFormat.port(),
           "TCP port of the admin port, always on loopback; 0 takes any free one. run/admin.json"
               + " says which.");
-  public static final Setting<Integer> CLUSTER_PORT =
-      Setting.of(
-          "adn.cluster.port",
-          "0",
-          ValueFormat.port(),
-          "TCP port of this node's own actor system, on loopback; 0 takes any free one.");
+
   public static final Setting<NodeConfig.Follow> GENESIS_FOLLOW =
       Setting.of(
           "adn.genesis.follow",
@@ -176,7 +171,8 @@ public final class ConfigKeys {
           "adn.journal.snapshot-events",
           "10000",
           ValueFormat.integer(0, Integer.MAX_VALUE),
-          "After so many events of stream governor the node writes a snapshot of its state, and a start replays only what follows; 0 writes none.");
+          "After so many events of stream governor the node writes a snapshot of its state, and a"
+              + " start replays only what follows; 0 writes none.");
 
   /** All keys. */
   public static final List<Setting<?>> ALL =
@@ -193,8 +189,15 @@ public final class ConfigKeys {
           REST_HOST,
           REST_PORT,
           ADMIN_PORT,
-          CLUSTER_PORT,
           ClusterKeys.MACHINE,
+          ClusterKeys.MACHINES,
+          ClusterKeys.HOST,
+          ClusterKeys.PORT,
+          ClusterKeys.SEEDS,
+          ClusterKeys.MANAGEMENT_PORT,
+          ClusterKeys.CONTACT_POINTS,
+          ClusterKeys.DNS_NAME,
+          ClusterKeys.DNS_SERVERS,
           ClusterKeys.DATABASE_SERVERS,
           ClusterKeys.DATABASE_NAME,
           ClusterKeys.DATABASE_USER,

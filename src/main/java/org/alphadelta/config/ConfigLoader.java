@@ -213,10 +213,7 @@ public final class ConfigLoader {
     Map<Integer, Setting<Integer>> taken = new TreeMap<>();
     for (Setting<Integer> setting :
         List.of(
-            ConfigKeys.P2P_PORT,
-            ConfigKeys.REST_PORT,
-            ConfigKeys.ADMIN_PORT,
-            ConfigKeys.CLUSTER_PORT)) {
+            ConfigKeys.P2P_PORT, ConfigKeys.REST_PORT, ConfigKeys.ADMIN_PORT, ClusterKeys.PORT)) {
       int port = settings.get(setting);
       Setting<Integer> other = port == 0 ? null : taken.put(port, setting);
       if (other != null) {

@@ -117,7 +117,7 @@ public record NodeConfig(
             s.get(ConfigKeys.P2P_MEMORY)),
         new Rest(s.get(ConfigKeys.REST_HOST), s.get(ConfigKeys.REST_PORT)),
         s.get(ConfigKeys.ADMIN_PORT),
-        s.get(ConfigKeys.CLUSTER_PORT),
+        s.get(ClusterKeys.PORT),
         s.get(ConfigKeys.GENESIS_FOLLOW),
         new Consensus(
             s.get(ConfigKeys.PROPOSE_TIMEOUT),

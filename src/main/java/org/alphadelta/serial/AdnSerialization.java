@@ -1,9 +1,9 @@
 package org.alphadelta.serial;
 
-import akka.actor.ExtendedActorSystem;
 import akka.serialization.SerializationSetup;
 import akka.serialization.SerializerDetails;
 import java.util.List;
+import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.Linked;
 
@@ -14,17 +14,21 @@ import org.alphadelta.journal.Linked;
 public final class AdnSerialization {
   private AdnSerialization() {}
 
-  /** To be combined with the other setups of the actor system before it starts. */
-  public static SerializationSetup setup(EventCodecs events, MessageCodecs messages) {
-    return SerializationSetup.create(system -> details(events, messages, system));
+  /** For a node, whose actors say nothing to another machine. */
+  public static SerializationSetup ofEvents(EventCodecs events) {
+    return SerializationSetup.create(
+        system ->
+            List.of(
+                SerializerDetails.create(
+                    "adn-journal", new JournalSerializer(events), List.of(Linked.class))));
   }
 
-  private static List<SerializerDetails> details(
-      EventCodecs events, MessageCodecs messages, ExtendedActorSystem system) {
-    return List.of(
-        SerializerDetails.create(
-            "adn-journal", new JournalSerializer(events), List.of(Linked.class)),
-        SerializerDetails.create(
-            "adn-message", new MessageSerializer(messages, system), messages.bound()));
+  /** For the cluster of a validator's machines, which stores nothing. */
+  public static SerializationSetup ofMessages() {
+    return SerializationSetup.create(
+        system ->
+            List.of(
+                SerializerDetails.create(
+                    "adn-message", new MessageSerializer(system), List.of(ClusterMessage.class))));
   }
 }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 
 /**
  * One kind of message between the machines of one operator: its manifest, short and versioned
- * ({@code governor.cast.1}), the actor's class {@code type}, and its protobuf message {@code P}.
+ * ({@code machine.vote.1}), the actor's class {@code type}, and its protobuf message {@code P}.
  * {@code reader} throws {@link IllegalArgumentException} on fields that make no {@code M}.
  */
 public record MessageCodec<M, P extends Message>(

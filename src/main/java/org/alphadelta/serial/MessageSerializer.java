@@ -4,6 +4,8 @@ import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.SerializerWithStringManifest;
 import java.io.NotSerializableException;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Serializes marked messages between machines of one operator, each by its own codec. Never used
@@ -13,11 +15,13 @@ public final class MessageSerializer extends SerializerWithStringManifest {
   /** Differs from the identifier of every other serializer. */
   public static final int IDENTIFIER = 7302;
 
-  private final MessageCodecs codecs;
+  private static final List<MessageCodec<?, ?>> CODECS =
+      Stream.concat(MachineMessages.ALL.stream(), CommandResultMessages.ALL.stream()).toList();
+
   private final ExtendedActorSystem system;
 
-  public MessageSerializer(MessageCodecs codecs, ExtendedActorSystem system) {
-    this.codecs = codecs;
+  MessageSerializer(ExtendedActorSystem system) {
+
     this.system = system;
   }
 
@@ -39,8 +43,9 @@ public final class MessageSerializer extends SerializerWithStringManifest {
   @Override
   public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
     MessageCodec<?, ?> codec =
-        codecs
-            .ofManifest(manifest)
+        CODECS.stream()
+            .filter(known -> known.manifest().equals(manifest))
+            .findFirst()
             .orElseThrow(() -> new NotSerializableException("no codec for message " + manifest));
     try {
       return codec.decode(bytes, refs());
@@ -50,8 +55,9 @@ public final class MessageSerializer extends SerializerWithStringManifest {
   }
 
   private MessageCodec<?, ?> codec(Object message) {
-    return codecs
-        .ofMessage(message)
+    return CODECS.stream()
+        .filter(known -> known.type().isInstance(message))
+        .findFirst()
         .orElseThrow(
             () ->
                 new IllegalStateException("no codec for message " + message.getClass().getName()));

@@ -43,9 +43,6 @@ public final class FileConsensusLog implements ConsensusLog {
   private long height;
   private long heightStart;
 
-  /** Where the last height's own record begins, as the file was found. */
-  private long beginning;
-
   /** The torn tail that opening cut off: {@code bytes} from {@code offset}, never synced. */
   public record TornTail(Path file, long offset, long bytes) {
     public String sentence() {
@@ -85,7 +82,7 @@ public final class FileConsensusLog implements ConsensusLog {
       if (found.kind() == START) {
         height = startedHeight(found);
         heightStart = found.end();
-        beginning = found.start();
+
         if (at == 0 && found.content().length() > Long.BYTES) {
           records = records.salted(found.content().slice(Long.BYTES, found.content().length()));
         }
@@ -121,21 +118,6 @@ public final class FileConsensusLog implements ConsensusLog {
   @Override
   public long height() {
     return height;
-  }
-
-  /**
-   * The file as it was before its last height began, for another machine of this validator that
-   * lacks the block before. Empty when this validator has said something at that height, or when
-   * the file has no earlier one.
-   */
-  public Optional<Bytes> withoutLastHeight() throws IOException {
-    Entries entries = entries();
-    for (Optional<LogEntry> next = entries.next(); next.isPresent(); next = entries.next()) {
-      if (next.get() instanceof LogEntry.Own) {
-        return Optional.empty();
-      }
-    }
-    return beginning == 0 ? Optional.empty() : Optional.of(file.read(0, (int) beginning));
   }
 
   @Override

@@ -6,8 +6,6 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.javadsl.Adapter;
-import akka.cluster.typed.Cluster;
-import akka.cluster.typed.Join;
 import akka.persistence.query.PersistenceQuery;
 import akka.persistence.query.journal.leveldb.javadsl.LeveldbReadJournal;
 import akka.stream.javadsl.Sink;
@@ -25,7 +23,6 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
-import org.alphadelta.serial.MessageCodecs;
 import org.alphadelta.store.FileDisk;
 
 /**
@@ -57,20 +54,6 @@ public final class Life implements AutoCloseable {
     return system(home, ConfigFactory.empty());
   }
 
-  /** Like {@link #inRealTime}, as the only machine of its cluster, so that singletons run. */
-  public static ActorTestKit inCluster(Path home) {
-    ActorTestKit kit =
-        system(
-            home,
-            ConfigFactory.parseMap(
-                Map.of(
-                    "akka.actor.provider", "cluster",
-                    "akka.remote.artery.transport", "tcp")));
-    Cluster cluster = Cluster.get(kit.system());
-    cluster.manager().tell(Join.create(cluster.selfMember().address()));
-    return kit;
-  }
-
   private static ActorTestKit system(Path home, Config clock) {
     new FileDisk().mkdirs(home);
     Config config =
@@ -78,8 +61,6 @@ public final class Life implements AutoCloseable {
             .withFallback(
                 ConfigFactory.parseMap(
                     Map.of(
-                        "akka.actor.provider",
-                        "local",
                         "akka.persistence.journal.leveldb.dir",
                         home.resolve("journal").toString(),
                         "akka.persistence.snapshot-store.local.dir",
@@ -94,8 +75,7 @@ public final class Life implements AutoCloseable {
             akka.actor.ActorSystem.create(
                 "adn",
                 ActorSystemSetup.create(
-                    BootstrapSetup.create(config),
-                    AdnSerialization.setup(CODECS, MessageCodecs.of(List.of(), List.of()))))));
+                    BootstrapSetup.create(config), AdnSerialization.ofEvents(CODECS)))));
   }
 
   public <T> TestProbe<T> probe() {

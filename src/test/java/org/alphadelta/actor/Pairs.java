@@ -40,6 +40,7 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.GovernanceSnapshots;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.FileDisk;
@@ -140,7 +141,8 @@ public final class Pairs {
         nodeKey,
         InstantSource.system(),
         MonotonicClock.system(),
-        new MemberHeights());
+        new MemberHeights(MonotonicClock.system()),
+        SharedBlocks.NONE);
   }
 
   public static ProposalTerms terms(GenesisPair source, GenesisPair target, long activation) {

@@ -154,14 +154,15 @@ class AdminServerTest {
 
   @Test
   void refusesATokenThatCouldBeGuessed() {
-    assertThatThrownBy(() -> new AdminServer(servers.node, "short"))
+    assertThatThrownBy(() -> new AdminServer(servers.node, servers.node, "short"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("at least 32");
   }
 
   @Test
   void listensOnLoopbackAlone() {
-    try (HttpServer server = new AdminServer(servers.node, LoopbackServers.TOKEN).bind(0)) {
+    try (HttpServer server =
+        new AdminServer(servers.node, servers.node, LoopbackServers.TOKEN).bind(0)) {
       assertThat(server.toString()).startsWith("127.0.0.1:");
     }
   }

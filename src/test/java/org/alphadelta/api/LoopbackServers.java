@@ -34,7 +34,7 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
 
   LoopbackServers() {
     openServer = new RestServer(node, NodeEvents.codecs()).bind("127.0.0.1", 0);
-    adminServer = new AdminServer(node, TOKEN).bind(0);
+    adminServer = new AdminServer(node, node, TOKEN).bind(0);
     open = URI.create("http://" + openServer);
     admin = URI.create("http://" + adminServer);
   }

@@ -38,7 +38,7 @@ class RestDocTest {
   void everyRouteHasAnExampleAndEveryExampleARoute() {
     FakeNode node = new FakeNode();
     List<Operation> operations = new ArrayList<>(RestServer.endpoints(node, NodeEvents.codecs()));
-    operations.addAll(new AdminRoutes(node).endpoints());
+    operations.addAll(new AdminRoutes(node, node).endpoints());
     assertThat(operations)
         .allSatisfy(
             operation ->

@@ -15,6 +15,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.store.FileConsensusLog;
+import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.FileSignState;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
@@ -45,6 +46,11 @@ final class Machine {
   /** Brings a validator that has signed nothing into the database. */
   void fill() throws SQLException {
     database.fill(VALIDATOR, seat -> {});
+    try (Connection session = watch()) {
+      session
+          .createStatement()
+          .execute("UPDATE seat SET epoch = epoch + 1, cluster_key = validator");
+    }
   }
 
   /** Exit code of a migration that only asks whether it may begin. */
@@ -76,7 +82,7 @@ final class Machine {
 
   /** The shared files, with the database's content. */
   SharedHome shares(HeldSeat seat) {
-    SharedHome shared = new SharedHome(home, seat);
+    SharedHome shared = beside(seat);
     shared.copyHere();
     return shared;
   }
@@ -94,7 +100,11 @@ final class Machine {
 
   /** Begins to look at the seat, as a process with this node key. */
   Machines looks(String nodeKey) {
-    return new Machines(database, home, PublicKey.ofHex(nodeKey.repeat(32)), line -> {});
+    return new Machines(
+        database,
+        home,
+        new Machines.Identity(PublicKey.ofHex(nodeKey.repeat(32)), VALIDATOR, VALIDATOR),
+        line -> {});
   }
 
   HomeLayout home() {
@@ -112,5 +122,10 @@ final class Machine {
 
   static Position position(long height) {
     return new Position(height, 0, SigningStep.PREVOTE);
+  }
+
+  /** The shared files, with the copies as they are. */
+  SharedHome beside(HeldSeat seat) {
+    return new SharedHome(new FileDisk(), home, new PostgresStore(seat));
   }
 }

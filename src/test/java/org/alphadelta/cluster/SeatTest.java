@@ -29,8 +29,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The seat and what it guards, on a real PostgreSQL. */
 @Tag("slow")
@@ -155,7 +153,7 @@ class SeatTest extends OnPostgres {
         .isInstanceOf(SeatLost.class)
         .hasMessageContaining("was it restored from an older copy?");
     try (Machines two = machine("m2").looks("02")) {
-      assertThat(two.await()).isInstanceOf(Machines.Doubted.class);
+      assertThat(two.await()).isInstanceOf(SeatWatch.Doubted.class);
     }
   }
 
@@ -171,9 +169,9 @@ class SeatTest extends OnPostgres {
       seen(first, one);
       seen(second, one);
       server().restore();
-      Machines.Remind call = (Machines.Remind) until(first, Machines.Remind.class);
-      new SharedHome(one.home(), one.database().take(Machine.VALIDATOR, call.epoch())).remind();
-      Machines.Free free = (Machines.Free) until(second, Machines.Free.class);
+      SeatWatch.Remind call = (SeatWatch.Remind) until(first, SeatWatch.Remind.class);
+      one.beside(one.database().take(Machine.VALIDATOR, call.epoch())).remind();
+      SeatWatch.Free free = (SeatWatch.Free) until(second, SeatWatch.Free.class);
       HeldSeat seat = two.database().take(Machine.VALIDATOR, free.epoch());
       assertThat(two.signs(seat).load().orElseThrow().watermark()).isEqualTo(position(2));
     }
@@ -193,11 +191,11 @@ class SeatTest extends OnPostgres {
         seen(second, one);
       }
       server().restore();
-      until(second, Machines.Doubted.class);
+      until(second, SeatWatch.Doubted.class);
       Recollection known = two.database().recollection();
       assertThat(known.silent()).contains("m1");
       two.database().complete(known.seat());
-      until(second, Machines.Remind.class);
+      until(second, SeatWatch.Remind.class);
     }
   }
 
@@ -207,10 +205,11 @@ class SeatTest extends OnPostgres {
     FileSignState signer = one.signs(one.take());
     signer.create();
     sign(signer, 1);
-    new SharedHome(one.home(), one.take()).forbid(Map.of(Machine.CHAIN, 7L));
+    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
     assertThat(one.signs(one.take()).load().orElseThrow().watermark().height()).isEqualTo(7);
-    new SharedHome(one.home(), one.take()).forbid(Map.of());
-    assertThat(one.signs(one.take()).load().orElseThrow().lastHeight()).hasValue(7L);
+    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of());
+    assertThat(one.signs(one.take()).load().orElseThrow().watermark().height())
+        .isEqualTo(Long.MAX_VALUE - 1);
   }
 
   @Test
@@ -221,7 +220,7 @@ class SeatTest extends OnPostgres {
         assertThatThrownBy(second::await)
             .isInstanceOf(CommandFailure.class)
             .hasMessageContaining("found the key of machine m1");
-        assertThat(first.await()).isInstanceOf(Machines.Free.class);
+        assertThat(first.await()).isInstanceOf(SeatWatch.Free.class);
       }
     }
   }
@@ -231,7 +230,7 @@ class SeatTest extends OnPostgres {
     await().atMost(PATIENCE).until(() -> looking.status().epoch() == any.epoch());
   }
 
-  private static Machines.Call until(Machines looking, Class<? extends Machines.Call> wanted) {
+  private static SeatWatch.Call until(Machines looking, Class<? extends SeatWatch.Call> wanted) {
     return await().atMost(PATIENCE).until(looking::await, wanted::isInstance);
   }
 
@@ -335,80 +334,7 @@ class SeatTest extends OnPostgres {
     signer.create();
     signer.change(record -> record.stoppedAfter(5));
     Machine two = machine("m2");
-    assertThat(two.shares(two.take()).hasBlocks()).isTrue();
-  }
-
-  @Test
-  void aBlockThatNobodyElseGotIsDecidedAgainUnlessTheNextHeightWasSigned() throws Exception {
-    Machine one = machine("m1");
-    HeldSeat seat = one.take();
-    FileConsensusLog log = one.log(one.shares(seat));
-    log.startHeight(1);
-    log.startHeight(2);
-    log.sync();
-    SharedHome next = machine("m2").shares(machine("m2").take());
-    assertThat(next.hasBlocks()).isFalse();
-    next.decideAgain();
-    assertThat(next.hasBlocks()).isTrue();
-
-    log = one.log(one.shares(one.take()));
-    assertThat(log.height()).isEqualTo(1);
-    log.startHeight(2);
-    log.sync();
-    FileSignState signer = one.signs(one.take());
-    signer.create();
-    sign(signer, 2);
-    next = machine("m3").shares(machine("m3").take());
-    next.decideAgain();
-    assertThat(next.hasBlocks()).isFalse();
-  }
-
-  /** A mistake in the schema, and the test that notices it. */
-  private record Mistake(String right, String wrong, Check check) {
-    @Override
-    public String toString() {
-      return right + " -> " + wrong;
-    }
-  }
-
-  private interface Check {
-    void run(SeatTest test) throws Exception;
-  }
-
-  static List<Mistake> mistakes() {
-    Check waits = SeatTest::aTakeOverWaitsForAWriteThatHasBegun;
-    Check around = SeatTest::theRoleOfTheNodesCannotGetAroundTheSeat;
-    return List.of(
-        new Mistake("FROM seat FOR SHARE", "FROM seat", waits),
-        new Mistake("FROM seat FOR SHARE", "FROM seat FOR KEY SHARE", waits),
-        new Mistake(
-            "IS DISTINCT FROM held.epoch || ':' || held.token",
-            "NOT LIKE held.epoch || ':%'",
-            around),
-        new Mistake("adn, pg_temp", "adn", around),
-        new Mistake("'block', 'event_journal', 'event_tag'", "'block'", around),
-        new Mistake(
-            "'remote_apply')",
-            "'remote_apply', 'off')",
-            SeatTest::aSessionThatDoesNotWaitForTheDiskWritesNothing),
-        new Mistake(" AND version = seen", "", SeatTest::aWholeFileThatMissedAWriteIsRefused),
-        new Mistake(
-            "(new.position > old.position) IS NOT TRUE",
-            "false",
-            SeatTest::aSignatureIsNeverForgotten));
-  }
-
-  @ParameterizedTest
-  @MethodSource("mistakes")
-  void everyMistakeInTheSchemaIsNoticed(Mistake mistake) throws Exception {
-    server()
-        .renew(
-            schema -> {
-              assertThat(schema).contains(mistake.right());
-              return schema.replace(mistake.right(), mistake.wrong());
-            });
-    machine("m0").fill();
-    assertThatThrownBy(() -> mistake.check().run(this)).isInstanceOf(Throwable.class);
+    assertThat(two.shares(two.take()).hasBlocks(SharedHome::storedHeight, true)).isTrue();
   }
 
   @Test

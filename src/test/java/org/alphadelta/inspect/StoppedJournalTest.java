@@ -33,7 +33,6 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.serial.AdnSerialization;
-import org.alphadelta.serial.MessageCodecs;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.HomeLock;
 import org.alphadelta.store.LevelEngine;
@@ -194,8 +193,7 @@ class StoppedJournalTest {
   static void run(HomeLayout home, Map<String, List<? extends Canonical>> streams) {
     ActorSystemSetup setup =
         ActorSystemSetup.create(
-            BootstrapSetup.create(config(home)),
-            AdnSerialization.setup(Histories.CODECS, MessageCodecs.of(List.of(), List.of())));
+            BootstrapSetup.create(config(home)), AdnSerialization.ofEvents(Histories.CODECS));
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "journal", setup);
     ActorTestKit kit = ActorTestKit.create(system);
     try {

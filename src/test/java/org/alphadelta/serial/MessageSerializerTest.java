@@ -16,10 +16,9 @@ import com.typesafe.config.ConfigFactory;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.chain.Submission;
+import org.alphadelta.actor.machine.MachineAgent;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.governance.Ballot;
@@ -27,8 +26,6 @@ import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,16 +33,9 @@ import org.junit.jupiter.api.Test;
 class MessageSerializerTest {
   private static final CommandResult REFUSED = new CommandResult.Refused("", "", "");
 
-  /** Marks a message as one that can cross a cluster. */
-  interface Travelling {}
-
-  record Unregistered() implements Travelling {}
+  record Unregistered() implements ClusterMessage {}
 
   record Unmarked() implements java.io.Serializable {}
-
-  private static final MessageCodecs MESSAGES =
-      MessageCodecs.of(List.of(ClusterMessage.class), GovernorMessages.ALL)
-          .and(List.of(Travelling.class), CommandResultMessages.ALL);
 
   private static ActorSystem system;
   private static Serialization serialization;
@@ -59,7 +49,7 @@ class MessageSerializerTest {
                 BootstrapSetup.create(
                     ConfigFactory.parseResources("adn-serialization.conf")
                         .withFallback(ConfigFactory.load())),
-                AdnSerialization.setup(NodeEvents.codecs(), MESSAGES)));
+                AdnSerialization.ofMessages()));
     serialization = SerializationExtension.get(system);
   }
 
@@ -71,21 +61,16 @@ class MessageSerializerTest {
   @Test
   void aMessageComesBackWithItsActorReference() {
     TestProbe<CommandResult> probe = TestProbe.create(Adapter.toTyped(system));
-    Samples samples = MessageSamples.of(1, probe.getRef());
-    Payload payload = samples.of(Payload.class);
-    Submission silent = new Submission(payload, Optional.empty());
-    assertThat(there(silent)).isEqualTo(silent);
-
-    Submission ask = new Submission(payload, Optional.of(probe.getRef()));
-    Submission back = (Submission) there(ask);
+    var ask = new MachineAgent.RetryUpgrade(probe.getRef());
+    var back = (MachineAgent.RetryUpgrade) there(ask);
     assertThat(back).isEqualTo(ask);
-    back.replyTo().orElseThrow().tell(REFUSED);
+    back.replyTo().tell(REFUSED);
     probe.expectMessage(Duration.ofSeconds(3), REFUSED);
     assertThat(there(REFUSED)).isEqualTo(REFUSED);
   }
 
   @Test
-  void aLinkedEventComesBackWithItsRecord() {
+  void aLinkedEventComesBackWithItsRecord() throws NotSerializableException {
     Linked<?> linked =
         LinkChain.start("governor")
             .next(
@@ -93,10 +78,10 @@ class MessageSerializerTest {
                     Sha256.plain(Bytes.utf8("c")), Sha256.plain(Bytes.utf8("p")), Ballot.YES),
                 NodeEvents.codecs(),
                 77);
-    assertThat(there(linked)).isEqualTo(linked);
-    assertThat(serialization.findSerializerFor(linked).identifier()).isEqualTo(7301);
-    assertThat(Serializers.manifestFor(serialization.findSerializerFor(linked), linked))
-        .isEqualTo("r1");
+    JournalSerializer serializer = new JournalSerializer(NodeEvents.codecs());
+    assertThat(serializer.fromBinary(serializer.toBinary(linked), "r1")).isEqualTo(linked);
+    assertThat(serializer.identifier()).isEqualTo(7301);
+    assertThat(serializer.manifest(linked)).isEqualTo("r1");
   }
 
   @Test
@@ -117,7 +102,7 @@ class MessageSerializerTest {
   void bytesOfAnotherMessageAreRefused() {
     MessageSerializer serializer = (MessageSerializer) serialization.findSerializerFor(REFUSED);
     byte[] refused = serializer.toBinary(REFUSED);
-    for (String manifest : List.of("governor.cast.1", "test.unknown.1")) {
+    for (String manifest : List.of("machine.vote.1", "test.unknown.1")) {
       assertThatThrownBy(() -> serializer.fromBinary(refused, manifest))
           .isInstanceOf(NotSerializableException.class)
           .hasMessageContaining(manifest);

@@ -16,7 +16,6 @@ import org.alphadelta.actor.governance.GovernorJournal;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
-import org.alphadelta.serial.MessageCodecs;
 import org.alphadelta.store.FileDisk;
 
 /** One life of a {@link GovernorRecorder}, in an actor system with a node's settings. */
@@ -35,7 +34,7 @@ final class RecorderRun implements AutoCloseable {
   /** {@code journal}: settings of Akka Persistence. */
   RecorderRun(Map<String, Object> journal, Path snapshots, int snapshotEvents) {
     Map<String, Object> values = new HashMap<>(journal);
-    values.put("akka.actor.provider", "local");
+
     values.put("akka.loglevel", "ERROR");
     values.put("akka.persistence.snapshot-store.local.dir", snapshots.toString());
     values.put(GovernorJournal.SNAPSHOT_EVENTS, snapshotEvents);
@@ -49,8 +48,7 @@ final class RecorderRun implements AutoCloseable {
                         .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
                         .withFallback(ConfigFactory.defaultReferenceUnresolved())
                         .resolve()),
-                AdnSerialization.setup(
-                    NodeEvents.codecs(), MessageCodecs.of(List.of(), List.of()))));
+                AdnSerialization.ofEvents(NodeEvents.codecs())));
     system
         .getWhenTerminated()
         .thenRun(

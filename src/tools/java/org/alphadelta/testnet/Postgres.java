@@ -7,20 +7,24 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.alphadelta.cluster.ClusterSettings;
+import org.alphadelta.cluster.Schema;
+import org.alphadelta.wire.ListenAddress;
 
 /**
- * A PostgreSQL of this machine's own programs, with the schema of {@code deploy/postgresql}. It
+ * A PostgreSQL of this machine's own programs, with the roles of {@code deploy/postgresql}. It
  * refuses to run as root, so that its folder belongs to another user then.
  */
 public final class Postgres implements AutoCloseable {
   private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
+  private static final String LOOPBACK = "127.0.0.1";
   private static final String USER = "postgres";
 
   private final Path programs;
   private final Path folder;
   private final int port;
+  private final Thread atExit = new Thread(this::close, "stop-postgres");
 
   private Postgres(Path programs, Path folder, int port) {
     this.programs = programs;
@@ -48,21 +52,22 @@ public final class Postgres implements AutoCloseable {
    * locked}, which needs a password.
    */
   public static Postgres start() throws IOException {
+    return start(LOOPBACK);
+  }
+
+  /** The same at one more loopback address. */
+  static Postgres start(String host) throws IOException {
     Postgres server = inNewFolder();
     server.asOwner("initdb", "-D", server.data(), "-A", "trust", "-U", USER, "--no-sync");
-    server.configure();
+    server.configure(LOOPBACK + "," + host);
     Path access = server.folder.resolve("data").resolve("pg_hba.conf");
     Files.writeString(
-        access, "host all locked 127.0.0.1/32 scram-sha-256\n" + Files.readString(access));
+        access,
+        "host all locked 127.0.0.1/32 scram-sha-256\nhost adn adn 127.0.0.0/8 trust\n"
+            + Files.readString(access));
     server.begin();
     server.sql(
-        "postgres",
-        "-c",
-        "CREATE ROLE adn LOGIN",
-        "-c",
-        "CREATE ROLE locked LOGIN PASSWORD 'known'",
-        "-c",
-        "CREATE DATABASE adn");
+        "postgres", "-f", roles().toString(), "-c", "CREATE ROLE locked LOGIN PASSWORD 'known'");
     server.renew();
     return server;
   }
@@ -74,35 +79,33 @@ public final class Postgres implements AutoCloseable {
       SystemCommand.run(List.of("chown", USER, folder.toString()));
     }
     Postgres server = new Postgres(programs().orElseThrow(), folder, port);
-    Runtime.getRuntime().addShutdownHook(new Thread(server::close, "stop-postgres"));
+    Runtime.getRuntime().addShutdownHook(server.atExit);
     return server;
   }
 
-  private void configure() throws IOException {
+  private void configure(String hosts) throws IOException {
     Files.writeString(
         folder.resolve("data").resolve("postgresql.auto.conf"),
         """
-        listen_addresses = '127.0.0.1'
+        listen_addresses = '%s'
         port = %d
         unix_socket_directories = ''
         shared_buffers = 16MB
         max_connections = 60
         wal_keep_size = 64MB
         """
-            .formatted(port),
+            .formatted(hosts, port),
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
   }
 
   /** Begins with an empty schema. */
-  public void renew() throws IOException {
-    renew(UnaryOperator.identity());
+  public void renew() {
+    renew(Schema.MIGRATIONS);
   }
 
-  /** Begins with an empty schema that somebody has changed. */
-  public void renew(UnaryOperator<String> change) throws IOException {
-    String schema = Files.readString(schema());
-    Path changed = Files.writeString(folder.resolve("schema.sql"), change.apply(schema));
+  /** Begins with the schema of the migrations at a location of Flyway's. */
+  public void renew(String migrations) {
     sql(
         "adn",
         "-c",
@@ -111,13 +114,31 @@ public final class Postgres implements AutoCloseable {
         "SET client_min_messages = error",
         "-c",
         "DROP SCHEMA IF EXISTS adn CASCADE");
-    sql("adn", "-v", "node=adn", "-f", changed.toString());
+    Path none = folder.resolve("none");
+    Schema.migrate(
+        new ClusterSettings(
+            "", List.of(new ListenAddress(LOOPBACK, port)), "adn", "adn_owner", none, false, none),
+        "adn",
+        migrations);
+  }
+
+  /**
+   * Lets the server outlive this process; returns a command that ends it when it is ended itself.
+   */
+  List<String> keeper() {
+    Runtime.getRuntime().removeShutdownHook(atExit);
+    String stop =
+        Script.quoted(
+            ownersCommand(programs.resolve("pg_ctl"), List.of("-D", data(), "-m", "fast", "stop")));
+    String end = "kill $!; " + stop + "; " + Script.quoted(List.of("rm", "-rf", folder.toString()));
+    return List.of("sh", "-c", "cd /; trap " + Script.quoted(end) + " TERM; sleep infinity & wait");
   }
 
   /** Beside the launcher, which is in the working directory of tests. */
-  private static Path schema() {
+  private static Path roles() {
     return Path.of(System.getProperty("adn.launcher", "adn"))
-        .resolveSibling(Path.of("deploy", "postgresql", "schema.sql"));
+        .resolveSibling(Path.of("deploy", "postgresql", "roles.sql"))
+        .toAbsolutePath();
   }
 
   /** Makes a base backup, while the server runs. */
@@ -142,7 +163,7 @@ public final class Postgres implements AutoCloseable {
   public Postgres standby(int way) throws IOException {
     Postgres standby = inNewFolder();
     standby.backUp(way, standby.folder.resolve("data"), "-R");
-    standby.configure();
+    standby.configure(LOOPBACK);
     standby.begin();
     return standby;
   }

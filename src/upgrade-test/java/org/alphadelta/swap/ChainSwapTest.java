@@ -55,7 +55,6 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
-import org.alphadelta.serial.MessageCodecs;
 import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
@@ -91,8 +90,6 @@ class ChainSwapTest {
       Config config =
           ConfigFactory.parseMap(
                   Map.of(
-                      "akka.actor.provider",
-                      "local",
                       "akka.persistence.journal.leveldb.dir",
                       environment.home().journal().toString(),
                       "akka.persistence.snapshot-store.local.dir",
@@ -106,8 +103,7 @@ class ChainSwapTest {
           akka.actor.ActorSystem.create(
               "adn",
               ActorSystemSetup.create(
-                  BootstrapSetup.create(config),
-                  AdnSerialization.setup(CODECS, MessageCodecs.of(List.of(), List.of()))));
+                  BootstrapSetup.create(config), AdnSerialization.ofEvents(CODECS)));
       ActorSystem<Void> typed = Adapter.toTyped(system);
       kit = ActorTestKit.create(typed);
       node = kit.createTestProbe();

@@ -13,12 +13,10 @@ import org.alphadelta.core.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.inspect.MeaningCheck;
 import org.alphadelta.journal.EventCodec;
-import org.alphadelta.serial.MessageCodec;
 import org.alphadelta.swap.ChainSwap;
 import org.alphadelta.swap.SuccessionCheck;
 import org.alphadelta.swap.SwapCodecs;
 import org.alphadelta.swap.UpgradeCommand;
-import org.alphadelta.swap.UpgradeMessages;
 
 /** Additions of a build that can carry out upgrades. */
 public final class Upgrades {
@@ -36,11 +34,6 @@ public final class Upgrades {
   /** Codecs of additional events. */
   public static List<EventCodec<?>> codecs() {
     return SwapCodecs.ALL;
-  }
-
-  /** Codecs of additional messages between the machines of one validator. */
-  public static List<MessageCodec<?, ?>> messages() {
-    return UpgradeMessages.ALL;
   }
 
   /** Additional checks of what events mean. */

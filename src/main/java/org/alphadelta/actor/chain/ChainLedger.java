@@ -33,6 +33,7 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.OwnSignatures;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
@@ -116,6 +117,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private final InstantSource clock;
   private final Genesis genesis;
   private final BlockStore store;
+  private final SharedBlocks shared;
   private final AlphaView alpha;
   private final ActorRef<Notification> pair;
   private final Optional<PublicKey> self;
@@ -148,6 +150,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.genesis = chain.genesis();
     this.head = chain.head();
     this.store = chain.store();
+    this.shared = environment.settings().shared();
     this.alpha = chain.alpha();
     this.pair = pair;
     this.self = environment.self();
@@ -283,6 +286,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   private void advance(LedgerStep.Applied applied, List<SignedVote> shown) {
+    shared.share(head.chain(), applied.block());
     head = applied.storeIn(store);
     executor.advanced(head);
     if (!own.in(applied.block().certificate()).isEmpty()) {

@@ -7,11 +7,13 @@ import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.ChainParameters;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.Retention;
 
 /**
  * The operator's settings for agreement on this machine, the clocks of block times and of
- * intervals, and who hears where the other validators are.
+ * intervals, who hears where the other validators are, and the blocks of the validator's other
+ * machines.
  */
 public record ChainSettings(
     Timeouts timeouts,
@@ -20,7 +22,8 @@ public record ChainSettings(
     PublicKey nodeKey,
     InstantSource clock,
     MonotonicClock monotonic,
-    MemberHeights heights) {
+    MemberHeights heights,
+    SharedBlocks shared) {
   /**
    * Delta makes no more empty blocks than one in this time: each costs as much as a block of Alpha,
    * and nobody waits for it.

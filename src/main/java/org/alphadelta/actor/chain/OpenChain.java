@@ -23,9 +23,14 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.store.ChainStart;
@@ -94,12 +99,31 @@ record OpenChain(
               environment.settings().retention());
       SnapshotFiles files = new SnapshotFiles(environment.node().disk(), environment.node().home());
       ChainOrigin origin = new ChainStart(store, files).open(pair.id(), pair.of(kind));
-      return new Loaded(
-          store,
-          ChainHead.restore(origin, store),
+      StoredAlphaView alpha =
           above
               .map(chain -> new StoredAlphaView(chain.origin(), chain.store()))
-              .orElseGet(() -> new StoredAlphaView(origin, store)));
+              .orElseGet(() -> new StoredAlphaView(origin, store));
+      try {
+        return new Loaded(store, caughtUp(ChainHead.restore(origin, store), store, alpha), alpha);
+      } catch (RuntimeException e) {
+        store.close(); // the next node of this process opens it again
+        throw e;
+      }
+    }
+
+    /** Stores what the machine that signed before has left, checked as a peer's blocks are. */
+    private ChainHead caughtUp(ChainHead stored, BlockStore store, AlphaView alpha) {
+      ChainHead head = stored;
+      while (true) {
+        Optional<CertifiedBlock> next =
+            environment.settings().shared().block(head.chain(), head.nextHeight());
+        if (next.isEmpty()
+            || !(Ledger.apply(head, next.get(), alpha, environment.node().verifier())
+                instanceof LedgerStep.Applied applied)) {
+          return head;
+        }
+        head = applied.storeIn(store);
+      }
     }
 
     /** Starts the actors of a chain. */

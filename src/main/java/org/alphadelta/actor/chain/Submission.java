@@ -2,8 +2,8 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
-import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.ledger.Payload;
 
 /**
@@ -11,4 +11,4 @@ import org.alphadelta.ledger.Payload;
  * the governor's answer to the state of that chain.
  */
 public record Submission(Payload payload, Optional<ActorRef<CommandResult>> replyTo)
-    implements ClusterMessage {}
+    implements LocalMessage {}

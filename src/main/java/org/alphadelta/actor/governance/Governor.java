@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.actor.BoundedMap;
-import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.Journaling;
+import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.Submission;
@@ -46,7 +46,7 @@ import org.alphadelta.ledger.Payload;
 public final class Governor extends GovernorJournal<Governor.Command> {
 
   /** Commands to the governor. */
-  public sealed interface Command extends ClusterMessage {}
+  public sealed interface Command extends LocalMessage {}
 
   /**
    * New state of a local Alpha chain. Sent after a block that changed governance, and after every
@@ -63,7 +63,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   public record ParametersStored(Cid cid, long size) implements Command {}
 
   /** Notifications of the governor to its node. */
-  public sealed interface Notification extends ClusterMessage {}
+  public sealed interface Notification extends LocalMessage {}
 
   /** The journal is recovered. */
   public record Recovered() implements Notification {}

@@ -6,10 +6,10 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.typed.javadsl.Effect;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.Journaling;
+import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.RatifierEvent;
@@ -24,13 +24,13 @@ public final class Ratifier
     extends JournaledBehavior<Ratifier.Command, RatifierEvent, RatifierState> {
 
   /** Commands to the ratifier. */
-  public sealed interface Command extends ClusterMessage {}
+  public sealed interface Command extends LocalMessage {}
 
   /** New state of a local Alpha chain. */
   public record Observe(GovernanceSnapshot snapshot) implements Command {}
 
   /** Notifications of the ratifier to its node. */
-  public sealed interface Notification extends ClusterMessage {}
+  public sealed interface Notification extends LocalMessage {}
 
   /** The journal is recovered. */
   public record Recovered() implements Notification {}
@@ -39,7 +39,7 @@ public final class Ratifier
    * A chain's approved upgrade; sent after it is journaled, and again with every later observation.
    */
   public record Approved(GenesisPairId pair, RatifierEvent.ProposalApproved decision)
-      implements CertificateAssembler.Command, ClusterMessage {}
+      implements CertificateAssembler.Command {}
 
   private final ActorRef<Notification> node;
   private final ActorRef<CertificateAssembler.Command> assembler;

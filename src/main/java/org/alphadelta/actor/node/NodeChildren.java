@@ -4,8 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.cluster.typed.ClusterSingleton;
-import akka.cluster.typed.SingletonActor;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +45,7 @@ record NodeChildren(
       ActorRef<UpgradeProtocol.Notification> upgrade,
       ActorRef<EvidenceKeeper.Notification> evidence) {}
 
-  /** Starts and watches them; a failed singleton stops the node through the setup's stop. */
+  /** Starts and watches them. */
   static NodeChildren spawn(ActorContext<?> node, NodeSetup setup, Listeners listeners) {
     NodeEnvironment environment = setup.environment();
     ActorRef<Peers.Command> peers = node.spawn(Peers.create(setup.peers(), environment), "peers");
@@ -61,7 +59,7 @@ record NodeChildren(
         setup
             .upgrades()
             .behavior(listeners.upgrade(), environment)
-            .map(behavior -> singleton(node, setup, behavior, "succession"));
+            .map(behavior -> onDisk(node, behavior, "succession"));
     ActorRef<CertificateAssembler.Command> assembler =
         node.spawn(
             CertificateAssembler.create(
@@ -75,9 +73,8 @@ record NodeChildren(
             peers,
             spawnGovernor(
                 node, setup, new Governor.Links(listeners.governor(), genesisStore, upgrade)),
-            singleton(
+            onDisk(
                 node,
-                setup,
                 Ratifier.create(listeners.ratifier(), setup.journaling(), assembler),
                 "ratifier"),
             upgrade,
@@ -102,8 +99,8 @@ record NodeChildren(
 
   private static ActorRef<Governor.Command> spawnGovernor(
       ActorContext<?> node, NodeSetup setup, Governor.Links links) {
-    return singleton(
-        node, setup, Governor.create(setup.environment(), setup.journaling(), links), "governor");
+    return onDisk(
+        node, Governor.create(setup.environment(), setup.journaling(), links), "governor");
   }
 
   /** What a pair is connected to; {@code listener}: where its node hears it. */
@@ -133,16 +130,6 @@ record NodeChildren(
   boolean retryUpgrade(UpgradeProtocol.Occasion occasion) {
     upgrade.ifPresent(to -> to.tell(new UpgradeProtocol.Retry(occasion)));
     return upgrade.isPresent();
-  }
-
-  private static <T> ActorRef<T> singleton(
-      ActorContext<?> node, NodeSetup setup, Behavior<T> behavior, String name) {
-    return ClusterSingleton.get(node.getSystem())
-        .init(
-            SingletonActor.of(
-                SupervisedSingleton.create(
-                    behavior, cause -> setup.stop().accept(Node.Stop.of(name, cause))),
-                name));
   }
 
   private static Map<ChainKind, ActorRef<EvidenceKeeper.Command>> keepers(

@@ -11,20 +11,17 @@ import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.consensus.Evidence;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.DoubleAttestation;
-import org.alphadelta.governance.Ballot;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
  * Port to a running node for REST and the admin port. Every answer is asynchronous and never blocks
  * the caller; a stage fails only when the node itself is in trouble (timeout, stopping).
  */
-public interface NodePort {
+public interface NodePort extends ValidatorPort {
   /** The network of the pair that this node runs; that of its pins until one runs. */
   NetworkId network();
 
@@ -55,24 +52,11 @@ public interface NodePort {
    */
   CompletionStage<CommandResult> broadcast(SignedTransaction transaction);
 
-  // The following are for the admin port alone: the node signs with its validator key.
-
-  CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot);
-
-  /**
-   * Signs an operation as the next transaction of this node's account and submits it. A vote is
-   * journaled first: {@link #castVote}.
-   */
-  CompletionStage<CommandResult> submit(ChainKind kind, Payload payload);
-
   /**
    * Stores a parameter file in the local content-addressed store, which serves it to peers. The
    * answer's hash is its digest.
    */
   CompletionStage<CommandResult> pinParameters(Bytes content);
-
-  /** Has a blocked upgrade tried again now; accepted with the id of its proposal. */
-  CompletionStage<CommandResult> retryUpgrade();
 
   CompletionStage<List<String>> journalStreams();
 

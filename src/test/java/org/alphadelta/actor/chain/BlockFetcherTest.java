@@ -16,12 +16,14 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.consensus.Timeouts;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.LevelBlockStore;
@@ -65,7 +67,8 @@ class BlockFetcherTest {
                 Actors.v(9),
                 InstantSource.system(),
                 nanos::get,
-                new MemberHeights()));
+                new MemberHeights(MonotonicClock.system()),
+                SharedBlocks.NONE));
     ChainOrigin origin = GenesisGenerator.origin(PAIR.alpha());
     store = LevelBlockStore.open(home.resolve("blocks"));
     store.initialize(origin);

@@ -2,7 +2,11 @@ package org.alphadelta.actor.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.alphadelta.core.ChainId;
 import org.alphadelta.core.ChainKind;
@@ -22,7 +26,13 @@ class MemberHeightsTest {
   private static final Committee COMMITTEE =
       Committee.of(KEYS.stream().map(key -> new Member(key, Role.GOVERNOR)).toList());
 
-  private final MemberHeights heights = new MemberHeights();
+  private long nanos;
+  private final MemberHeights heights = new MemberHeights(() -> nanos);
+
+  private Optional<Long> lastSignedWhenAt(long height) {
+    heights.stored(CHAIN, COMMITTEE, height);
+    return heights.lastSigned(KEYS.getFirst(), List.of(CHAIN)).map(all -> all.get(CHAIN));
+  }
 
   private void told(int member, long height) {
     heights.heard(CHAIN, KEYS.get(member), height);
@@ -34,9 +44,9 @@ class MemberHeightsTest {
     heights.stored(CHAIN, COMMITTEE, 10);
     told(1, 10);
     told(2, 8);
-    assertThat(heights.lastSigned(CHAIN)).isEmpty();
+    assertThat(lastSignedWhenAt(20)).isEmpty();
     told(3, 9);
-    assertThat(heights.lastSigned(CHAIN)).hasValue(12);
+    assertThat(lastSignedWhenAt(20)).hasValue(12L);
   }
 
   /**
@@ -49,7 +59,7 @@ class MemberHeightsTest {
     told(1, 9);
     told(2, 9);
     told(3, 9);
-    assertThat(heights.lastSigned(CHAIN)).hasValue(11);
+    assertThat(lastSignedWhenAt(20)).hasValue(11L);
   }
 
   @Test
@@ -58,7 +68,7 @@ class MemberHeightsTest {
     told(1, 10);
     told(2, 10);
     told(3, 1_000_000);
-    assertThat(heights.lastSigned(CHAIN)).isEmpty();
+    assertThat(lastSignedWhenAt(20)).isEmpty();
   }
 
   @Test
@@ -67,6 +77,48 @@ class MemberHeightsTest {
     told(1, 10);
     told(2, 10);
     heights.heard(CHAIN, PublicKey.ofHex("0a".repeat(32)), 10);
-    assertThat(heights.lastSigned(CHAIN)).isEmpty();
+    assertThat(lastSignedWhenAt(20)).isEmpty();
+  }
+
+  @Test
+  void nothingIsForbiddenThatTheOthersCannotDecideAlone() {
+    heights.stored(CHAIN, COMMITTEE, 9);
+    List.of(1, 2, 3).forEach(member -> told(member, 9));
+    assertThat(lastSignedWhenAt(10)).isEmpty();
+    assertThat(lastSignedWhenAt(11)).hasValue(11L);
+  }
+
+  @Test
+  void aValidatorThatHasLeftMayHaveSignedOnTheSuccessor() {
+    heights.stored(CHAIN, COMMITTEE, 9);
+    List.of(1, 2, 3).forEach(member -> told(member, 9));
+    heights.stored(CHAIN, COMMITTEE.without(new TreeSet<>(List.of(KEYS.getFirst()))), 11);
+    assertThat(heights.lastSigned(KEYS.getFirst(), List.of(CHAIN))).isEmpty();
+  }
+
+  @Test
+  void hearsOtherMembersUntilTheyFallSilent() {
+    assertThat(heights.hears(KEYS.getFirst())).isEmpty();
+    heights.stored(CHAIN, COMMITTEE, 9);
+    List.of(0, 1, 2).forEach(member -> told(member, 9));
+    assertThat(heights.hears(KEYS.getFirst())).hasValue(2);
+    nanos += Duration.ofSeconds(4).toNanos();
+    told(1, 9);
+    assertThat(heights.hears(KEYS.getFirst())).hasValue(1);
+  }
+
+  @Test
+  void aLullBeginsAfterTheShorterGap() {
+    blockAfter(300);
+    CompletableFuture<Boolean> lull = heights.nextLull();
+    blockAfter(1700);
+    assertThat(lull).isNotDone();
+    blockAfter(300);
+    assertThat(lull).isDone();
+  }
+
+  private void blockAfter(long millis) {
+    nanos += Duration.ofMillis(millis).toNanos();
+    heights.stored(CHAIN, COMMITTEE, 1);
   }
 }

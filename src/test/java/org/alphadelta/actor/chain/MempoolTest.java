@@ -24,6 +24,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.TransactionPool;
@@ -68,7 +69,8 @@ class MempoolTest {
             Actors.v(1),
             InstantSource.fixed(Instant.ofEpochMilli(1_000)),
             nanos::get,
-            new MemberHeights());
+            new MemberHeights(MonotonicClock.system()),
+            SharedBlocks.NONE);
     mempool = life.kit.spawn(Mempool.create(new ChainEnvironment(node, settings), INTERVAL));
     relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node.checks()));
     advance();

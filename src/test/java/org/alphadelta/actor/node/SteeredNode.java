@@ -57,7 +57,7 @@ final class SteeredNode implements AutoCloseable {
   SteeredNode(Path directory, List<GenesisPair> pairs, Disk disk, Consumer<Node.Stop> stop)
       throws IOException {
     this.directory = directory;
-    this.kit = Life.inCluster(directory);
+    this.kit = Life.inRealTime(directory);
     this.told = kit.createTestProbe();
     for (GenesisPair pair : pairs) {
       new ChainDirectory(new FileDisk(), new HomeLayout(directory), pair.id()).ensure(pair);

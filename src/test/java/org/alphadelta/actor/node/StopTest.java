@@ -106,7 +106,7 @@ class StopTest {
           .ensure();
     }
     CompletableFuture<Node.Stop> stop = new CompletableFuture<>();
-    ActorTestKit kit = Life.inCluster(directory);
+    ActorTestKit kit = Life.inRealTime(directory);
     try {
       kit.spawn(
           Node.create(

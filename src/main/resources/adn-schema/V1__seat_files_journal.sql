@@ -1,13 +1,5 @@
--- The schema of one validator's database. Run once, by the owner of the database, who is not the role of the nodes:
---
---   createuser adn && createdb adn
---   psql -v ON_ERROR_STOP=1 -v node=adn -f schema.sql adn
---
--- docs/run-a-clustered-validator.md explains the tables, and why a node can neither change this schema nor get around it.
-BEGIN;
-
-CREATE SCHEMA adn;
-SET LOCAL search_path = adn;
+-- The schema of one validator's database. 'adn cluster schema' runs these files as its owner, who is not the role of the
+-- nodes: a node can neither change the schema nor get around it. A file that was released never changes.
 
 CREATE TABLE schema_version (version integer NOT NULL);
 INSERT INTO schema_version VALUES (1);
@@ -160,12 +152,10 @@ BEGIN
 END $$;
 
 -- What a node needs, and no more: it can neither drop, truncate nor alter a table, nor switch a trigger off.
-GRANT USAGE ON SCHEMA adn TO :"node";
-GRANT SELECT ON ALL TABLES IN SCHEMA adn TO :"node";
-GRANT UPDATE ON seat TO :"node";
-GRANT INSERT, UPDATE ON machine, file TO :"node";
-GRANT INSERT, UPDATE, DELETE ON block TO :"node";
-GRANT INSERT ON event_journal, event_tag TO :"node";
-GRANT USAGE ON SEQUENCE event_journal_ordering_seq TO :"node";
-
-COMMIT;
+GRANT USAGE ON SCHEMA adn TO "${node}";
+GRANT SELECT ON ALL TABLES IN SCHEMA adn TO "${node}";
+GRANT UPDATE ON seat TO "${node}";
+GRANT INSERT, UPDATE ON machine, file TO "${node}";
+GRANT INSERT, UPDATE, DELETE ON block TO "${node}";
+GRANT INSERT ON event_journal, event_tag TO "${node}";
+GRANT USAGE ON SEQUENCE event_journal_ordering_seq TO "${node}";

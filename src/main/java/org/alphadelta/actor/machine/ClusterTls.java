@@ -1,4 +1,4 @@
-package org.alphadelta.actor.node;
+package org.alphadelta.actor.machine;
 
 import akka.actor.ActorSystem;
 import akka.actor.setup.Setup;

@@ -1,6 +1,7 @@
 package org.alphadelta.cluster;
 
 import java.nio.ByteBuffer;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,14 +12,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ChainId;
+import org.alphadelta.ledger.CertifiedBlock;
 
 /**
  * The validator's files in the database, in blocks, written by the holder of the seat alone. Each
  * write names the version it follows, so that a lost one is noticed by the next.
  */
-final class SharedFiles {
-  /** Bytes of a block. */
-  static final int BLOCK = 8192;
+public final class PostgresStore implements SharedStore {
 
   private static final String UPDATE =
       "UPDATE file SET version = version + 1, size = ?, position = ?, last = coalesce(?, last)"
@@ -27,15 +28,12 @@ final class SharedFiles {
   private final HeldSeat seat;
   private final Map<String, Long> versions = new LinkedHashMap<>();
 
-  /** What the database has of a file; {@code position}: of the last signature in a sign-state. */
-  record Entry(long size, Optional<String> position) {}
-
-  SharedFiles(HeldSeat seat) {
+  public PostgresStore(HeldSeat seat) {
     this.seat = seat;
   }
 
-  /** Every file, by name; later writes follow these versions. */
-  synchronized SortedMap<String, Entry> entries() {
+  @Override
+  public synchronized SortedMap<String, Entry> entries() {
     return seat.run(
         session -> {
           SortedMap<String, Entry> entries = new TreeMap<>();
@@ -53,7 +51,8 @@ final class SharedFiles {
         });
   }
 
-  Bytes read(String name, Entry entry) {
+  @Override
+  public Bytes read(String name, Entry entry) {
     return seat.run(
         session -> {
           ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(entry.size()));
@@ -62,7 +61,7 @@ final class SharedFiles {
                   "SELECT number, content FROM block WHERE name = ?"
                       + " UNION ALL SELECT ?, last FROM file WHERE name = ?")) {
             query.setString(1, name);
-            query.setInt(2, lastBlock(entry.size()));
+            query.setInt(2, SharedStore.lastBlock(entry.size()));
             query.setString(3, name);
             try (ResultSet row = query.executeQuery()) {
               while (row.next()) {
@@ -74,28 +73,11 @@ final class SharedFiles {
         });
   }
 
-  /** Number of the block in which a file of this size ends. */
-  static int lastBlock(long size) {
-    return Math.toIntExact(Math.max(0, size - 1) / BLOCK);
-  }
-
-  /** New bytes of a file. {@code whole}: it has no others. */
-  record Change(
-      long size, Optional<String> position, boolean whole, SortedMap<Integer, Bytes> blocks) {
-    /** A whole file. */
-    static Change whole(Bytes content, Optional<String> position) {
-      SortedMap<Integer, Bytes> blocks = new TreeMap<>();
-      for (int at = 0; at < content.length(); at += BLOCK) {
-        blocks.put(at / BLOCK, content.slice(at, Math.min(content.length(), at + BLOCK)));
-      }
-      return new Change(content.length(), position, true, blocks);
-    }
-  }
-
   /** Durable on return, in one statement: mostly the update of one row. */
-  synchronized void write(String name, Change change) {
+  @Override
+  public synchronized void write(String name, Change change) {
     long seen = versions.getOrDefault(name, 0L);
-    int last = lastBlock(change.size());
+    int last = SharedStore.lastBlock(change.size());
     SortedMap<Integer, Bytes> others = change.blocks().headMap(last);
     Optional<Bytes> end = Optional.ofNullable(change.blocks().get(last));
     boolean oneRow = seen > 0 && !change.whole() && others.isEmpty();
@@ -127,13 +109,100 @@ final class SharedFiles {
 
   private static long version(PreparedStatement write, String name, long seen) throws SQLException {
     try (ResultSet row = write.executeQuery()) {
-      if (write.getWarnings() != null) {
-        throw write.getWarnings();
-      }
+      requireConfirmed(write);
       if (!row.next()) {
         throw new SQLException(name + " is not at version " + seen);
       }
       return row.getLong(1);
     }
+  }
+
+  @Override
+  public void share(ChainId chain, CertifiedBlock block) {
+    seat.run(
+        session -> {
+          try (PreparedStatement insert =
+              about(
+                  session,
+                  "INSERT INTO decided VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                  chain,
+                  block.block().height())) {
+            insert.setBytes(3, block.canonical().toArray());
+            insert.executeUpdate();
+            requireConfirmed(insert);
+            return true;
+          }
+        });
+  }
+
+  @Override
+  public Optional<CertifiedBlock> block(ChainId chain, long height) {
+    return seat.run(
+        session -> {
+          try (PreparedStatement query =
+                  about(
+                      session,
+                      "SELECT content FROM decided WHERE chain = ? AND height = ?",
+                      chain,
+                      height);
+              ResultSet row = query.executeQuery()) {
+            return row.next()
+                ? Optional.of(CertifiedBlock.CODEC.decode(Bytes.of(row.getBytes(1))).orThrow())
+                : Optional.empty();
+          }
+        });
+  }
+
+  @Override
+  public boolean hasBlocks(ChainId chain, long above, long upTo) {
+    return seat.run(
+        session -> {
+          try (PreparedStatement query =
+              about(
+                  session,
+                  "SELECT count(*) FROM decided WHERE chain = ? AND height > ? AND height <= ?",
+                  chain,
+                  above)) {
+            query.setLong(3, upTo);
+            try (ResultSet row = query.executeQuery()) {
+              return row.next() && row.getLong(1) == upTo - above;
+            }
+          }
+        });
+  }
+
+  private static PreparedStatement about(Connection session, String sql, ChainId chain, long height)
+      throws SQLException {
+    PreparedStatement statement = session.prepareStatement(sql);
+    statement.setString(1, chain.genesis().hex());
+    statement.setLong(2, height);
+    return statement;
+  }
+
+  /** A commit that a standby never confirmed is reported as a warning and a success. */
+  private static void requireConfirmed(Statement write) throws SQLException {
+    if (write.getWarnings() != null) {
+      throw write.getWarnings();
+    }
+  }
+
+  @Override
+  public Recollection recollection() {
+    return seat.run(Recollection::of);
+  }
+
+  @Override
+  public void giveUp() {
+    seat.giveUp();
+  }
+
+  @Override
+  public SeatLost doubt(String reason) {
+    return seat.doubt(reason);
+  }
+
+  @Override
+  public void trust() {
+    seat.trust();
   }
 }

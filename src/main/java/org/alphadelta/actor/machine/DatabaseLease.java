@@ -1,0 +1,76 @@
+package org.alphadelta.actor.machine;
+
+import akka.actor.ExtendedActorSystem;
+import akka.actor.setup.Setup;
+import akka.coordination.lease.LeaseSettings;
+import akka.coordination.lease.javadsl.Lease;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.alphadelta.core.MonotonicClock;
+
+/**
+ * Which of two machines stays in the cluster when they lose each other: a lease in the validator's
+ * database. It expires by itself, and is not the seat.
+ */
+public final class DatabaseLease extends Lease {
+  /** Gives the lease its database. */
+  static final class Access extends Setup {
+    private final MachinePort machine;
+
+    Access(MachinePort machine) {
+      this.machine = machine;
+    }
+  }
+
+  private final MachinePort machine;
+  private final LeaseSettings settings;
+  private final MonotonicClock clock = MonotonicClock.system();
+  private volatile long untilMillis = Long.MIN_VALUE;
+
+  /** Called by reflection: the resolver's setting names this class. */
+  public DatabaseLease(LeaseSettings settings, ExtendedActorSystem system) {
+    this.settings = settings;
+    this.machine = system.settings().setup().get(Access.class).orElseThrow().machine;
+  }
+
+  @Override
+  public LeaseSettings getSettings() {
+    return settings;
+  }
+
+  @Override
+  public CompletionStage<Boolean> acquire() {
+    return holdFor(getSettings().timeoutSettings().getHeartbeatTimeout());
+  }
+
+  /** The resolver releases it long before it expires, and nothing else can take it away. */
+  @Override
+  public CompletionStage<Boolean> acquire(Consumer<Optional<Throwable>> lost) {
+    return acquire();
+  }
+
+  @Override
+  public CompletionStage<Boolean> release() {
+    return holdFor(Duration.ZERO);
+  }
+
+  @Override
+  public boolean checkLease() {
+    return clock.millis() < untilMillis;
+  }
+
+  private CompletionStage<Boolean> holdFor(Duration time) {
+    long asked = clock.millis();
+    return CompletableFuture.supplyAsync(
+        () -> {
+          boolean granted =
+              machine.lease(getSettings().leaseName(), getSettings().ownerName(), time);
+          untilMillis = granted ? asked + time.toMillis() : Long.MIN_VALUE;
+          return granted;
+        },
+        Thread::startVirtualThread);
+  }
+}

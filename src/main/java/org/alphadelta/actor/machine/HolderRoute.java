@@ -1,0 +1,86 @@
+package org.alphadelta.actor.machine;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Scheduler;
+import akka.actor.typed.javadsl.AskPattern;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.node.ValidatorPort;
+import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Hash;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Payload;
+
+/**
+ * Brings an operator's commands from any machine to the node that signs, at most once. Safe for
+ * many threads.
+ */
+public final class HolderRoute implements ValidatorPort {
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final CommandResult NO_HOLDER =
+      new CommandResult.Refused(
+          "not-ready",
+          "no machine in reach that holds the seat",
+          "one; 'adn cluster status' names it");
+
+  record Holder(ActorRef<MachineAgent.Command> agent, Scheduler scheduler) {}
+
+  private volatile Optional<Holder> holder = Optional.empty();
+  private volatile Optional<ValidatorPort> signing = Optional.empty();
+
+  /** This machine's node signs from now on; returns where its own commands go. */
+  public ValidatorPort signs(ValidatorPort node) {
+    signing = Optional.of(node);
+    return node;
+  }
+
+  /** This machine's node follows from now on; returns where its own commands go. */
+  public ValidatorPort follows() {
+    signing = Optional.empty();
+    return this;
+  }
+
+  void leadTo(Optional<Holder> now) {
+    holder = now;
+  }
+
+  /**
+   * Carries out another machine's command. When that fails the outcome is unknown, and nothing is
+   * answered.
+   */
+  void here(
+      Function<ValidatorPort, CompletionStage<CommandResult>> command,
+      ActorRef<CommandResult> replyTo) {
+    signing.ifPresentOrElse(
+        node -> command.apply(node).thenAccept(replyTo::tell), () -> replyTo.tell(NO_HOLDER));
+  }
+
+  @Override
+  public CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot) {
+    return there(replyTo -> new MachineAgent.CastVote(proposal, ballot, replyTo));
+  }
+
+  @Override
+  public CompletionStage<CommandResult> submit(ChainKind kind, Payload payload) {
+    return there(replyTo -> new MachineAgent.Submit(kind, payload, replyTo));
+  }
+
+  @Override
+  public CompletionStage<CommandResult> retryUpgrade() {
+    return there(MachineAgent.RetryUpgrade::new);
+  }
+
+  private CompletionStage<CommandResult> there(
+      Function<ActorRef<CommandResult>, MachineAgent.Command> command) {
+    return holder
+        .map(
+            to ->
+                AskPattern.<MachineAgent.Command, CommandResult>ask(
+                    to.agent(), command::apply, PATIENCE, to.scheduler()))
+        .orElseGet(() -> CompletableFuture.completedFuture(NO_HOLDER));
+  }
+}

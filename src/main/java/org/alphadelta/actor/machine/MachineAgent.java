@@ -1,0 +1,110 @@
+package org.alphadelta.actor.machine;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.typed.ClusterSingleton;
+import akka.cluster.typed.SingletonActor;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import org.alphadelta.actor.ClusterMessage;
+import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.node.ValidatorPort;
+import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Payload;
+
+/**
+ * Speaks for one machine in its cluster: reports to the coordinator, and takes the commands that an
+ * operator gave to another machine. It does not know what they lead to.
+ */
+public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.Command> {
+  public sealed interface Command {}
+
+  /** What comes from other machines. */
+  public sealed interface Remote extends Command, ClusterMessage {}
+
+  /** The fresh reports of all machines, from the one that coordinates. */
+  public record Roster(List<SeatCoordinator.Report> reports, String coordinator) implements Remote {
+    public Roster {
+      reports = List.copyOf(reports);
+    }
+  }
+
+  public record CastVote(Hash proposal, Ballot ballot, ActorRef<CommandResult> replyTo)
+      implements Remote {}
+
+  public record Submit(ChainKind kind, Payload payload, ActorRef<CommandResult> replyTo)
+      implements Remote {}
+
+  public record RetryUpgrade(ActorRef<CommandResult> replyTo) implements Remote {}
+
+  private record ReportDue() implements Command, LocalMessage {}
+
+  private static final Duration REPORT_EVERY = Duration.ofMillis(400);
+
+  private final MachinePort machine;
+  private final HolderRoute route;
+  private final ActorRef<SeatCoordinator.Report> coordinator;
+  private String coordinating = "";
+
+  static Behavior<Command> create(MachinePort machine, HolderRoute route) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  timers.startTimerWithFixedDelay(new ReportDue(), REPORT_EVERY);
+                  return new MachineAgent(context, machine, route);
+                }));
+  }
+
+  private MachineAgent(ActorContext<Command> context, MachinePort machine, HolderRoute route) {
+    super(context);
+    this.machine = machine;
+    this.route = route;
+    this.coordinator =
+        ClusterSingleton.get(context.getSystem())
+            .init(
+                SingletonActor.of(
+                        SeatCoordinator.create(machine, MonotonicClock.system()), "coordinator")
+                    .withProps(DispatcherSelector.fromConfig("adn-serving-dispatcher")));
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case ReportDue due ->
+          coordinator.tell(new SeatCoordinator.Report(machine.view(), getContext().getSelf()));
+      case Roster roster -> heard(roster);
+      case CastVote vote ->
+          route.here(node -> node.castVote(vote.proposal(), vote.ballot()), vote.replyTo());
+      case Submit submit ->
+          route.here(node -> node.submit(submit.kind(), submit.payload()), submit.replyTo());
+      case RetryUpgrade retry -> route.here(ValidatorPort::retryUpgrade, retry.replyTo());
+    }
+    return this;
+  }
+
+  private void heard(Roster roster) {
+    if (!coordinating.equals(roster.coordinator())) {
+      coordinating = roster.coordinator();
+      getContext().getLog().info("the machines are coordinated by {}", coordinating);
+    }
+    machine.compare(roster.reports().stream().map(SeatCoordinator.Report::view).toList());
+    route.leadTo(
+        roster.reports().stream()
+            .filter(report -> report.view().holds())
+            .max(Comparator.comparingLong(report -> report.view().epoch()))
+            .map(
+                report ->
+                    new HolderRoute.Holder(
+                        report.replyTo(), getContext().getSystem().scheduler())));
+  }
+}

@@ -1,0 +1,163 @@
+package org.alphadelta.actor.machine;
+
+import akka.actor.Address;
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
+import akka.actor.typed.ActorSystem;
+import akka.cluster.typed.Cluster;
+import akka.cluster.typed.JoinSeedNodes;
+import akka.coordination.lease.javadsl.Lease;
+import akka.coordination.lease.javadsl.LeaseProvider;
+import akka.management.cluster.bootstrap.ClusterBootstrap;
+import akka.management.javadsl.AkkaManagement;
+import akka.remote.RemoteTransportException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import org.alphadelta.wire.ListenAddress;
+
+/**
+ * Keeps this machine in the Akka Cluster of its validator. An actor system that was downed cannot
+ * join again, so another one takes its place; the machine's node goes on meanwhile.
+ */
+public final class Membership implements AutoCloseable {
+  private static final String SYSTEM = "adn-machines";
+  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+  private static final Duration LEAVING = Duration.ofSeconds(3);
+
+  /** Gossip has long brought every member's name after so many looks. */
+  private static final int LOOKS_APART = 20;
+
+  /** A lease that is first asked for at a split is found broken at that split. */
+  private static final int LOOKS_BETWEEN_TRIALS = 120;
+
+  private final MembershipSettings settings;
+  private final MachinePort machine;
+  private final HolderRoute route;
+  private final Consumer<String> say;
+  private final ActorSystemSetup setup;
+  private final Thread thread;
+  private List<ListenAddress> asked = List.of();
+
+  /** Begins to join; {@code setup} has the serializers and {@link ClusterTls.Identity}. */
+  public Membership(
+      MembershipSettings settings,
+      ActorSystemSetup setup,
+      MachinePort machine,
+      HolderRoute route,
+      Consumer<String> say) {
+    this.settings = settings;
+    this.machine = machine;
+    this.route = route;
+    this.say = say;
+    this.setup = setup.and(new DatabaseLease.Access(machine));
+    this.thread = Thread.ofPlatform().daemon().name("membership").start(this::run);
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        try {
+          live();
+          say.accept("was put out of the cluster of machines, and joins it again");
+        } catch (RemoteTransportException | ExecutionException e) {
+          say.accept("cannot join the other machines: " + e.getMessage());
+          Thread.sleep(AFTER_FAILURE);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void live() throws InterruptedException, ExecutionException {
+    ActorSystem<MachineAgent.Command> system =
+        ActorSystem.create(
+            MachineAgent.create(machine, route),
+            SYSTEM,
+            setup.and(BootstrapSetup.create(settings.akka())));
+    try {
+      if (settings.management().isPresent()) {
+        AkkaManagement.get(system).start().toCompletableFuture().get();
+      }
+      settings.bootstrap().ifPresent(any -> ClusterBootstrap.get(system).start());
+      stay(system);
+    } finally {
+      machine.list(new MachinePort.Listed(address(system.address()), false));
+      system.terminate();
+      system.getWhenTerminated().toCompletableFuture().get();
+      route.leadTo(Optional.empty());
+    }
+  }
+
+  private void stay(ActorSystem<?> system) throws InterruptedException, ExecutionException {
+    Cluster cluster = Cluster.get(system);
+    ListenAddress self = address(system.address());
+    asked = List.of();
+    int apart = 0;
+    for (long look = 0; !cluster.isTerminated() && apart < LOOKS_APART; look++) {
+      Set<ListenAddress> members = new HashSet<>();
+      cluster.state().getMembers().forEach(member -> members.add(address(member.address())));
+      machine.list(new MachinePort.Listed(self, members.contains(self)));
+      JoinRule rule = new JoinRule(self, machine.listed());
+      if (members.isEmpty() && settings.bootstrap().isEmpty()) {
+        join(cluster, rule.seeds(settings.seeds()));
+      }
+      apart = members.contains(self) && rule.givesWay(members) ? apart + 1 : 0;
+      if (settings.needsLease() && look % LOOKS_BETWEEN_TRIALS == 0) {
+        tryLease(system);
+      }
+      Thread.sleep(LOOK_EVERY);
+    }
+  }
+
+  private void join(Cluster cluster, List<ListenAddress> seeds) {
+    if (!seeds.equals(asked)) {
+      asked = seeds;
+      cluster
+          .manager()
+          .tell(
+              new JoinSeedNodes(
+                  seeds.stream()
+                      .map(
+                          seed ->
+                              new Address(
+                                  "akka",
+                                  SYSTEM,
+                                  MembershipSettings.written(seed.host()),
+                                  seed.port()))
+                      .toList()));
+    }
+  }
+
+  private void tryLease(ActorSystem<?> system) throws InterruptedException, ExecutionException {
+    String name = machine.view().name();
+    Lease lease = LeaseProvider.get(system).getLease("trial of " + name, "adn-lease", name);
+    if (!lease.acquire().toCompletableFuture().get()) {
+      say.accept(
+          "the database grants no lease: two machines that lose each other would both leave their"
+              + " cluster");
+    }
+  }
+
+  private static ListenAddress address(Address member) {
+    return new ListenAddress(
+        member.getHost().orElseThrow().replaceAll("[\\[\\]]", ""), member.getPort().orElseThrow());
+  }
+
+  /** Leaves the cluster, so that the others need not find out. */
+  @Override
+  public void close() {
+    thread.interrupt();
+    try {
+      thread.join(LEAVING);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package org.alphadelta.cluster;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.actor.machine.MachinePort;
+import org.alphadelta.core.ChainId;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.wire.ListenAddress;
+import org.postgresql.PGConnection;
+
+/**
+ * The session in which a machine looks at the seat and tells that it runs. It writes nothing of the
+ * validator's.
+ */
+record MachineSession(Connection open, String name) implements SeatView {
+  private static final String SEEN =
+      """
+      INSERT INTO machine (name, process, node_key, host, port, joined, heights, trouble, began_at, seen_at)
+      VALUES (?, ?, ?, ?, ?, ?, ?::jsonb, ?, clock_timestamp(), clock_timestamp())
+      ON CONFLICT (name) DO UPDATE SET process = excluded.process, node_key = excluded.node_key,
+        host = excluded.host, port = excluded.port, joined = excluded.joined,
+        trouble = excluded.trouble, seen_at = excluded.seen_at,
+        heights = CASE WHEN machine.process = excluded.process
+          THEN machine.heights || excluded.heights ELSE excluded.heights END,
+        began_at = CASE WHEN machine.process = excluded.process
+          THEN machine.began_at ELSE excluded.began_at END
+      WHERE machine.process IN (excluded.process, '')
+        OR machine.seen_at < clock_timestamp() - interval '3 s'
+      """;
+
+  /** An older machine with this node key. */
+  private static final String TWIN =
+      """
+      SELECT twin.name FROM machine own JOIN machine twin USING (node_key)
+      WHERE own.name = ? AND twin.name <> own.name AND twin.began_at < own.began_at
+        AND twin.seen_at > clock_timestamp() - interval '3 s'
+      """;
+
+  /** What a running machine tells of itself; {@code process} is random. */
+  record Heartbeat(
+      String process,
+      PublicKey nodeKey,
+      Optional<MachinePort.Listed> listed,
+      Map<ChainId, Long> heights,
+      String trouble) {}
+
+  @Override
+  public Look look() throws SQLException {
+    return Look.at(open, name);
+  }
+
+  @Override
+  public void doubt(Seat seen, long epoch, String reason, List<String> machines)
+      throws SQLException {
+    Recollection.name(open, machines);
+    Database.doubt(open, seen, epoch, reason);
+  }
+
+  @Override
+  public void tell(long doubt, List<String> signed, List<String> machines) throws SQLException {
+    Recollection.tell(open, doubt, name, signed, machines);
+  }
+
+  @Override
+  public Recollection recollection() throws SQLException {
+    return Recollection.of(open);
+  }
+
+  /** False when another running process has this machine's name. */
+  boolean beat(Heartbeat beat) throws SQLException {
+    ObjectNode heights = JsonNodeFactory.instance.objectNode();
+    beat.heights().forEach((chain, height) -> heights.put(chain.genesis().hex(), height));
+    Optional<ListenAddress> address = beat.listed().map(MachinePort.Listed::address);
+    try (PreparedStatement seen = open.prepareStatement(SEEN)) {
+      seen.setString(1, name);
+      seen.setString(2, beat.process());
+      seen.setString(3, beat.nodeKey().hex());
+      seen.setString(4, address.map(ListenAddress::host).orElse(""));
+      seen.setInt(5, address.map(ListenAddress::port).orElse(0));
+      seen.setBoolean(6, beat.listed().filter(MachinePort.Listed::joined).isPresent());
+      seen.setString(7, heights.toString());
+      seen.setString(8, beat.trouble());
+      return seen.executeUpdate() == 1;
+    }
+  }
+
+  /** Lets the next process of this machine have its name at once. */
+  void leave(String process) throws SQLException {
+    try (PreparedStatement update =
+        open.prepareStatement("UPDATE machine SET process = '', port = 0 WHERE process = ?")) {
+      update.setString(1, process);
+      update.executeUpdate();
+    }
+  }
+
+  Optional<String> twin() throws SQLException {
+    try (PreparedStatement query = open.prepareStatement(TWIN)) {
+      query.setString(1, name);
+      try (ResultSet row = query.executeQuery()) {
+        return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
+      }
+    }
+  }
+
+  List<MachinePort.Listed> listed() throws SQLException {
+    try (PreparedStatement query =
+            open.prepareStatement(
+                "SELECT host, port, joined FROM machine WHERE port <> 0 AND seen_at >"
+                    + " clock_timestamp() - interval '3 s'");
+        ResultSet row = query.executeQuery()) {
+      List<MachinePort.Listed> listed = new ArrayList<>();
+      while (row.next()) {
+        listed.add(
+            new MachinePort.Listed(
+                new ListenAddress(row.getString(1), row.getInt(2)), row.getBoolean(3)));
+      }
+      return listed;
+    }
+  }
+
+  void forgetStoredBlocks() throws SQLException {
+    execute("SELECT forget_stored_blocks()");
+  }
+
+  /** From now on {@link #awaitChange} hears of the seat. */
+  void listen() throws SQLException {
+    execute("LISTEN seat");
+  }
+
+  void awaitChange(Duration atMost) throws SQLException {
+    open.unwrap(PGConnection.class).getNotifications((int) atMost.toMillis());
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (Statement command = open.createStatement()) {
+      command.execute(sql);
+    }
+  }
+}

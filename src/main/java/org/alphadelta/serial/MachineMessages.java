@@ -1,0 +1,115 @@
+package org.alphadelta.serial;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.machine.MachineAgent;
+import org.alphadelta.actor.machine.MachineView;
+import org.alphadelta.actor.machine.SeatCoordinator;
+import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Codec;
+import org.alphadelta.core.Field;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.BlockLimits;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.serial.proto.MachineReport;
+import org.alphadelta.serial.proto.MachineRetry;
+import org.alphadelta.serial.proto.MachineRoster;
+import org.alphadelta.serial.proto.MachineSubmit;
+import org.alphadelta.serial.proto.MachineVote;
+
+/** Codecs of what the machines of a validator and their coordinator say to each other. */
+final class MachineMessages {
+
+  static final List<MessageCodec<?, ?>> ALL =
+      List.of(
+          new MessageCodec<>(
+              "machine.report.1",
+              SeatCoordinator.Report.class,
+              MachineReport.parser(),
+              MachineMessages::write,
+              MachineMessages::read),
+          new MessageCodec<>(
+              "machine.roster.1",
+              MachineAgent.Roster.class,
+              MachineRoster.parser(),
+              (m, refs) ->
+                  MachineRoster.newBuilder()
+                      .addAllReports(m.reports().stream().map(r -> write(r, refs)).toList())
+                      .setCoordinator(m.coordinator())
+                      .build(),
+              (p, refs) ->
+                  new MachineAgent.Roster(
+                      p.getReportsList().stream().map(r -> read(r, refs)).toList(),
+                      p.getCoordinator())),
+          new MessageCodec<>(
+              "machine.vote.1",
+              MachineAgent.CastVote.class,
+              MachineVote.parser(),
+              (m, refs) ->
+                  MachineVote.newBuilder()
+                      .setProposal(ProtoFields.of(m.proposal()))
+                      .setBallot(MachineVote.Ballot.valueOf(m.ballot().name()))
+                      .setReplyTo(refs.write(m.replyTo()))
+                      .build(),
+              (p, refs) ->
+                  new MachineAgent.CastVote(
+                      ProtoFields.hash(p.getProposal()),
+                      Ballot.valueOf(p.getBallot().name()),
+                      refs.read(p.getReplyTo()))),
+          new MessageCodec<>(
+              "machine.submit.1",
+              MachineAgent.Submit.class,
+              MachineSubmit.parser(),
+              (m, refs) ->
+                  MachineSubmit.newBuilder()
+                      .setChain(MachineSubmit.Chain.valueOf(m.kind().name()))
+                      .setPayload(ProtoFields.of(payload().encode(m.payload())))
+                      .setReplyTo(refs.write(m.replyTo()))
+                      .build(),
+              (p, refs) ->
+                  new MachineAgent.Submit(
+                      ChainKind.valueOf(p.getChain().name()),
+                      ProtoFields.value(payload(), p.getPayload()),
+                      refs.read(p.getReplyTo()))),
+          new MessageCodec<>(
+              "machine.retry.1",
+              MachineAgent.RetryUpgrade.class,
+              MachineRetry.parser(),
+              (m, refs) -> MachineRetry.newBuilder().setReplyTo(refs.write(m.replyTo())).build(),
+              (p, refs) -> new MachineAgent.RetryUpgrade(refs.read(p.getReplyTo()))));
+
+  private MachineMessages() {}
+
+  private static MachineReport write(SeatCoordinator.Report report, ActorRefs refs) {
+    MachineView view = report.view();
+    MachineReport.Builder fields = MachineReport.newBuilder();
+    view.server().ifPresent(fields::setServer);
+    view.hears().ifPresent(fields::setHears);
+    return fields
+        .setName(view.name())
+        .setEpoch(view.epoch())
+        .setHolds(view.holds())
+        .setReplyTo(refs.write(report.replyTo()))
+        .build();
+  }
+
+  private static SeatCoordinator.Report read(MachineReport fields, ActorRefs refs) {
+    return new SeatCoordinator.Report(
+        new MachineView(
+            fields.getName(),
+            fields.hasServer() ? Optional.of(fields.getServer()) : Optional.empty(),
+            fields.getEpoch(),
+            fields.getHolds(),
+            fields.hasHears() ? Optional.of(fields.getHears()) : Optional.empty()),
+        refs.read(fields.getReplyTo()));
+  }
+
+  /** A payload under the number of its kind, as in a transaction. */
+  private static Codec<Payload> payload() {
+    return Codec.of(
+        "payload",
+        BlockLimits.MAX_TRANSACTION_BYTES,
+        Field.oneOf(Payload.FAMILY, payload -> payload),
+        payload -> payload);
+  }
+}
