@@ -20,6 +20,9 @@
   <logger name="akka.io.TcpListener" level="OFF"/>
   <!-- The pool of a clustered validator's journal: what matters there ends the epoch, and the node says so. -->
   <logger name="com.zaxxer.hikari" level="ERROR"/>
+  <!-- A line every few seconds for each machine that is away; 'adn cluster status' says which. -->
+  <logger name="akka.management.cluster.bootstrap.internal.HttpContactPointBootstrap" level="OFF"/>
+  <!-- 'adn cluster schema' says what came of it. -->
   <logger name="org.flywaydb" level="OFF"/>
   <logger name="com.tngtech.archunit" level="WARN"/>
 

@@ -11,6 +11,10 @@ ALTER TABLE machine
   ADD joined  boolean NOT NULL DEFAULT false,
   -- The height of each of its chains, by genesis hash.
   ADD heights jsonb NOT NULL DEFAULT '{}',
+  -- The start of the server that it told what it had signed: a copy of this row may be older than its last signature.
+  ADD told_to timestamptz,
+  -- An operator wants it to have the seat after this epoch.
+  ADD follows bigint,
   -- Why it must not sign.
   ADD trouble text NOT NULL DEFAULT '';
 

@@ -111,8 +111,18 @@ public class ArchitectureTest {
 
   @ArchTest
   static final ArchRule governanceDoesNotKnowTheNode =
-      knowsNone("governance", "node")
+      knowsNone("governance", "node", "machine")
           .because("the guardian starts governance and is no part of what governance decides");
+
+  @ArchTest
+  static final ArchRule onlyMachinesAreACluster =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("org.alphadelta.actor.machine")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("akka.cluster..", "akka.remote..", "akka.management..")
+          .because("no signature waits for membership, and one machine pays nothing for it");
 
   @ArchTest
   static final ArchRule onlyPeerUsesSockets =
@@ -181,7 +191,7 @@ public class ArchitectureTest {
   static final ArchRule onlyCodecsUseGeneratedProtobuf =
       noClasses()
           .that()
-          .resideOutsideOfPackages(in("serial", "swap"))
+          .resideOutsideOfPackages(in("serial"))
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("org.alphadelta..proto", "org.alphadelta..proto..")

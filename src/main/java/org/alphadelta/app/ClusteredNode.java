@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.ClusterTls;
 import org.alphadelta.actor.machine.HolderRoute;
@@ -48,6 +49,7 @@ import org.alphadelta.store.Disk;
 import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.HomeLayout;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * One machine of a validator that has several: runs one node after another in this process. The
@@ -99,6 +101,7 @@ final class ClusteredNode {
             context);
     this.database = new Database(ClusterSettings.of(config));
     MembershipSettings finding = ClusterSettings.membership(config.settings());
+    Listening.requireFree(config);
     KeyPair clusterKey = ClusterKey.read(config);
     Machines.Identity identity =
         new Machines.Identity(
@@ -107,6 +110,7 @@ final class ClusteredNode {
             clusterKey.publicKey());
     database.requireUsable(home, identity);
     this.machines = new Machines(database, home, identity, this::say);
+    LoggerFactory.getILoggerFactory(); // before two actor systems race to set it up
     this.membership =
         new Membership(
             finding,
@@ -149,6 +153,7 @@ final class ClusteredNode {
   }
 
   private int run() throws IOException {
+    JournalRehearsal.start(database);
     try (membership;
         machines) {
       return takeTurns();
@@ -223,24 +228,29 @@ final class ClusteredNode {
     change = Optional.empty();
     try {
       shared.putFollowedAside(keys.validator().orElseThrow().publicKey());
-      List<String> recovered = StartCheck.run(shared.disk(), home, new SharedJournal(seat));
+      List<String> recovered =
+          StartCheck.run(shared.disk(), home, new SharedJournal(seat), shared.blocks());
       say("holds the seat at epoch " + seat.seat().epoch());
       MemberHeights heights = machines.nextHeights();
       Turn turn = new Turn(validator(taken, heights));
-      onStop(
-          () ->
+      Consumer<String> leave =
+          why ->
               heights
                   .nextLull()
                   .completeOnTimeout(false, LULL.toSeconds(), TimeUnit.SECONDS)
-                  .thenRun(() -> turn.over("told to stop")));
+                  .thenRunAsync(() -> turn.over(why));
+      onStop(() -> leave.accept("told to stop"));
       seat.lost().thenAccept(why -> turn.over("the seat is lost"));
-      Optional<Node.Stop> end = turn.run(recovered, () -> watch(seat));
+      Optional<Node.Stop> end = turn.run(recovered, () -> watch(seat, leave));
       if (end.filter(why -> why.exitCode() != ExitCodes.DONE).isPresent()) {
         // What looks wrong to a holder may be its successor's: the signatures of its own key above
         // all.
         seat.check();
       }
       seat.giveUp();
+      say("has given up the seat");
+      change =
+          Optional.of(new NodeEvent.SeatLost(database.machine(), seat.seat().epoch(), "given up"));
       return end;
     } catch (DiskFailure failure) {
       if (!seat.lost().toCompletableFuture().isDone()) {
@@ -267,7 +277,7 @@ final class ClusteredNode {
         new NodeStorage(
             taken.shared().disk(),
             home,
-            SharedJournal.settings(database, seat),
+            SharedJournal.settings(database, Optional.of(seat)),
             new NodeStorage.OtherMachines(
                 report(
                     Optional.of(
@@ -279,13 +289,15 @@ final class ClusteredNode {
         journaling -> Upgrades.succession(journaling, context::runs));
   }
 
-  private void watch(HeldSeat seat) throws InterruptedException {
+  private void watch(HeldSeat seat, Consumer<String> leave) throws InterruptedException {
     while (true) {
       machines.requireFit();
       if (machines.secondPrimary().isPresent()) {
         seat.giveUp();
       }
-      seat.check();
+      if (seat.check()) {
+        leave.accept("an operator has moved the seat");
+      }
       Thread.sleep(LOOK_EVERY);
     }
   }

@@ -11,6 +11,7 @@ import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
+import org.alphadelta.cluster.Look;
 import org.alphadelta.cluster.Machines;
 import org.alphadelta.cluster.PostgresStore;
 import org.alphadelta.cluster.SeatLost;
@@ -83,17 +84,17 @@ final class SeatCandidate {
       try {
         switch (machines.await()) {
           case SeatWatch.Free free -> {
-            return caughtUp(database.take(validator, free.epoch()), free.reason());
+            return caughtUp(database.take(validator, free.look()), free.reason());
           }
           case SeatWatch.Remind remind -> {
-            try (HeldSeat seat = database.take(validator, remind.epoch())) {
+            try (HeldSeat seat = database.take(validator, remind.look())) {
               share(seat).remind();
               say.accept("has told the database what it forgot (" + remind.doubt() + ")");
             }
           }
           case SeatWatch.Doubted doubted -> {
             if (doubted.sinceMillis() < beganMillis) {
-              forbid(doubted.epoch(), heights);
+              forbid(doubted.look(), heights);
             } else if (clock.millis() - doubted.sinceMillis() > OTHER_MACHINES.toMillis()) {
               return null;
             }
@@ -106,7 +107,7 @@ final class SeatCandidate {
   }
 
   /** Nothing is signed where the last signature may have been, as the other validators show it. */
-  private void forbid(long epoch, MemberHeights heights) throws SQLException, IOException {
+  private void forbid(Look look, MemberHeights heights) throws SQLException, IOException {
     Optional<Map<ChainId, Long>> last =
         new ChainPointer(disk, home)
             .read()
@@ -115,7 +116,7 @@ final class SeatCandidate {
                     heights.lastSigned(
                         validator, Stream.of(ChainKind.values()).map(pair::chain).toList()));
     if (last.isPresent()) {
-      try (HeldSeat seat = database.take(validator, epoch)) {
+      try (HeldSeat seat = database.take(validator, look)) {
         share(seat).forbid(validator, last.get());
         say.accept(
             "signs again above " + last.get().values() + ", where it may have signed before");

@@ -153,7 +153,6 @@ final class StartCommand extends AdnCommand {
 
   private int startClustered(NodeConfig config, Pins pins)
       throws IOException, ConfigException, KeyFileException {
-    Listening.requireFree(config);
     return ClusteredNode.run(
         context,
         config,

@@ -94,13 +94,17 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
     // A machine of several chooses the moment at which its node ends.
     values.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", !config.clustered());
     ClassLoader libraries = config.clustered() ? UsedLibraries.WITH_DATABASE : UsedLibraries.ALONE;
+    return ActorSystemSetup.create(
+        bootstrap(values, libraries), AdnSerialization.ofEvents(context.codecs()));
+  }
+
+  /** The settings of a node's actor system, with some values changed. */
+  static BootstrapSetup bootstrap(Map<String, Object> values, ClassLoader libraries) {
     Config akka =
         ConfigFactory.parseMap(values)
             .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
             .withFallback(ConfigFactory.defaultReferenceUnresolved(libraries))
             .resolve();
-    return ActorSystemSetup.create(
-        BootstrapSetup.create(akka).withClassloader(libraries),
-        AdnSerialization.ofEvents(context.codecs()));
+    return BootstrapSetup.create(akka).withClassloader(libraries);
   }
 }

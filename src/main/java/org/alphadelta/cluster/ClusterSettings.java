@@ -102,6 +102,7 @@ public record ClusterSettings(
     return new MembershipSettings(
         host,
         settings.get(ClusterKeys.PORT),
+        settings.get(ClusterKeys.ADVERTISED_PORT),
         settings.get(ClusterKeys.MACHINES),
         settings.get(ClusterKeys.SEEDS),
         management == 0 ? Optional.empty() : Optional.of(new ListenAddress(host, management)),

@@ -11,7 +11,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 
 /** The seat of a validator in its PostgreSQL: who has it, and who takes it. */
@@ -90,13 +92,17 @@ public final class Database {
   }
 
   /**
-   * Takes the seat from whoever had it at an epoch.
+   * Takes the seat from whoever had it at a look.
    *
    * @throws SQLException when the database cannot be reached, or another machine was quicker
    * @throws CommandFailure when this database must not be used by this validator
    */
-  public HeldSeat take(PublicKey validator, long epoch) throws SQLException {
+  public HeldSeat take(PublicKey validator, Look seen) throws SQLException {
+    long epoch = seen.seat().epoch();
     try (Connection connection = sessions.open(Optional.empty())) {
+      if (!Look.at(connection, machine()).server().equals(seen.server())) {
+        throw new SQLException("another server answers than the one that was looked at");
+      }
       requireOwn(seat(connection), validator.hex());
       endSessions(connection, epoch);
       Seat taken = raise(connection, epoch, validator.hex(), settings.machine());
@@ -110,12 +116,12 @@ public final class Database {
     }
   }
 
-  /** Why signatures may be missing, after a machine has compared what it remembers. */
-  Optional<String> doubt(SeatWatch memory) throws SQLException {
+  /** What the database says after this machine has compared it with the memory in its home. */
+  public Look look(HomeLayout home) throws SQLException {
     try (Connection connection = watch()) {
-      Seat.Doubt doubt =
-          memory.look(new MachineSession(connection, machine())).look().seat().doubt();
-      return Optional.of(doubt).filter(Seat.Doubt::exists).map(Seat.Doubt::reason);
+      return new SeatWatch(machine(), new FileDisk(), home, MonotonicClock.system(), line -> {})
+          .look(new MachineSession(connection, machine()))
+          .look();
     }
   }
 
@@ -149,6 +155,26 @@ public final class Database {
       if (update.executeUpdate() == 0) {
         throw new SQLException("another machine has taken the seat meanwhile");
       }
+    }
+  }
+
+  /**
+   * Asks the holder to end in order and leave the seat to a machine; returns the seat as soon as it
+   * has changed, or after some time.
+   */
+  Seat askFor(long epoch, String machine, Duration patience) throws SQLException {
+    try (Connection connection = watch();
+        PreparedStatement ask =
+            connection.prepareStatement("UPDATE machine SET follows = ? WHERE name = ?")) {
+      MachineSession session = new MachineSession(connection, machine);
+      session.listen();
+      ask.setLong(1, epoch);
+      ask.setString(2, machine);
+      ask.executeUpdate();
+      if (seat(connection).epoch() == epoch) {
+        session.awaitChange(patience);
+      }
+      return seat(connection);
     }
   }
 

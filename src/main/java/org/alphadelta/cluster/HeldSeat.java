@@ -60,32 +60,36 @@ public final class HeldSeat implements AutoCloseable {
     }
   }
 
-  /** Asks the database whether this machine still holds the seat. */
-  public void check() {
-    run(
+  /**
+   * Asks the database whether this machine still holds the seat; returns whether an operator wants
+   * another one to have it.
+   */
+  public boolean check() {
+    return run(
         session -> {
           try (var query = session.createStatement();
               var row =
                   query.executeQuery(
-                      "SELECT epoch || ':' || token = current_setting('adn.seat'), epoch, holder"
-                          + " FROM seat")) {
+                      "SELECT epoch || ':' || token = current_setting('adn.seat'), epoch, holder,"
+                          + " EXISTS (SELECT FROM machine WHERE follows = epoch) FROM seat")) {
             if (!row.next() || !row.getBoolean(1)) {
               throw new SQLException(
                   "the seat is at epoch " + row.getLong(2) + " and held by " + row.getString(3));
             }
-            return true;
+            return row.getBoolean(4);
           }
         });
   }
 
-  /** Leaves the seat to whichever machine asks for it first. */
+  /** Leaves the seat to the machine that an operator has named, or to whichever asks first. */
   public void giveUp() {
     run(
         session -> {
           try (var update =
               session.prepareStatement(
-                  "UPDATE seat SET epoch = epoch + 1, holder = '', taken_at = clock_timestamp()"
-                      + " WHERE epoch = ?")) {
+                  "UPDATE seat SET epoch = epoch + 1, holder = '', offered = coalesce((SELECT"
+                      + " min(name) FROM machine WHERE follows = epoch), ''), taken_at ="
+                      + " clock_timestamp() WHERE epoch = ?")) {
             update.setLong(1, seat.epoch());
             return update.executeUpdate();
           }

@@ -41,11 +41,28 @@ record LocalCopies(Disk disk, HomeLayout home) {
   }
 
   Optional<Path> log(ChainId chain) {
-    String pair = chain.network().label() + "-g" + chain.generation() + "-";
+
     return logs()
-        .filter(log -> home.chains().relativize(log).toString().startsWith(pair))
+        .filter(log -> isOfPair(name(log), chain))
         .filter(log -> log.endsWith(Path.of(chain.kind().label(), SharedDisk.LOG)))
         .findFirst();
+  }
+
+  /** Whether a name is that of a log of a pair that this machine has no directory for. */
+  boolean isOfUnseenPair(String name) {
+    return name.endsWith(SharedDisk.LOG)
+        && !disk.exists(home.chains().resolve(Path.of(name).getName(1)));
+  }
+
+  /** Whether a log is of a pair with a terminal mark. */
+  boolean isOfLeftPair(String log) {
+    return signStates().stream()
+        .map(this::record)
+        .anyMatch(signed -> signed.lastHeight().isPresent() && isOfPair(log, signed.chain()));
+  }
+
+  private static boolean isOfPair(String log, ChainId chain) {
+    return log.contains("/" + chain.network().label() + "-g" + chain.generation() + "-");
   }
 
   SignRecord record(Path signState) {

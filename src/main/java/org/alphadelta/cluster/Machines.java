@@ -35,6 +35,9 @@ public final class Machines implements MachinePort, AutoCloseable {
   /** What the other machines saw counts until another coordinator can have told of them. */
   private static final Duration VIEWS_COUNT = Duration.ofSeconds(12);
 
+  /** After a failover the others still report the server before for a moment. */
+  private static final Duration SETTLING = Duration.ofSeconds(3);
+
   /** The public keys of this machine. */
   public record Identity(PublicKey node, PublicKey validator, PublicKey cluster) {}
 
@@ -141,20 +144,24 @@ public final class Machines implements MachinePort, AutoCloseable {
 
   private void lookOn(MachineSession session) throws SQLException {
     session.listen();
+    long agreed = clock.millis();
     for (long count = 0; !Thread.currentThread().isInterrupted(); count++) {
       long asked = clock.millis();
       SeatWatch.Seen seen = watch.look(session);
       database.requireOwn(seen.look().seat(), identity.validator().hex());
       ClusterKey.require(seen.look().seat(), home, identity.cluster());
       server = Optional.of(seen.look().server());
-      Optional<String> second = secondPrimary();
+      boolean contradicted = secondPrimary().isPresent();
+      agreed = contradicted ? agreed : asked;
+      Optional<String> second =
+          asked - agreed > SETTLING.toMillis() ? secondPrimary() : Optional.empty();
       show(seen.look(), clock.millis() - asked, second);
       // Only after the comparison: the others wait for this word when the server is new.
       boolean own = beat(session, second.orElse(""));
       if (own && count % LOOKS_BETWEEN_CHORES == 0) {
         doChores(session);
       }
-      found(seen.call().filter(any -> own && second.isEmpty()), Optional.empty());
+      found(seen.call().filter(any -> own && !contradicted), Optional.empty());
       session.awaitChange(LOOK_EVERY);
     }
     session.leave(process);

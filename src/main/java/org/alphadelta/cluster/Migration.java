@@ -3,13 +3,11 @@ package org.alphadelta.cluster;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.inspect.JournalCopy;
 import org.alphadelta.inspect.RecordSource;
@@ -87,17 +85,16 @@ public final class Migration {
     try (HomeLock lock = HomeFiles.lock(stopped)) {
       Seat seen = database.overview().seat();
       if (!seen.halted().equals(moved)) {
-        Optional<String> doubt =
-            database.doubt(
-                new SeatWatch(database.machine(), disk, home, MonotonicClock.system(), line -> {}));
-        if (doubt.isPresent()) {
+        Look look = database.look(home);
+        Seat.Doubt doubt = look.seat().doubt();
+        if (doubt.exists()) {
           throw new CommandFailure(
               ExitCodes.SAFETY_STOP,
               "the database may have forgotten signatures ("
-                  + doubt.get()
+                  + doubt.reason()
                   + "): see 'adn cluster recover'");
         }
-        try (HeldSeat seat = database.take(validator, seen.epoch())) {
+        try (HeldSeat seat = database.take(validator, look)) {
           fetch(seat);
           seat.halt(moved);
         }

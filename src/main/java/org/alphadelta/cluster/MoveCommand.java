@@ -2,6 +2,7 @@ package org.alphadelta.cluster;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.sql.SQLException;
+import java.time.Duration;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
@@ -11,9 +12,14 @@ import picocli.CommandLine.Parameters;
 /** Moves the right to sign to another machine, which has to run. */
 @Command(
     name = "move",
-    description = "Let another machine sign. The one that signs now follows from then on.",
+    description =
+        "Let another machine sign. The one that signs now gives way between two blocks, and follows"
+            + " from then on.",
     footer = {"Examples:", "  adn cluster seat move m2 --home node1", ""})
 final class MoveCommand extends DatabaseCommand {
+  /** A holder that has not given way by then loses the seat. */
+  private static final Duration PATIENCE = Duration.ofSeconds(6);
+
   @Parameters(paramLabel = "MACHINE", description = "Its adn.cluster.machine.")
   private String machine = "";
 
@@ -28,7 +34,10 @@ final class MoveCommand extends DatabaseCommand {
       throw CommandFailure.no("machine", machine + ", which does not run", "one that runs");
     }
     if (!now.seat().holder().equals(machine)) {
-      database.offer(now.seat().epoch(), machine);
+      long epoch = now.seat().epoch();
+      if (database.askFor(epoch, machine, PATIENCE).epoch() == epoch) {
+        database.offer(epoch, machine);
+      }
     }
     print(
         machine + " is to sign from now on",

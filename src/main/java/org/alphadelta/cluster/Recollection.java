@@ -34,9 +34,11 @@ public record Recollection(
     List<String> silent = new ArrayList<>();
     try (Statement query = open.createStatement();
         ResultSet row =
-            query.executeQuery("SELECT name, doubted, signed FROM machine ORDER BY name")) {
+            query.executeQuery(
+                "SELECT name, doubted, signed, told_to = pg_postmaster_start_time() FROM machine"
+                    + " ORDER BY name")) {
       while (row.next()) {
-        if (row.getLong(2) == now.seat().doubt().since()) {
+        if (row.getBoolean(4) && row.getLong(2) == now.seat().doubt().since()) {
           told.put(row.getString(1), Witness.lines(row.getString(3)));
         } else {
           silent.add(row.getString(1));
@@ -82,7 +84,9 @@ public record Recollection(
       throws SQLException {
     name(open, machines);
     try (PreparedStatement told =
-        open.prepareStatement("UPDATE machine SET signed = ?, doubted = ? WHERE name = ?")) {
+        open.prepareStatement(
+            "UPDATE machine SET signed = ?, doubted = ?, told_to = pg_postmaster_start_time() WHERE"
+                + " name = ?")) {
       told.setString(1, String.join("\n", signed));
       told.setLong(2, doubt);
       told.setString(3, machine);

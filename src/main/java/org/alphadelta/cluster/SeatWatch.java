@@ -24,20 +24,23 @@ public final class SeatWatch {
   private static final int LIMIT = 1 << 20;
 
   /** What this machine is to do about the seat. */
-  public sealed interface Call {}
+  public sealed interface Call {
+    /** What it follows from; it does not hold for another epoch or server. */
+    Look look();
+  }
 
   /** Take it: nobody holds it any more. */
-  public record Free(long epoch, String reason) implements Call {}
+  public record Free(Look look, String reason) implements Call {}
 
   /** Bring back what the database has forgotten and this machine remembers. */
-  public record Remind(long epoch, String doubt) implements Call {}
+  public record Remind(Look look, String doubt) implements Call {}
 
   /**
    * The database may have forgotten signatures that no running machine remembers.
    *
    * @param sinceMillis when this machine heard of it, by its clock
    */
-  public record Doubted(long epoch, long sinceMillis) implements Call {}
+  public record Doubted(Look look, long sinceMillis) implements Call {}
 
   /** What the database says, and what follows from it. */
   public record Seen(Look look, Optional<Call> call) {}
@@ -90,7 +93,7 @@ public final class SeatWatch {
     }
     compared = look.server();
     remember(look.now());
-    return new Seen(look, look.free().map(reason -> new Free(seat.epoch(), reason)));
+    return new Seen(look, look.free().map(reason -> new Free(look, reason)));
   }
 
   private Optional<String> forgotten(SeatView database, Look look) throws SQLException {
@@ -119,9 +122,7 @@ public final class SeatWatch {
     return look.free()
         .map(
             reason ->
-                needed
-                    ? new Remind(seat.epoch(), seat.doubt().reason())
-                    : new Doubted(seat.epoch(), doubtedAt));
+                needed ? new Remind(look, seat.doubt().reason()) : new Doubted(look, doubtedAt));
   }
 
   private List<String> machines() {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.Position;
@@ -82,9 +83,17 @@ public final class SharedHome {
     copies.all().stream()
         .filter(copy -> !entries.containsKey(copies.name(copy)))
         .forEach(this::upload);
-    entries.forEach(
-        (name, entry) ->
-            new AtomicFile(local, home.home().resolve(name)).replace(store.read(name, entry)));
+    Map<String, SharedStore.Entry> unseen = new TreeMap<>(entries);
+    unseen.keySet().removeIf(name -> !copies.isOfUnseenPair(name));
+    entries.keySet().removeAll(unseen.keySet());
+    entries.forEach(this::download);
+    // A machine that came after an upgrade needs nothing of the chains that the validator has left.
+    unseen.keySet().removeIf(copies::isOfLeftPair);
+    unseen.forEach(this::download);
+  }
+
+  private void download(String name, SharedStore.Entry entry) {
+    new AtomicFile(local, home.home().resolve(name)).replace(store.read(name, entry));
   }
 
   private boolean isAhead(Path signState, Map<String, SharedStore.Entry> entries) {
@@ -152,7 +161,7 @@ public final class SharedHome {
     for (Path copy : copies.signStates()) {
       SignRecord signed = copies.record(copy);
       Optional<Path> log = copies.log(signed.chain());
-      if (log.isEmpty() || isLeftUnseen(signed, log.get())) {
+      if (log.isEmpty()) {
         continue;
       }
       long needed =
@@ -164,11 +173,6 @@ public final class SharedHome {
       }
     }
     return true;
-  }
-
-  /** Whether the validator signs nothing more on a chain that this machine never had. */
-  private boolean isLeftUnseen(SignRecord signed, Path log) {
-    return signed.lastHeight().isPresent() && !local.exists(log.resolveSibling("blocks"));
   }
 
   /** Opens a log, which cuts a torn end; returns its height. */

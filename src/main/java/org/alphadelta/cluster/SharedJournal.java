@@ -34,8 +34,11 @@ public final class SharedJournal implements RecordSource {
     this.seat = seat;
   }
 
-  /** Settings of an actor system whose journal this is; its pool ends with that system. */
-  public static Map<String, Object> settings(Database database, Seat seat) {
+  /**
+   * Settings of an actor system whose journal this is; its pool ends with that system. Without a
+   * seat it only reads.
+   */
+  public static Map<String, Object> settings(Database database, Optional<Seat> seat) {
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("akka.persistence.journal.plugin", "jdbc-journal");
     values.put("jdbc-journal.use-shared-db", "slick");
@@ -50,7 +53,7 @@ public final class SharedJournal implements RecordSource {
     values.put(pool + "numThreads", 2);
     values.put(pool + "maxConnections", 2);
     values.put(pool + "minConnections", 1);
-    Properties properties = database.sessions().properties(Optional.of(seat));
+    Properties properties = database.sessions().properties(seat);
     properties
         .stringPropertyNames()
         .forEach(name -> values.put(pool + "properties." + name, properties.getProperty(name)));

@@ -32,6 +32,13 @@ public final class ClusterKeys {
           ValueFormat.port(),
           "TCP port there, with TLS and the cluster key; 0 takes any free one. An only machine"
               + " opens none.");
+  public static final Setting<Integer> ADVERTISED_PORT =
+      Setting.of(
+          "adn.cluster.advertised-port",
+          "0",
+          ValueFormat.port(),
+          "The port that the other machines dial, where it is forwarded to adn.cluster.port; 0: the"
+              + " same.");
   public static final Setting<List<ListenAddress>> SEEDS =
       Setting.of(
           "adn.cluster.seeds",

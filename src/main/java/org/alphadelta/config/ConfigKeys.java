@@ -193,6 +193,7 @@ public final class ConfigKeys {
           ClusterKeys.MACHINES,
           ClusterKeys.HOST,
           ClusterKeys.PORT,
+          ClusterKeys.ADVERTISED_PORT,
           ClusterKeys.SEEDS,
           ClusterKeys.MANAGEMENT_PORT,
           ClusterKeys.CONTACT_POINTS,

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.AnchorFile;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.DiskFailure;
@@ -68,7 +69,7 @@ final class FileCheck {
   }
 
   /** Sign-states, slots, certificates, logs of agreement, and every chain's blocks. */
-  void chains(Function<Path, LevelFiles.Report> look) {
+  void chains(Function<Path, LevelFiles.Report> look, SharedBlocks shared) {
     for (String pair : disk.list(home.chains())) {
       for (ChainKind kind : ChainKind.values()) {
         LevelFiles.Report files = look.apply(home.blocks(pair, kind));
@@ -76,7 +77,7 @@ final class FileCheck {
         torn.addAll(files.torn());
       }
     }
-    torn.addAll(SigningCheck.run(home, genesis, found));
+    torn.addAll(SigningCheck.run(home, genesis, shared, found));
   }
 
   private void damaged(LevelFiles.Damage damage) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.AttestationFile;
 import org.alphadelta.store.GenesisFiles;
 import org.alphadelta.store.GenesisSummary;
@@ -27,7 +28,7 @@ public final class HomeFindings {
   public static List<Finding> ofStopped(HomeLayout home) {
     HomeFindings found = new HomeFindings(home);
     FileCheck files = new FileCheck(home, found::damaged);
-    files.chains(LevelFiles::lookAtBlocks);
+    files.chains(LevelFiles::lookAtBlocks, SharedBlocks.NONE);
     files.torn().forEach(torn -> found.findings.add(Finding.of(torn)));
     found.restorable(files.genesis());
     return found.findings;

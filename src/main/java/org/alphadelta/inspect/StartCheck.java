@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.HomeLayout;
@@ -24,16 +25,21 @@ public final class StartCheck {
   /** One line for each file that was cut or made again. */
   public static List<String> run(Disk disk, HomeLayout home) {
     JournalPruning.finish(disk, home);
-    return run(disk, home, FileCheck::journal);
+    return run(disk, home, FileCheck::journal, SharedBlocks.NONE);
   }
 
-  /** As {@link #run(Disk, HomeLayout)}, for a validator whose journal is not in its home. */
-  public static List<String> run(Disk disk, HomeLayout home, RecordSource journal) {
-    return run(disk, home, files -> files.journal(journal));
+  /**
+   * As {@link #run(Disk, HomeLayout)}, for a validator whose journal and last blocks are not in its
+   * home.
+   */
+  public static List<String> run(
+      Disk disk, HomeLayout home, RecordSource journal, SharedBlocks shared) {
+    return run(disk, home, files -> files.journal(journal), shared);
   }
 
-  private static List<String> run(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
-    FileCheck files = checked(home, journal);
+  private static List<String> run(
+      Disk disk, HomeLayout home, Consumer<FileCheck> journal, SharedBlocks shared) {
+    FileCheck files = checked(home, journal, shared);
     List<String> lines = new ArrayList<>(files.genesis().restore(disk));
     Quarantine quarantine = new Quarantine(disk, home);
     for (LevelFiles.Torn torn : files.torn()) {
@@ -48,7 +54,8 @@ public final class StartCheck {
     return List.copyOf(lines);
   }
 
-  private static FileCheck checked(HomeLayout home, Consumer<FileCheck> journal) {
+  private static FileCheck checked(
+      HomeLayout home, Consumer<FileCheck> journal, SharedBlocks shared) {
     try {
       FileCheck files =
           new FileCheck(
@@ -56,7 +63,7 @@ public final class StartCheck {
               damage -> {
                 throw damage;
               });
-      files.chains(LevelFiles::lookBeforeOpening);
+      files.chains(LevelFiles::lookBeforeOpening, shared);
       journal.accept(files);
       return files;
     } catch (DiskFailure failure) {

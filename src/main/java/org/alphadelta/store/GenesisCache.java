@@ -13,7 +13,8 @@ import org.alphadelta.core.Rejection;
 public final class GenesisCache {
   private static final int LIMIT = Integer.MAX_VALUE - 64;
 
-  private final CheckedFile file;
+  private final Disk disk;
+  private final HomeLayout home;
   private final Quarantine quarantine;
   private final Function<CachedGenesis, Optional<Rejection>> check;
 
@@ -30,18 +31,19 @@ public final class GenesisCache {
   /** {@code check} verifies hashes, cross-references and attestations of a cached genesis. */
   public GenesisCache(
       Disk disk, HomeLayout home, Function<CachedGenesis, Optional<Rejection>> check) {
-    this.file = new CheckedFile(disk, home.genesisCache(), LIMIT);
+    this.disk = disk;
+    this.home = home;
     this.quarantine = new Quarantine(disk, home);
     this.check = check;
   }
 
   /** Bytes of the file; 0 when there is none. */
   public long size() {
-    return file.size();
+    return file().size();
   }
 
   public Reading read() {
-    return switch (file.read()) {
+    return switch (file().read()) {
       case CheckedFile.Absent absent -> new Absent();
       case CheckedFile.Damaged damaged -> aside(damaged.reason());
       case CheckedFile.Content content -> verified(content.bytes());
@@ -49,7 +51,13 @@ public final class GenesisCache {
   }
 
   public void write(CachedGenesis genesis) {
-    file.replace(genesis.form());
+    Path path = disk.exists(home.genesisCache()) ? home.laterGenesisCache() : home.genesisCache();
+    new CheckedFile(disk, path, LIMIT).replace(genesis.form());
+  }
+
+  private CheckedFile file() {
+    boolean later = disk.exists(home.laterGenesisCache());
+    return new CheckedFile(disk, later ? home.laterGenesisCache() : home.genesisCache(), LIMIT);
   }
 
   private Reading verified(Bytes content) {
@@ -64,6 +72,6 @@ public final class GenesisCache {
   }
 
   private Reading aside(String reason) {
-    return new Damaged(reason, quarantine.take(file.path()));
+    return new Damaged(reason, quarantine.take(file().path()));
   }
 }

@@ -149,6 +149,14 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("genesis.cache");
   }
 
+  /**
+   * Where a later genesis is cached: the same file, except for a machine that follows. Its
+   * validator goes on by its own upgrades, and needs the first one.
+   */
+  Path laterGenesisCache() {
+    return records.resolve("genesis.cache");
+  }
+
   /** Chunks of a genesis whose download is not complete. */
   public Path genesisChunks() {
     return home.resolve("genesis.chunks");

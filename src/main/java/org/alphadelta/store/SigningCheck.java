@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.alphadelta.consensus.ConsensusLog;
 import org.alphadelta.consensus.LogEntry;
 import org.alphadelta.consensus.OwnMessage;
@@ -17,6 +18,7 @@ import org.alphadelta.core.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.OwnSignatures;
+import org.alphadelta.ledger.SharedBlocks;
 
 /**
  * Checks the files that keep a validator from signing twice and exist nowhere else: sign-states,
@@ -36,14 +38,15 @@ public final class SigningCheck {
   /**
    * Checks a home in which no node runs.
    *
+   * @param shared count as stored: a start stores them first
    * @param found takes every damage
    * @return the ends of logs that a crash left unfinished
    */
   public static List<LevelFiles.Torn> run(
-      HomeLayout home, GenesisFiles genesis, Consumer<StoreDamage> found) {
+      HomeLayout home, GenesisFiles genesis, SharedBlocks shared, Consumer<StoreDamage> found) {
     SigningCheck check = new SigningCheck(home, found);
     List<SignRecord> records = check.running(genesis);
-    genesis.pairs().forEach(pair -> check.logs(pair.pair(), records));
+    genesis.pairs().forEach(pair -> check.logs(pair.pair(), records, shared));
     return List.copyOf(check.torn);
   }
 
@@ -107,14 +110,20 @@ public final class SigningCheck {
     }
   }
 
-  private void logs(GenesisPairId pair, List<SignRecord> records) {
+  private void logs(GenesisPairId pair, List<SignRecord> records, SharedBlocks shared) {
     for (ChainKind kind : ChainKind.values()) {
       Path blocks = home.blocks(pair, kind);
       List<SignRecord> own =
           records.stream().filter(record -> record.chain().equals(pair.chain(kind))).toList();
       List<SignRecord> signed = own.stream().filter(record -> record.last().isPresent()).toList();
       guarded(() -> requireCertified(blocks, own));
-      guarded(() -> log(home.consensusLog(pair, kind), blocks, signed));
+      guarded(
+          () ->
+              log(
+                  home.consensusLog(pair, kind),
+                  blocks,
+                  signed,
+                  height -> shared.block(pair.chain(kind), height).isPresent()));
     }
   }
 
@@ -165,7 +174,7 @@ public final class SigningCheck {
     }
   }
 
-  private void log(Path path, Path blocks, List<SignRecord> signed) {
+  private void log(Path path, Path blocks, List<SignRecord> signed, LongPredicate isShared) {
     if (isEmpty(path)) {
       signed.forEach(record -> found.accept(forgotten(path, record)));
       return;
@@ -180,7 +189,7 @@ public final class SigningCheck {
           signed.stream()
               .map(record -> record.watermark().height())
               .reduce(log.height(), Math::max);
-      long stored = begun > 1 ? StoredBlocks.height(blocks) : 0;
+      long stored = begun > 1 ? reach(blocks, isShared) : 0;
       requireBlocks(blocks, stored, begun);
       signed.stream()
           .filter(record -> record.watermark().height() > stored)
@@ -190,6 +199,14 @@ public final class SigningCheck {
     } finally {
       log.close();
     }
+  }
+
+  private static long reach(Path blocks, LongPredicate isShared) {
+    long height = StoredBlocks.height(blocks);
+    while (isShared.test(height + 1)) {
+      height++;
+    }
+    return height;
   }
 
   private boolean isEmpty(Path path) {

@@ -7,15 +7,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -151,12 +154,22 @@ class ClusterCommandsTest extends OnPostgres {
             "no schema",
             sql("SET client_min_messages = error", "DROP SCHEMA adn CASCADE"),
             ExitCodes.USAGE,
-            "found no schema 'adn', expected that of deploy/postgresql/schema.sql"),
+            "found no schema 'adn', expected the one that 'adn cluster schema' makes"),
         new Mistake(
             "a newer schema",
-            sql("UPDATE adn.schema_version SET version = 9"),
+            sql("UPDATE adn.flyway_schema_history SET version = 9 WHERE version = '2'"),
             ExitCodes.USAGE,
-            "found version 9, expected version 1"),
+            "found version 9, expected version 2"),
+        new Mistake(
+            "the role of the owner",
+            (test, home) -> List.of("--database-user", "adn_owner"),
+            ExitCodes.USAGE,
+            "found one that may change the schema"),
+        new Mistake(
+            "an address without a port",
+            (test, home) -> List.of("--listen", "10.0.0.1"),
+            ExitCodes.USAGE,
+            "--listen: found '10.0.0.1'"),
         new Mistake(
             "another validator",
             (test, home) -> {
@@ -218,5 +231,71 @@ class ClusterCommandsTest extends OnPostgres {
     } finally {
       server().sql("adn", "-c", "ALTER SYSTEM RESET fsync", "-c", "SELECT pg_reload_conf()");
     }
+  }
+
+  private static void refusesToStart(Path home, String line) {
+    Outcome start = type("start", "--home", home.toString());
+    assertThat(start.exitCode()).as(start.err()).isEqualTo(ExitCodes.USAGE);
+    assertThat(start.err()).hasLineCount(1).contains(line);
+  }
+
+  @Test
+  @Timeout(120)
+  void aMachineWithoutTheClusterKeyOrWithAnAddressThatNobodyCanDialDoesNotStart()
+      throws IOException {
+    Path home = found("one").home();
+    init(home, "m1");
+    Path key = home.resolve("keys").resolve("cluster.key");
+    Files.delete(key);
+    refusesToStart(home, "cluster.key: found no file");
+    assertThat(init(home, "m2").exitCode()).as("makes no second key").isEqualTo(ExitCodes.USAGE);
+    Files.copy(key.resolveSibling("node.key"), key);
+    refusesToStart(home, "expected the one of the other machines");
+    Path config = new HomeLayout(home).config();
+    Files.writeString(
+        config, "adn.cluster.bootstrap.dns-name = machines.test\n", StandardOpenOption.APPEND);
+    refusesToStart(home, "management-port: found 0");
+    Files.writeString(
+        config,
+        "adn.cluster.management-port = 8558\nadn.cluster.host = 192.0.2.1\n",
+        StandardOpenOption.APPEND);
+    refusesToStart(home, "expected a loopback or private address");
+  }
+
+  @Test
+  void theSchemaIsBroughtUpFromTheFirstVersionAndNeverDown() throws IOException {
+    String[] command = {
+      "cluster", "schema", "--database", "127.0.0.1:" + server().port(), "--no-tls"
+    };
+    server().dropSchema();
+    server()
+        .sql(
+            "adn",
+            "-c",
+            "SET ROLE adn_owner; CREATE SCHEMA adn; SET search_path = adn;"
+                + Files.readString(
+                        Path.of("src/main/resources/adn-schema/V1__seat_files_journal.sql"))
+                    .replace("${node}", "adn"));
+    assertThat(type(command).out()).contains("applied now: 1");
+    assertThat(type(command).out()).contains("applied now: 0");
+    server()
+        .sql(
+            "adn",
+            "-c",
+            "INSERT INTO adn.flyway_schema_history VALUES (9, '9', 'later', 'SQL', 'V9__later.sql',"
+                + " 0, '', now(), 0, true)");
+    Outcome newer = type(command);
+    assertThat(newer.exitCode()).isEqualTo(ExitCodes.USAGE);
+    assertThat(newer.err()).hasLineCount(1).contains("version 2 or earlier");
+  }
+
+  @Test
+  void aDatabaseInDoubtGivesNoValidatorBack() throws IOException {
+    Path home = found("one").home();
+    init(home, "m1");
+    server().sql("adn", "-c", "UPDATE adn.seat SET epoch = epoch + 1, doubt = 'restored'");
+    assertThat(type("cluster", "migrate", "--back", "--home", home.toString()).exitCode())
+        .isEqualTo(ExitCodes.SAFETY_STOP);
+    assertThat(home.resolve("follower")).exists();
   }
 }

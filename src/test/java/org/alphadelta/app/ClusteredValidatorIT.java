@@ -2,55 +2,160 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.testnet.Postgres;
+import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.store.HomeLayout;
+import org.alphadelta.testnet.Ports;
+import org.alphadelta.testnet.SystemCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One validator on three machines with a real PostgreSQL, needed for every block of its network: it
- * signs on whatever is lost, and never twice.
+ * The only validator of a network on two machines with a real PostgreSQL. They are not each other's
+ * peers, so every block that one has decided reaches the other through the database or not at all.
  */
 @NotInMainnetBuild
-class ClusteredValidatorIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+class ClusteredValidatorIT extends OnPostgres {
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @TempDir private Path directory;
+  private final List<Integer> ports = Ports.free(4, 7 * (int) ProcessHandle.current().pid());
 
   @Test
-  void signsOnWhateverIsLostAndNeverTwice() throws IOException {
-    assumeTrue(Postgres.programs().isPresent(), "no PostgreSQL is installed");
-    try (Postgres database = Postgres.start();
-        ClusteredValidator validator = ClusteredValidator.start(directory, database)) {
-      int first = validator.holder();
-      validator.machine(first).kill();
-      validator.awaitBlocks(2);
-      int second = validator.holder();
-      assertThat(second).isNotEqualTo(first);
+  void signsOnWhateverIsLostAndLosesNoBlock() throws IOException {
+    SoleValidator sole = SoleValidator.found(directory);
+    join(sole.home(), 0);
+    Path home = another(sole);
+    join(home, 1);
+    try (sole;
+        Adn.RunningNode first = holding(sole);
+        Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
+      until(() -> server().joined() == 2);
+      // Typed at the machine that follows, signed by the other one.
+      until(() -> reachesTheGovernor(SoleValidator.of(home)));
+      SoleValidator.command(
+          "tx",
+          "transfer",
+          "--chain",
+          "alpha",
+          "--to",
+          sole.address(),
+          "--amount",
+          "1",
+          "--home",
+          home.toString());
+      sole.until(
+          first,
+          "/network/program/credits.alpha/mapping/account/" + sole.address(),
+          account -> account.body().at("/value/next_sequence").asLong() > 0);
 
-      validator.begin(first);
-      validator.pause(second);
-      validator.awaitBlocks(2);
-      assertThat(validator.holder()).isNotEqualTo(second);
-      validator.wake(second);
-      await()
-          .atMost(PATIENCE)
-          .until(() -> validator.machine(second).log().contains("has lost the seat"));
+      long height = height(sole, first);
+      String block = "/network/alpha/block/" + height;
+      JsonNode decided = sole.get(first, block).body();
+      SystemCommand.run(List.of("kill", "-STOP", String.valueOf(first.pid())));
+      try {
+        until(() -> height(sole, second) > height + 20);
+        assertThat(sole.get(second, block).body()).isEqualTo(decided);
+        until(() -> sql("SELECT count(*) FROM adn.lease WHERE name LIKE '%sbr'").equals("1"));
+      } finally {
+        SystemCommand.run(List.of("kill", "-CONT", String.valueOf(first.pid())));
+      }
+      until(
+          () ->
+              first.log().contains("has lost the seat")
+                  && (first.log() + second.log()).contains("joins it again"));
+      until(() -> reachesTheGovernor(sole));
 
-      database.kill();
-      database.begin();
-      validator.awaitBlocks(2);
-      assertThat(validator.evidence()).isEmpty();
-      assertThat(Stream.of(0, 1, 2)).allMatch(machine -> validator.machine(machine).isAlive());
+      long later = height(sole, second);
+      second.kill();
+      server().kill();
+      server().begin();
+      until(() -> height(sole, first) > later + 20);
     }
+    assertThat(sql("SELECT holder FROM adn.seat")).as("given up at the end").isEmpty();
+    SoleValidator.command("journal", "verify", "--home", home.toString());
+  }
+
+  private static boolean reachesTheGovernor(SoleValidator follower) {
+    return follower.vote("00".repeat(32), "no").body().toString().contains("unknown-proposal");
+  }
+
+  private Adn.RunningNode holding(SoleValidator sole) {
+    // Blocks stay in the database for the machines that it knows.
+    sql("INSERT INTO adn.machine (name, seen_at) VALUES ('m1', now())");
+    Adn.RunningNode node = Adn.RunningNode.start(sole.home(), directory.resolve("m0.log"));
+    until(() -> height(sole, node) > 0);
+    return node;
+  }
+
+  private Path another(SoleValidator sole) throws IOException {
+    Path home = directory.resolve("v1b");
+    Path keys = sole.home().resolve("keys");
+    SoleValidator.initialize(
+        home, SoleValidator.NETWORK, "--passphrase-file", keys.resolve("passphrase").toString());
+    for (String key : List.of("validator.key", "cluster.key")) {
+      Files.copy(
+          keys.resolve(key),
+          home.resolve("keys").resolve(key),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
+    SoleValidator.pinAndImport(sole.genesis(0), home);
+    return home;
+  }
+
+  private void join(Path home, int machine) throws IOException {
+    Files.write(
+        new HomeLayout(home).config(),
+        List.of(
+            "adn.rest.port = " + ports.get(2 + machine),
+            "adn.cluster.management-port = " + ports.get(machine),
+            "adn.cluster.bootstrap.contact-points = \"127.0.0.1:"
+                + ports.get(0)
+                + ",127.0.0.1:"
+                + ports.get(1)
+                + "\""),
+        StandardOpenOption.APPEND);
+    SoleValidator.command(
+        "cluster",
+        "init",
+        "--home",
+        home.toString(),
+        "--machine",
+        "m" + machine,
+        "--machines",
+        "2",
+        "--database",
+        "127.0.0.1:" + server().port(),
+        "--no-tls");
+  }
+
+  private static long height(SoleValidator sole, Adn.RunningNode machine) {
+    return sole.get(machine, "/network/alpha/height/latest").body().path("height").asLong();
+  }
+
+  private static String sql(String query) {
+    return server().sql("adn", "-c", query);
+  }
+
+  /** A machine's ports are closed while it changes its node. */
+  private static void until(Callable<Boolean> condition) {
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(250))
+        .ignoreException(UncheckedIOException.class)
+        .until(condition);
   }
 
   @Test
@@ -63,7 +168,16 @@ class ClusteredValidatorIT {
         .anyMatch(line -> line.contains("org.alphadelta.app.NodeProcess"))
         .noneMatch(
             line ->
-                Stream.of("org.postgresql.", "com.zaxxer.", "slick.", "akka.persistence.jdbc.")
+                Stream.of(
+                        "org.postgresql.",
+                        "com.zaxxer.",
+                        "slick.",
+                        "org.flywaydb.",
+                        "akka.cluster.",
+                        "akka.remote.artery.",
+                        "akka.management.",
+                        "akka.http.",
+                        "akka.persistence.jdbc.")
                     .anyMatch(line::contains));
   }
 }

@@ -71,7 +71,13 @@ final class Machine {
   }
 
   HeldSeat take() throws SQLException {
-    return database.take(VALIDATOR, epoch());
+    return database.take(VALIDATOR, look());
+  }
+
+  Look look() throws SQLException {
+    try (Connection session = watch()) {
+      return Look.at(session, "");
+    }
   }
 
   long epoch() throws SQLException {

@@ -3,6 +3,7 @@ package org.alphadelta.cluster;
 import static org.alphadelta.cluster.Machine.position;
 import static org.alphadelta.cluster.Machine.sign;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -13,13 +14,17 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.bench.RecordedJournal;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.consensus.Position;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ChainId;
 import org.alphadelta.store.AtomicFile;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.FileConsensusLog;
@@ -42,7 +47,7 @@ class SeatTest extends OnPostgres {
 
   private static final String TAKE = "UPDATE seat SET epoch = epoch + 1, token = 'other'";
 
-  @TempDir private Path directory;
+  @TempDir Path directory;
 
   private Machine machine(String name) {
     return new Machine(directory, name, server().port());
@@ -129,12 +134,10 @@ class SeatTest extends OnPostgres {
       CompletableFuture<Void> write =
           CompletableFuture.runAsync(
               () -> assertThatThrownBy(() -> sign(signer, 1)).hasMessageContaining("epoch"));
-      await()
-          .until(
-              () ->
-                  server()
-                      .sql("adn", "-c", "SELECT count(*) FROM pg_locks WHERE NOT granted")
-                      .equals("1"));
+      awaitWaiting();
+      // It waits without any lock, so a take-over that needs one cannot deadlock with it.
+      assertThatCode(() -> other.createStatement().execute("SELECT FROM file FOR UPDATE NOWAIT"))
+          .doesNotThrowAnyException();
       other.createStatement().execute("COMMIT");
       write.join();
     }
@@ -170,9 +173,9 @@ class SeatTest extends OnPostgres {
       seen(second, one);
       server().restore();
       SeatWatch.Remind call = (SeatWatch.Remind) until(first, SeatWatch.Remind.class);
-      one.beside(one.database().take(Machine.VALIDATOR, call.epoch())).remind();
+      one.beside(one.database().take(Machine.VALIDATOR, call.look())).remind();
       SeatWatch.Free free = (SeatWatch.Free) until(second, SeatWatch.Free.class);
-      HeldSeat seat = two.database().take(Machine.VALIDATOR, free.epoch());
+      HeldSeat seat = two.database().take(Machine.VALIDATOR, free.look());
       assertThat(two.signs(seat).load().orElseThrow().watermark()).isEqualTo(position(2));
     }
   }
@@ -257,6 +260,9 @@ class SeatTest extends OnPostgres {
         List.of(
             "UPDATE file SET version = 9",
             "DELETE FROM block",
+            "DELETE FROM decided",
+            "INSERT INTO decided VALUES ('', 1, '')",
+            "DELETE FROM flyway_schema_history",
             "INSERT INTO event_journal (persistence_id, sequence_number, writer, event_ser_id,"
                 + " event_ser_manifest, event_payload) VALUES ('node', 1, '', 1, '', '')",
             "TRUNCATE file CASCADE",
@@ -264,8 +270,9 @@ class SeatTest extends OnPostgres {
             "SET session_replication_role = replica",
             "UPDATE seat SET epoch = 0",
             "SET adn.seat = '" + machine.epoch() + ":'; UPDATE file SET version = 9",
-            "CREATE TEMP TABLE seat AS SELECT * FROM adn.seat; SET adn.seat = '1:x';"
-                + " UPDATE pg_temp.seat SET epoch = 1, token = 'x'; UPDATE file SET version = 9")) {
+            "CREATE TEMP TABLE seat AS SELECT * FROM adn.seat; GRANT ALL ON pg_temp.seat TO PUBLIC;"
+                + " SET adn.seat = '1:x'; UPDATE pg_temp.seat SET epoch = 1, token = 'x'; UPDATE"
+                + " file SET version = 9")) {
       try (Connection session = machine.watch();
           var statement = session.createStatement()) {
         assertThatThrownBy(() -> statement.execute(attempt))
@@ -335,6 +342,7 @@ class SeatTest extends OnPostgres {
     signer.change(record -> record.stoppedAfter(5));
     Machine two = machine("m2");
     assertThat(two.shares(two.take()).hasBlocks(SharedHome::storedHeight, true)).isTrue();
+    assertThat(two.home().chains()).doesNotExist();
   }
 
   @Test
@@ -343,7 +351,7 @@ class SeatTest extends OnPostgres {
     Path mine = machine.home().snapshots();
     try (HeldSeat seat = machine.take()) {
       RecordedJournal journal =
-          new RecordedJournal(SharedJournal.settings(machine.database(), seat.seat()));
+          new RecordedJournal(SharedJournal.settings(machine.database(), Optional.of(seat.seat())));
       journal.recoverAndRecord(mine, 0);
       journal.recoverAndRecord(machine("m2").home().snapshots(), 1);
       assertThat(journal.recoverAndRecord(mine, 2))
@@ -355,9 +363,180 @@ class SeatTest extends OnPostgres {
     restored.fill();
     try (HeldSeat seat = restored.take()) {
       assertThat(
-              new RecordedJournal(SharedJournal.settings(restored.database(), seat.seat()))
+              new RecordedJournal(
+                      SharedJournal.settings(restored.database(), Optional.of(seat.seat())))
                   .recoverAndRecord(mine, 0))
           .isZero();
     }
+  }
+
+  private static void awaitWaiting() {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                server()
+                    .sql("adn", "-c", "SELECT count(*) FROM pg_locks WHERE NOT granted")
+                    .equals("1"));
+  }
+
+  @Test
+  void whoTakesTheSeatSeesAWriteThatItHadToWaitFor() throws Exception {
+    Machine one = machine("m1");
+    HeldSeat seat = one.take();
+    one.signs(seat).create();
+    // Under another name its session is not ended, as one that is in the middle of its commit.
+    seat.run(
+        session ->
+            session
+                .createStatement()
+                .execute(BEGIN + "SET application_name = slow; UPDATE file SET position = 'late'"));
+    FutureTask<HeldSeat> taking = new FutureTask<>(machine("m2")::take);
+    Thread.startVirtualThread(taking);
+    awaitWaiting();
+    seat.run(session -> session.createStatement().execute("COMMIT"));
+    assertThat(new PostgresStore(taking.get()).entries().values())
+        .extracting(SharedStore.Entry::position)
+        .containsExactly(Optional.of("late"));
+  }
+
+  @Test
+  void aHolderThatStandsStillInsideAWriteKeepsNobodyWaiting() throws Exception {
+    Machine one = machine("m1");
+    HeldSeat seat = one.take();
+    one.signs(seat).create();
+    seat.run(
+        session -> session.createStatement().execute(BEGIN + "UPDATE file SET position = 'late'"));
+    assertThatCode(machine("m2")::take).doesNotThrowAnyException();
+    assertThatThrownBy(() -> seat.run(session -> session.createStatement().execute("COMMIT")))
+        .isInstanceOf(SeatLost.class);
+  }
+
+  @Test
+  void afterOneFailureNothingIsTriedInThatEpoch() throws Exception {
+    HeldSeat seat = machine("m1").take();
+    assertThatThrownBy(() -> seat.run(session -> session.createStatement().execute("SELECT 1 / 0")))
+        .isInstanceOf(SeatLost.class);
+    assertThatThrownBy(new PostgresStore(seat)::entries).isInstanceOf(SeatLost.class);
+  }
+
+  /** PostgreSQL reports it as a success; it is durable there, and on no standby. */
+  @Test
+  void aCommitThatWasCancelledReleasesNoSignatureAndIsKnownAfterwards() throws Exception {
+    Machine one = machine("m1");
+    FileSignState signer = one.signs(one.take());
+    signer.create();
+    AtomicLong confirmed = new AtomicLong();
+    Thread signing = Thread.ofPlatform().daemon().start(() -> signAll(signer, confirmed));
+    String waiting = " FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND usename = 'adn'";
+    long before;
+    try {
+      server().waitFor("lost");
+      await()
+          .atMost(PATIENCE)
+          .until(() -> server().sql("adn", "-c", "SELECT count(*)" + waiting).equals("1"));
+      before = confirmed.get();
+      server().sql("adn", "-c", "SELECT pg_cancel_backend(pid)" + waiting);
+      await().atMost(PATIENCE).until(() -> !signing.isAlive() || confirmed.get() > before);
+    } finally {
+      server().waitFor("");
+    }
+    Machine two = machine("m2");
+    Position known = two.signs(two.take()).load().orElseThrow().watermark();
+    signing.join();
+    assertThat(confirmed).hasValue(before);
+    assertThat(known).isEqualTo(position(before + 1));
+  }
+
+  @Test
+  void aHolderThatMerelyReconnectsToAPromotedStandbyWritesNothing() throws Exception {
+    Machine one = machine("m1");
+    HeldSeat seat = one.take();
+    one.signs(seat).create();
+    try (Postgres standby = server().standby(server().port())) {
+      // With something to write, the checkpoint after a promotion takes its time.
+      server().sql("adn", "-c", "CREATE TABLE adn.busy AS SELECT generate_series(1, 50000)");
+      await()
+          .atMost(PATIENCE)
+          .until(() -> !standby.sql("adn", "-c", "SELECT to_regclass('adn.busy')").isEmpty());
+      standby.promote();
+      try (Connection again =
+          new Machine(directory, "m1", standby.port())
+              .database()
+              .sessions()
+              .open(Optional.of(seat.seat()))) {
+        assertThatThrownBy(() -> again.createStatement().execute("UPDATE file SET version = 9"))
+            .hasMessageContaining("another timeline");
+      }
+    }
+  }
+
+  @Test
+  void aBlockStaysUntilEveryMachineStoresIt() throws Exception {
+    Machine one = machine("m1");
+    HeldSeat seat = one.take();
+    PostgresStore store = new PostgresStore(seat);
+    seat.run(
+        session ->
+            session
+                .createStatement()
+                .execute(
+                    "INSERT INTO decided SELECT '"
+                        + Machine.CHAIN.genesis().hex()
+                        + "', generate_series(1, 5), ''"));
+    try (Connection open = one.watch()) {
+      stores(open, "m2", Map.of());
+      stores(open, "m1", Map.of(Machine.CHAIN, 5L));
+      assertThat(store.hasBlocks(Machine.CHAIN, 0, 5)).isTrue();
+      stores(open, "m2", Map.of(Machine.CHAIN, 3L));
+      assertThat(store.hasBlocks(Machine.CHAIN, 3, 5)).isTrue();
+      assertThat(store.hasBlocks(Machine.CHAIN, 2, 5)).isFalse();
+    }
+    assertThat(one.database().overview().machines())
+        .extracting(Overview.Machine::lag)
+        .containsExactly(0L, 2L);
+  }
+
+  private static void stores(Connection open, String machine, Map<ChainId, Long> heights)
+      throws SQLException {
+    MachineSession session = new MachineSession(open, machine);
+    session.beat(
+        new MachineSession.Heartbeat(machine, Machine.VALIDATOR, Optional.empty(), heights, ""));
+    session.forgetStoredBlocks();
+  }
+
+  /** The holder may have signed there after an upgrade that the database has forgotten. */
+  @Test
+  void aChainOfWhichTheDatabaseNeverHeardIsForbiddenToo() throws Exception {
+    Machine one = machine("m1");
+    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
+    Machine two = machine("m2");
+    assertThat(two.signs(two.take()).load().orElseThrow().watermark().height()).isEqualTo(7);
+  }
+
+  @Test
+  void whatAMachineToldOrSawAtAnotherServerDoesNotCount() throws Exception {
+    Machine one = machine("m1");
+    one.take().doubt("restored");
+    try (Connection open = one.watch()) {
+      new MachineSession(open, "m1").tell(one.epoch(), List.of(), List.of());
+    }
+    assertThat(one.database().recollection().silent()).isEmpty();
+    Look before = one.look();
+    server().kill();
+    server().begin();
+    assertThatThrownBy(() -> one.database().take(Machine.VALIDATOR, before))
+        .hasMessageContaining("another server");
+    assertThat(one.database().recollection().silent()).containsExactly("m1");
+  }
+
+  @Test
+  void aLeaseHasOneOwnerUntilItEnds() throws Exception {
+    Database database = machine("m1").database();
+    assertThat(database.lease("split", "m1", PATIENCE)).isTrue();
+    assertThat(database.lease("split", "m2", PATIENCE)).isFalse();
+    assertThat(database.lease("split", "m2", Duration.ZERO)).isFalse();
+    assertThat(database.lease("split", "m1", Duration.ZERO)).isTrue();
+    assertThat(database.lease("split", "m2", PATIENCE)).isTrue();
   }
 }

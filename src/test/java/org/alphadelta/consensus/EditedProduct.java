@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
  * The product with edits in its sources, beside the real one and only in memory. Every class of
  * ours is loaded here once more, tests and tools too, so that they meet the edited classes.
  */
-final class EditedProduct extends ClassLoader {
+public final class EditedProduct extends ClassLoader {
   private static final String OURS = "org.alphadelta.";
 
   static {
@@ -46,7 +46,7 @@ final class EditedProduct extends ClassLoader {
    * @throws IllegalStateException when an edit does not fit its source, or what comes of it does
    *     not compile
    */
-  static EditedProduct of(List<SourceEdit> edits) {
+  public static EditedProduct of(List<SourceEdit> edits) {
     Map<Class<?>, String> sources = new LinkedHashMap<>();
     for (SourceEdit edit : edits) {
       String before = sources.computeIfAbsent(edit.in(), SourceEdit::source);

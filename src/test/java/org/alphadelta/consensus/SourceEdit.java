@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Other text in the place of what stands exactly once in the source of a class of the product.
  * Where lines break does not matter.
  */
-record SourceEdit(Class<?> in, String found, String instead) {
+public record SourceEdit(Class<?> in, String found, String instead) {
   private static final Path SOURCES = Path.of("src", "main", "java");
 
   /** The source as it is. */

@@ -23,6 +23,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,7 @@ class SigningCheckTest {
     SigningCheck.run(
         home,
         GenesisFiles.read(disk, home),
+        SharedBlocks.NONE,
         damage -> found.add(String.valueOf(damage.getMessage())));
     return found;
   }

@@ -1,16 +1,20 @@
 package org.alphadelta.testnet;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.cluster.ClusterSettings;
-import org.alphadelta.cluster.Schema;
-import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.app.Main;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.core.Digits;
 
 /**
  * A PostgreSQL of this machine's own programs, with the roles of {@code deploy/postgresql}. It
@@ -58,7 +62,8 @@ public final class Postgres implements AutoCloseable {
   /** The same at one more loopback address. */
   static Postgres start(String host) throws IOException {
     Postgres server = inNewFolder();
-    server.asOwner("initdb", "-D", server.data(), "-A", "trust", "-U", USER, "--no-sync");
+    server.asOwner(
+        "initdb", "-D", server.data(), "-A", "trust", "-U", USER, "--no-sync", "--wal-segsize=1");
     server.configure(LOOPBACK + "," + host);
     Path access = server.folder.resolve("data").resolve("pg_hba.conf");
     Files.writeString(
@@ -92,20 +97,27 @@ public final class Postgres implements AutoCloseable {
         unix_socket_directories = ''
         shared_buffers = 16MB
         max_connections = 60
-        wal_keep_size = 64MB
+        wal_keep_size = 16MB
         """
             .formatted(hosts, port),
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
   }
 
-  /** Begins with an empty schema. */
+  /** Begins with an empty schema, made as an operator does it. */
   public void renew() {
-    renew(Schema.MIGRATIONS);
+    dropSchema();
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
+    Shell shell = new Shell(out, out, Map.of(), Optional.empty(), new SecureRandom());
+    if (Main.run(shell, "cluster", "schema", "--database", LOOPBACK + ":" + port, "--no-tls")
+        != 0) {
+      throw new IllegalStateException(said.toString());
+    }
   }
 
-  /** Begins with the schema of the migrations at a location of Flyway's. */
-  public void renew(String migrations) {
+  /** Ends the sessions of nodes, and drops every table. */
+  public void dropSchema() {
     sql(
         "adn",
         "-c",
@@ -114,12 +126,6 @@ public final class Postgres implements AutoCloseable {
         "SET client_min_messages = error",
         "-c",
         "DROP SCHEMA IF EXISTS adn CASCADE");
-    Path none = folder.resolve("none");
-    Schema.migrate(
-        new ClusterSettings(
-            "", List.of(new ListenAddress(LOOPBACK, port)), "adn", "adn_owner", none, false, none),
-        "adn",
-        migrations);
   }
 
   /**
@@ -145,6 +151,23 @@ public final class Postgres implements AutoCloseable {
   public void save() {
     SystemCommand.run(List.of("rm", "-rf", folder.resolve("saved").toString()));
     backUp(port, folder.resolve("saved"));
+  }
+
+  /** Copies its disk as a crash leaves it, in the place of a backup. */
+  public void saveDisk() {
+    kill();
+    SystemCommand.run(List.of("cp", "-aT", data(), folder.resolve("saved").toString()));
+    begin();
+  }
+
+  /** From now on a commit waits for the standby of this name; for none when it is empty. */
+  public void waitFor(String standby) {
+    sql(
+        USER,
+        "-c",
+        "ALTER SYSTEM SET synchronous_standby_names = '" + standby + "'",
+        "-c",
+        "SELECT pg_reload_conf()");
   }
 
   /** Goes back to that backup. */
@@ -179,6 +202,16 @@ public final class Postgres implements AutoCloseable {
     arguments.addAll(List.of("-h", "127.0.0.1", "-p", String.valueOf(from), "-U", USER));
     arguments.addAll(List.of(more));
     asOwner("pg_basebackup", arguments.toArray(String[]::new));
+  }
+
+  /** How many running machines are in their Akka Cluster. */
+  public int joined() {
+    return Digits.toInt(
+        sql(
+            "adn",
+            "-c",
+            "SELECT count(*) FROM adn.machine WHERE joined AND seen_at > clock_timestamp() -"
+                + " interval '3 s'"));
   }
 
   public int port() {

@@ -67,6 +67,7 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
 
   private MachineAgent(ActorContext<Command> context, MachinePort machine, HolderRoute route) {
     super(context);
+    context.setLoggerName(MachineAgent.class);
     this.machine = machine;
     this.route = route;
     this.coordinator =

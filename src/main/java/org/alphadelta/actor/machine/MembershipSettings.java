@@ -13,6 +13,7 @@ import org.alphadelta.wire.ListenAddress;
  *
  * @param host where they reach it
  * @param port there; 0 takes any
+ * @param advertisedPort that they dial; 0: the same
  * @param machines how many the validator has
  * @param seeds are asked beside those that the database names
  * @param management of Akka Management's read-only HTTP
@@ -21,6 +22,7 @@ import org.alphadelta.wire.ListenAddress;
 public record MembershipSettings(
     String host,
     int port,
+    int advertisedPort,
     int machines,
     List<ListenAddress> seeds,
     Optional<ListenAddress> management,
@@ -48,7 +50,11 @@ public record MembershipSettings(
   Config akka() {
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("akka.remote.artery.canonical.hostname", written(host));
-    values.put("akka.remote.artery.canonical.port", port);
+    values.put("akka.remote.artery.canonical.port", advertisedPort == 0 ? port : advertisedPort);
+    if (port != 0) {
+      values.put("akka.remote.artery.bind.port", port);
+    }
+    values.put("akka.remote.artery.advanced.tcp.outbound-client-hostname", host);
     values.put(
         "akka.cluster.split-brain-resolver.active-strategy",
         needsLease() ? "lease-majority" : "keep-majority");

@@ -37,7 +37,9 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.AttestationSlot;
 import org.alphadelta.store.CachedGenesis;
+import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.GenesisCache;
+import org.alphadelta.store.HomeLayout;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GenesisMessage.Attestations;
@@ -292,6 +294,25 @@ class GenesisFetcherTest extends RestartedActorTest {
     live();
     assertThat(news(GenesisFetcher.NeedsPeers.class).why()).contains("damaged");
     assertThat(journal()).isEmpty();
+  }
+
+  @Test
+  void aMachineThatFollowsLeavesItsValidatorTheFirstGenesis() {
+    HomeLayout layout = new HomeLayout(home);
+    GenesisCache validators = new GenesisCache(new FileDisk(), layout, any -> Optional.empty());
+    GenesisCache followers =
+        new GenesisCache(new FileDisk(), layout.follower(), any -> Optional.empty());
+    CachedGenesis first = new CachedGenesis(RIGHT, List.of());
+    CachedGenesis later =
+        new CachedGenesis(
+            Pairs.pair(1, Actors.committee(7, 0), 1000, Optional.of(RIGHT.alpha().hash())),
+            List.of());
+    followers.write(first);
+    followers.write(later);
+    assertThat(validators.read()).isEqualTo(new GenesisCache.Valid(first));
+    assertThat(followers.read()).isEqualTo(new GenesisCache.Valid(later));
+    live();
+    assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
   }
 
   @Test

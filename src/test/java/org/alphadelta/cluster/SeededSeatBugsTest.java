@@ -1,0 +1,203 @@
+package org.alphadelta.cluster;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.alphadelta.actor.chain.MemberHeights;
+import org.alphadelta.consensus.EditedProduct;
+import org.alphadelta.consensus.SourceEdit;
+import org.alphadelta.store.FileDisk;
+import org.alphadelta.wire.ListenAddress;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Makes known mistakes of a shared seat one at a time, in the schema or in the sources, and expects
+ * a test that passes without them to fail.
+ */
+@Tag("slow")
+class SeededSeatBugsTest extends OnPostgres {
+  private static final String WAITS = "aTakeOverWaitsForAWriteThatHasBegun";
+  private static final String AROUND = "theRoleOfTheNodesCannotGetAroundTheSeat";
+  private static final String SEAT = "cluster.SeatTest#";
+  private static final String HEIGHTS = "actor.chain.MemberHeightsTest#";
+  private static final String SIMULATION =
+      "chaos.ClusterSimulationTest#noFaultOfMachinesOrDatabaseMakesAValidatorSignTwice";
+  private static final String HISTORY =
+      """
+      CREATE TABLE history AS SELECT epoch FROM seat;
+      CREATE FUNCTION append() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS
+        'BEGIN INSERT INTO history VALUES (new.epoch); RETURN NULL; END';
+      CREATE TRIGGER append AFTER UPDATE ON seat FOR EACH ROW EXECUTE FUNCTION append();
+      CREATE TABLE machine\
+      """;
+
+  @TempDir private Path directory;
+
+  static List<Arguments> inTheSchema() {
+    return List.of(
+        arguments("KEY SHARE", WAITS, Map.of("FOR SHARE", "FOR KEY SHARE")),
+        arguments("unlocked SELECT", WAITS, Map.of(" FOR SHARE", "")),
+        arguments(
+            "append-only seat",
+            WAITS,
+            Map.of(
+                "CREATE TABLE machine",
+                HISTORY,
+                "FROM seat FOR SHARE",
+                "FROM seat WHERE epoch = (SELECT epoch FROM history ORDER BY 1 DESC LIMIT 1 FOR"
+                    + " SHARE)")),
+        arguments(
+            "AFTER trigger",
+            "aWriteThatBeginsDuringATakeOverWaitsForItAndIsRefused",
+            Map.of("seat BEFORE", "seat AFTER")),
+        arguments(
+            "no token",
+            AROUND,
+            Map.of(
+                "IS DISTINCT FROM held.epoch || ':' || held.token",
+                "IS NULL OR current_setting('adn.seat') NOT LIKE held.epoch || ':%'")),
+        arguments(
+            "timeline from pg_control",
+            "aHolderThatMerelyReconnectsToAPromotedStandbyWritesNothing",
+            Map.of(
+                "pg_walfile_name(pg_current_wal_insert_lsn())",
+                "(pg_control_checkpoint()).redo_wal_file")),
+        arguments(
+            "no compare-and-set",
+            "aWholeFileThatMissedAWriteIsRefused",
+            Map.of(" AND version = seen", "")),
+        arguments(
+            "early deletion",
+            "aBlockStaysUntilEveryMachineStoresIt",
+            Map.of("min(coalesce", "max(coalesce")),
+        arguments(
+            "settings check skipped",
+            "aSessionThatDoesNotWaitForTheDiskWritesNothing",
+            Map.of("'remote_apply')", "'remote_apply', 'off')")),
+        arguments("journal unfenced", AROUND, Map.of(", 'event_journal', 'event_tag'", "")),
+        arguments("a temporary table for a seat", AROUND, Map.of("adn, pg_temp", "adn")),
+        arguments(
+            "positions may fall",
+            "aSignatureIsNeverForgotten",
+            Map.of("(new.position > old.position) IS NOT TRUE", "false")));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource
+  void inTheSchema(String mistake, String test, Map<String, String> edits) throws Exception {
+    Path from = Path.of("src", "main", "resources", Schema.MIGRATIONS);
+    for (String name : new FileDisk().list(from)) {
+      String sql = Files.readString(from.resolve(name));
+      for (Map.Entry<String, String> edit : edits.entrySet()) {
+        sql = sql.replace(edit.getKey(), edit.getValue());
+      }
+      Files.writeString(directory.resolve(name), sql);
+    }
+    server().dropSchema();
+    Path none = directory.resolve("none");
+    Schema.migrate(
+        new ClusterSettings(
+            "",
+            List.of(new ListenAddress("127.0.0.1", server().port())),
+            "adn",
+            "adn_owner",
+            none,
+            false,
+            none),
+        "adn",
+        "filesystem:" + directory);
+    new Machine(directory, "m0", server().port()).fill();
+    SeatTest story = new SeatTest();
+    story.directory = directory;
+    fails(story, test);
+  }
+
+  static List<Arguments> inTheSources() {
+    return List.of(
+        arguments(
+            "retry in the same epoch",
+            SEAT + "afterOneFailureNothingIsTriedInThatEpoch",
+            new SourceEdit(HeldSeat.class, "close(); lost.complete(reason); throw", "throw")),
+        arguments(
+            "read before the take-over's commit",
+            SEAT + "whoTakesTheSeatSeesAWriteThatItHadToWaitFor",
+            new SourceEdit(
+                Database.class,
+                "endSessions(connection, epoch);",
+                """
+                if (machine().equals("m2")) {
+                  Connection early = watch();
+                  early.createStatement().execute("SET idle_in_transaction_session_timeout = 0");
+                  early.createStatement().execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT FROM file");
+                  return new HeldSeat(early, raise(connection, epoch, validator.hex(), machine()));
+                }
+                """)),
+        arguments(
+            "a cancelled commit counts",
+            SEAT + "aCommitThatWasCancelledReleasesNoSignatureAndIsKnownAfterwards",
+            new SourceEdit(PostgresStore.class, "throw write.getWarnings();", "")),
+        arguments(
+            "M instead of M + 1",
+            HEIGHTS + "theHeightAboveTheirsCountsToo",
+            new SourceEdit(MemberHeights.class, "= working + 1;", "= working;")),
+        arguments(
+            "a third instead of two thirds",
+            HEIGHTS + "moreThanTwoThirdsHaveToAnswer",
+            new SourceEdit(
+                MemberHeights.class,
+                "Quorum.agreement(shown.size(), chain.committee.size())",
+                "3 * shown.size() > chain.committee.size()")),
+        arguments(
+            "a refused write is passed over",
+            SIMULATION,
+            new SourceEdit(
+                SharedDisk.class,
+                "throw new DiskFailure(\"write\", file, new IOException(lost.getMessage(), lost));",
+                "")),
+        arguments(
+            "a database that forgot is believed",
+            SIMULATION,
+            new SourceEdit(SeatWatch.class, "if (forgotten.isPresent())", "if (false)")));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource
+  void inTheSources(String mistake, String test, SourceEdit edit) throws Exception {
+    String[] name = test.split("#", 2);
+    Class<?> type = EditedProduct.of(List.of(edit)).loadClass("org.alphadelta." + name[0]);
+    Object story = open(type.getDeclaredConstructor()).newInstance();
+    if (!test.startsWith(SEAT)) {
+      fails(story, name[1]);
+      return;
+    }
+    open(type.getDeclaredField("directory")).set(story, directory);
+    open(type.getSuperclass().getDeclaredMethod("startServer")).invoke(story);
+    try {
+      open(type.getDeclaredMethod("empty")).invoke(story);
+      fails(story, name[1]);
+    } finally {
+      open(type.getSuperclass().getDeclaredMethod("stopServer")).invoke(story);
+    }
+  }
+
+  /** By an assertion, and not because the mistake breaks everything. */
+  private static void fails(Object story, String test) throws NoSuchMethodException {
+    Method method = open(story.getClass().getDeclaredMethod(test));
+    assertThatThrownBy(() -> method.invoke(story)).cause().isInstanceOf(AssertionError.class);
+  }
+
+  private static <T extends AccessibleObject> T open(T member) {
+    member.setAccessible(true);
+    return member;
+  }
+}
