@@ -53,7 +53,7 @@ class ClusterVerdictTest {
   void everyFaultComesOnceBeforeAnyComesAgain() {
     List<MachineFault> faults = List.of(MachineFault.KILL, MachineFault.PAUSE, MachineFault.CLOCK);
     List<MachineFault> order =
-        new ClusterPlan(7, 1, faults, Duration.ofSeconds(30), 300, Path.of("homes")).order();
+        new ClusterPlan(7, 1, faults, Duration.ofSeconds(30), 300, true, Path.of("homes")).order();
 
     assertThat(order).hasSize(7);
     assertThat(order.subList(0, 3)).containsExactlyInAnyOrderElementsOf(faults);

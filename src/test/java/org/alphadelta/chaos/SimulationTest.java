@@ -32,7 +32,8 @@ class SimulationTest {
   @Test
   void bothChainsSplitOnceAndNobodySignsPastHisMark() {
     Campaign.Result result =
-        new Campaign(new Campaign.Seeds(1, SEEDS), HEIGHTS, Engines.REAL, true, EventLog.NONE)
+        new Campaign(
+                new Campaign.Seeds(1, SEEDS, false), HEIGHTS, Engines.REAL, true, EventLog.NONE)
             .run();
     assertThat(result.bad()).isEmpty();
     assertThat(result.splits()).as("approved upgrades").isGreaterThan(SEEDS * 9 / 10);
@@ -40,7 +41,10 @@ class SimulationTest {
 
   @Test
   void stayersAreFromNoneToAThirdAndSometimesMostAndTheRestIsEnoughToApprove() {
-    List<SplitPlan> plans = LongStream.range(0, 600).mapToObj(SplitPlan::of).toList();
+    List<SplitPlan> plans =
+        LongStream.range(0, 600)
+            .mapToObj(seed -> SplitPlan.of(SimulationPlan.of(seed, 1)))
+            .toList();
     assertThat(plans)
         .allSatisfy(
             p -> {
@@ -58,7 +62,10 @@ class SimulationTest {
 
   @Test
   void theFaultyAreMostlyUnderAThirdOfThoseWhoLeaveAndSometimesNot() {
-    List<SplitPlan> plans = LongStream.range(0, 600).mapToObj(SplitPlan::of).toList();
+    List<SplitPlan> plans =
+        LongStream.range(0, 600)
+            .mapToObj(seed -> SplitPlan.of(SimulationPlan.of(seed, 1)))
+            .toList();
     assertThat(plans.stream().filter(p -> p.sound(p.leavers()))).hasSizeBetween(500, 590);
     assertThat(plans.stream().filter(p -> !p.faults().byzantine().isEmpty()))
         .hasSizeGreaterThan(400);
@@ -69,12 +76,13 @@ class SimulationTest {
   void anOldDiskInASplitStopsItsOperatorOrGoesOnButSignsNothingTwice() {
     long[] restoring =
         LongStream.rangeClosed(1, 400)
-            .filter(s -> SplitPlan.of(s).restored() >= 0)
+            .filter(s -> SplitPlan.of(SimulationPlan.of(s, 1)).restored() >= 0)
             .limit(10)
             .toArray();
     int restored = 0;
     for (long seed : restoring) {
-      Simulation.Outcome outcome = SplitSimulation.run(SplitPlan.of(seed), true, Engines.REAL);
+      Simulation.Outcome outcome =
+          SplitSimulation.run(SplitPlan.of(SimulationPlan.of(seed, 1)), true, Engines.REAL);
       assertThat(outcome.violations()).as("seed %d", seed).isEmpty();
       assertThat(outcome.undecided()).as("seed %d", seed).isEmpty();
       restored += outcome.restored();
@@ -104,7 +112,7 @@ class SimulationTest {
     TimeZone zone = TimeZone.getDefault();
     String here = new Campaign(7, 3, 5, Engines.REAL).run().traceHash();
     String split =
-        new Campaign(new Campaign.Seeds(7, 1), 5, Engines.REAL, true, EventLog.NONE)
+        new Campaign(new Campaign.Seeds(7, 1, false), 5, Engines.REAL, true, EventLog.NONE)
             .run()
             .traceHash();
     try {
@@ -112,7 +120,7 @@ class SimulationTest {
       TimeZone.setDefault(TimeZone.getTimeZone("Pacific/Apia"));
       assertThat(new Campaign(7, 3, 5, Engines.REAL).run().traceHash()).isEqualTo(here);
       assertThat(
-              new Campaign(new Campaign.Seeds(7, 1), 5, Engines.REAL, true, EventLog.NONE)
+              new Campaign(new Campaign.Seeds(7, 1, false), 5, Engines.REAL, true, EventLog.NONE)
                   .run()
                   .traceHash())
           .isEqualTo(split);

@@ -108,7 +108,7 @@ class SuccessorWatchTest {
 
   @Test
   void everyHonestMemberArrives() {
-    SplitPlan plan = SplitPlan.of(6);
+    SplitPlan plan = SplitPlan.of(SimulationPlan.of(6, 1));
     SplitWorlds worlds =
         new SplitWorlds(plan, new VerificationCache(true), Engines.REAL, EventLog.NONE);
     watch.end(worlds.nextAlpha, worlds.nextDelta, List.of(1, 3));

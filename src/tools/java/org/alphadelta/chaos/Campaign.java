@@ -27,22 +27,24 @@ final class Campaign {
       int splits,
       int restored,
       int stopped,
+      int takeovers,
       String traceHash,
       double seconds,
       List<Simulation.Outcome> bad) {}
 
-  /** So many seeds in a row. */
-  record Seeds(long first, int count) {}
+  /** So many seeds in a row; {@code clustered}: with operators of several machines. */
+  record Seeds(long first, int count, boolean clustered) {}
 
   private final long firstSeed;
   private final int seeds;
   private final int heights;
   private final Engines engines;
   private final boolean split;
+  private final boolean clustered;
   private final EventLog events;
 
   Campaign(long firstSeed, int seeds, int heights, Engines engines) {
-    this(new Seeds(firstSeed, seeds), heights, engines, false, EventLog.NONE);
+    this(new Seeds(firstSeed, seeds, false), heights, engines, false, EventLog.NONE);
   }
 
   /**
@@ -52,6 +54,7 @@ final class Campaign {
    */
   Campaign(Seeds seeds, int heights, Engines engines, boolean split, EventLog events) {
     this.split = split;
+    this.clustered = seeds.clustered();
     this.events = events;
     this.firstSeed = seeds.first();
     this.seeds = seeds.count();
@@ -85,8 +88,13 @@ final class Campaign {
 
   private Simulation.Outcome run(long seed, boolean remembering, EventLog log) {
     return split
-        ? SplitSimulation.run(SplitPlan.of(seed), remembering, engines, log)
-        : Simulation.run(SimulationPlan.of(seed, heights), remembering, engines, log);
+        ? SplitSimulation.run(
+            SplitPlan.of(SimulationPlan.of(seed, 1).onMachines(clustered)),
+            remembering,
+            engines,
+            log)
+        : Simulation.run(
+            SimulationPlan.of(seed, heights).onMachines(clustered), remembering, engines, log);
   }
 
   private static Simulation.Outcome outcome(Future<Simulation.Outcome> run) {
@@ -115,6 +123,7 @@ final class Campaign {
         outcomes.stream().mapToInt(Simulation.Outcome::splits).sum(),
         outcomes.stream().mapToInt(Simulation.Outcome::restored).sum(),
         outcomes.stream().mapToInt(Simulation.Outcome::stopped).sum(),
+        outcomes.stream().mapToInt(Simulation.Outcome::takeovers).sum(),
         all.hex(),
         seconds,
         outcomes.stream().filter(o -> !o.good()).toList());

@@ -26,7 +26,7 @@ final class ClusterFaultsCommand implements Callable<Integer> {
   @Option(
       names = "--rounds",
       description = "How many faults, one after another (default ${DEFAULT-VALUE}).",
-      defaultValue = "11")
+      defaultValue = "18")
   private int rounds;
 
   @Option(names = "--seed", description = "Chooses their order (default: any).")
@@ -50,6 +50,9 @@ final class ClusterFaultsCommand implements Callable<Integer> {
       description = "Pause before an empty block (default ${DEFAULT-VALUE}).",
       defaultValue = "300")
   private long blockInterval;
+
+  @Option(names = "--idle", description = "Send no transfers, so that blocks keep their interval.")
+  private boolean idle;
 
   @Mixin private final HomesOption homes = new HomesOption();
 
@@ -77,6 +80,7 @@ final class ClusterFaultsCommand implements Callable<Integer> {
             possible,
             Duration.ofSeconds(pauseSeconds),
             blockInterval,
+            !idle,
             homes.directory("adn-cluster"));
     say("homes and logs: " + plan.directory());
     ClusterVerdict verdict = new ClusterRun(plan, this::say).run();

@@ -12,6 +12,7 @@ import java.util.Random;
  *
  * @param faults of which each comes once before any comes again
  * @param pause how long a paused machine stands still
+ * @param transfers whether some are sent; each makes a block before the interval is over
  */
 record ClusterPlan(
     int rounds,
@@ -19,6 +20,7 @@ record ClusterPlan(
     List<MachineFault> faults,
     Duration pause,
     long blockIntervalMillis,
+    boolean transfers,
     Path directory) {
   ClusterPlan {
     faults = List.copyOf(faults);
@@ -47,6 +49,7 @@ record ClusterPlan(
         + " --pause-seconds "
         + pause.toSeconds()
         + " --block-interval-ms "
-        + blockIntervalMillis;
+        + blockIntervalMillis
+        + (transfers ? "" : " --idle");
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.Ed25519;
@@ -54,7 +55,9 @@ final class ClusterRun {
       network.archiveClasses();
       cluster.start();
       recorder.listenTo(cluster.nodes());
-      load.start();
+      if (plan.transfers()) {
+        load.start();
+      }
       complete(cluster, recorder);
       rounds(cluster, recorder, () -> signatures.newest(ChainKind.ALPHA, validator).height());
       resumed = findings.isEmpty() && resumes(cluster);
@@ -80,13 +83,9 @@ final class ClusterRun {
         findings.all());
   }
 
-  /** The newest height at which the validator was seen to sign. */
-  private interface Signed {
-    long height();
-  }
-
-  private void rounds(LiveCluster cluster, Recorder recorder, Signed signed) {
-    Nemesis nemesis = new Nemesis(cluster, findings, new Random(plan.seed()), plan.pause());
+  private void rounds(LiveCluster cluster, Recorder recorder, LongSupplier signed) {
+    Nemesis nemesis = new Nemesis(cluster, findings, new Random(plan.seed()), plan.pause(), signed);
+    nemesis.awaitJoined();
     for (MachineFault fault : plan.order()) {
       if (!findings.isEmpty()) {
         return;
@@ -94,8 +93,8 @@ final class ClusterRun {
       LiveMachine holder = cluster.holder().orElseThrow();
       long begin = System.nanoTime();
       Nemesis.Strike strike = nemesis.strike(fault, holder);
-      long before = signed.height();
-      findings.await("vote of the validator after " + fault, () -> signed.height() > before);
+      long before = signed.getAsLong();
+      findings.await("vote of the validator after " + fault, () -> signed.getAsLong() > before);
       long millis = millisSince(strike.since());
       Optional<LiveMachine> next = cluster.holder();
       boolean taken = next.filter(machine -> !machine.equals(holder)).isPresent();
@@ -121,6 +120,7 @@ final class ClusterRun {
               + millisSince(begin)
               + " ms");
     }
+    nemesis.awaitJoined();
   }
 
   private static long millisSince(long nanos) {

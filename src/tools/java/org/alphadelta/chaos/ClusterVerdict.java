@@ -42,10 +42,16 @@ record ClusterVerdict(
     json.put("rounds", faults.size());
     json.put("kills", count(MachineFault.KILL));
     json.put("pauses", count(MachineFault.PAUSE));
-    json.put("partitions", count(MachineFault.DATABASE_CUT) + count(MachineFault.PEERS_CUT));
+    json.put(
+        "partitions",
+        count(MachineFault.DATABASE_CUT)
+            + count(MachineFault.PEERS_CUT)
+            + count(MachineFault.MACHINES_CUT));
     json.put("database_restarts", count(MachineFault.DATABASE_RESTART));
-    json.put("database_restores", count(MachineFault.DATABASE_RESTORE));
-    json.put("failovers", count(MachineFault.FAILOVER));
+    json.put(
+        "database_restores",
+        count(MachineFault.DATABASE_RESTORE) + count(MachineFault.DISK_SNAPSHOT));
+    json.put("failovers", count(MachineFault.FAILOVER) + count(MachineFault.HOLDER_AND_PRIMARY));
     json.put("double_signatures", doubleSignatures);
     json.put("lost_blocks", lostBlocks);
     json.put("takeovers", takeovers.size());

@@ -89,7 +89,7 @@ final class FaultSchedule {
       first.network.heal();
       first.clocks.calm(0);
       worlds.all().forEach(World::relink);
-      operators.honest().forEach(n -> n.home().calm());
+      operators.honest().forEach(HonestNode::calm);
     } else if (first.random.nextInt(STRIKE_LOOKS) == 0) {
       if (first.random.nextInt(3) == 0) {
         first.network.repartition();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.alphadelta.consensus.Effect;
 import org.alphadelta.consensus.Engine;
 import org.alphadelta.consensus.EngineInput;
@@ -35,6 +36,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   private Optional<HonestVoter> ended = Optional.empty();
   private HonestSync sync;
   private boolean left;
+  private boolean mayLackBlocks;
 
   HonestChain(
       World world,
@@ -121,7 +123,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
 
   void boot() throws IOException {
     home.place();
-    List<StoredBlock> blocks = home.blocks();
+    List<StoredBlock> blocks = caughtUp(home.blocks());
     sync = fresh();
     sync.restore(blocks);
     FileSignState signState = home.signState();
@@ -144,6 +146,46 @@ final class HonestChain implements SimPeer, HonestSync.Process {
         .block(own.newest(ledger().store(), height()))
         .ifPresent(b -> starting.seeOwn(b.certificate()));
     agree();
+  }
+
+  /** With what the machine that signed before has left. */
+  private List<StoredBlock> caughtUp(List<StoredBlock> blocks) {
+    while (true) {
+      Optional<StoredBlock> next =
+          home.shared()
+              .block(world.chain, blocks.size() + 1L)
+              .filter(block -> isAnchored(block, HonestChain::height))
+              .map(StoredBlock::of);
+      if (next.isEmpty()) {
+        break;
+      }
+      home.append(next.get());
+      blocks.add(next.get());
+    }
+    if (mayLackBlocks && blocks.size() < world.observer.height(index)) {
+      world.observer.onRestored(index, blocks.size());
+    }
+    return blocks;
+  }
+
+  /** Whether the Alpha that a block rests on, if any, is as high as its anchor. */
+  boolean isAnchored(CertifiedBlock block, ToLongFunction<HonestChain> height) {
+    return alpha.isEmpty()
+        || block.block().header().anchor().orElseThrow().height()
+            <= height.applyAsLong(alpha.get());
+  }
+
+  /** The database has forgotten blocks that only one machine stores. */
+  void mayLackBlocks() {
+    mayLackBlocks = true;
+  }
+
+  ChainHome home() {
+    return home;
+  }
+
+  Optional<HonestVoter> voter() {
+    return voter;
   }
 
   /** The process has ended. */
@@ -186,6 +228,9 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     if (runs()) {
       retryWaiting();
       sync.ask();
+      if (runs() && world.plan.clustered()) {
+        sync.repeatHeight();
+      }
     }
   }
 
@@ -243,8 +288,8 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   private void store(LedgerStep.Applied applied) {
-    StoredBlock block =
-        new StoredBlock(applied.block().block().canonical(), applied.block().certificate());
+    StoredBlock block = StoredBlock.of(applied.block());
+    home.shared().share(world.chain, applied.block());
     home.append(block);
     world.note(index, () -> "stores block " + block.brief());
     world.trace.add(

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.store.DiskFailure;
 
 /**
@@ -20,6 +21,7 @@ final class HonestNode {
   private final Listener simulation;
   private final int index;
   private final NodeHome home;
+  private final Optional<SimCluster> cluster;
   private final List<HonestChain> chains = new ArrayList<>();
   private int incarnation;
   private boolean running;
@@ -32,6 +34,8 @@ final class HonestNode {
     this.simulation = simulation;
     this.index = index;
     this.home = new NodeHome(world);
+    this.cluster =
+        world.plan.clustered() ? Optional.of(new SimCluster(world, this)) : Optional.empty();
     add(world, Optional.empty(), node -> true);
   }
 
@@ -42,7 +46,7 @@ final class HonestNode {
    * @param due when this operator runs it; checked at every start and after every step
    */
   HonestChain add(World of, Optional<HonestChain> alpha, Predicate<HonestNode> due) {
-    ChainHome place = new ChainHome(home, of, index);
+    ChainHome place = new ChainHome(this, of);
     HonestChain chain = new HonestChain(of, this, place, alpha, due);
     chains.add(chain);
     of.peers.add(chain);
@@ -54,7 +58,25 @@ final class HonestNode {
   }
 
   NodeHome home() {
-    return home;
+    return cluster.map(SimCluster::home).orElse(home);
+  }
+
+  /** Its machines, if it has several. */
+  Optional<SimCluster> cluster() {
+    return cluster;
+  }
+
+  List<HonestChain> chains() {
+    return chains;
+  }
+
+  int takeovers() {
+    return cluster.map(SimCluster::takeovers).orElse(0);
+  }
+
+  /** No scheduled fault occurs any more. */
+  void calm() {
+    cluster.ifPresentOrElse(SimCluster::calm, home::calm);
   }
 
   /** This node's chain of a world; every node has one of the first world. */
@@ -75,8 +97,13 @@ final class HonestNode {
     return running;
   }
 
-  /** Starts the process, with the chains that are due. */
+  /** Starts its machines. */
   void boot() {
+    cluster.ifPresentOrElse(SimCluster::start, this::run);
+  }
+
+  /** Starts the validator, with the chains that are due. */
+  void run() {
     incarnation++;
     running = true;
     guarded(
@@ -117,9 +144,12 @@ final class HonestNode {
 
   /**
    * Ends the process and restarts it on an old copy of the disk. The node may refuse to continue.
+   * Of several machines the holder is lost instead, and the database goes back.
    */
   void restore() {
-    if (running && !world.network.storming() && home.restore()) {
+    if (running && cluster.isPresent()) {
+      cluster.get().loseHolderAndPrimary();
+    } else if (running && !world.network.storming() && home.restore()) {
       world.trace.add(world.time.now(), 4, index, height(), SimValue.GENESIS);
       world.note(index, () -> "is restarted on an old copy of its disk");
       end();
@@ -141,7 +171,7 @@ final class HonestNode {
   /** Schedules a disk fault; a restored node gets no other. */
   void strikeSoon() {
     if (!restored) {
-      home.strikeSoon();
+      cluster.ifPresentOrElse(SimCluster::strike, home::strikeSoon);
     }
   }
 
@@ -155,12 +185,12 @@ final class HonestNode {
       body.run();
     } catch (FaultyDisk.Crash crash) {
       die(crash.isPowerLoss() || world.random.nextBoolean());
-    } catch (IOException | DiskFailure failure) {
+    } catch (IOException | DiskFailure | SeatLost failure) {
       stop("a read or write failed: " + failure.getMessage());
     }
   }
 
-  private void end() {
+  void end() {
     running = false;
     chains.forEach(HonestChain::end);
   }
@@ -170,6 +200,10 @@ final class HonestNode {
     world.trace.add(world.time.now(), 3, index, powerLoss ? 1 : 0, SimValue.GENESIS);
     world.note(index, () -> powerLoss ? "loses power" : "is killed");
     end();
+    if (cluster.isPresent()) {
+      cluster.get().crashed(powerLoss);
+      return;
+    }
     home.crash(powerLoss);
     restartAfter(1 + world.random.nextInt(RESTART_MILLIS));
   }
@@ -198,7 +232,11 @@ final class HonestNode {
       world.trace.add(world.time.now(), 5, index, height(), SimValue.GENESIS);
       return;
     }
-    if (!home.mayHaveFailed()) {
+    if (cluster.filter(machines -> !machines.holds()).isPresent()) {
+      end();
+      return;
+    }
+    if (!home().mayHaveFailed()) {
       world.observer.violation("node " + index + " stopped: " + reason);
     }
     die(false);

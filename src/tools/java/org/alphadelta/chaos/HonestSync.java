@@ -17,6 +17,8 @@ final class HonestSync {
   /** How long a connection stays closed after the peer misbehaved. */
   private static final int CLOSED_MILLIS = 5_000;
 
+  private static final int REPEAT_MILLIS = 1_000;
+
   /** The process that hosts it. */
   interface Process {
     boolean runs();
@@ -34,6 +36,7 @@ final class HonestSync {
   private final int index;
   private final Process process;
   private final SimLedger ledger;
+  private long announcedMillis;
   private final BlockSync<Integer> sync;
 
   HonestSync(World world, int index, Optional<Supplier<SimLedger>> alpha, Process process) {
@@ -140,6 +143,18 @@ final class HonestSync {
   void advance(LedgerStep.Applied step) {
     ledger.advance(step);
     sync.advanced(head(), world.time.now());
+    announce();
+  }
+
+  /** As a node does: after a take-over a late answer may have made a peer forget this height. */
+  void repeatHeight() {
+    if (world.time.now() - announcedMillis >= REPEAT_MILLIS) {
+      announce();
+    }
+  }
+
+  private void announce() {
+    announcedMillis = world.time.now();
     world.broadcast(index, status());
   }
 }

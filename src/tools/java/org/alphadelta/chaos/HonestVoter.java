@@ -1,7 +1,9 @@
 package org.alphadelta.chaos;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.consensus.CommitCertificate;
 import org.alphadelta.consensus.Effect;
 import org.alphadelta.consensus.Engine;
@@ -21,6 +23,7 @@ final class HonestVoter {
   private final HonestChain chain;
   private final HonestSync sync;
   private final Engine engine;
+  private final Set<Timeout> armed = new LinkedHashSet<>();
 
   HonestVoter(HonestNode node, HonestChain chain, HonestSync sync, Engine engine) {
     this.world = chain.world();
@@ -79,7 +82,10 @@ final class HonestVoter {
       case Effect.Send e ->
           world.send(index, Digits.toInt(e.to().name().substring(1)), e.message());
       case Effect.SendToMembers e -> world.sendToMembers(index, e.members(), e.message());
-      case Effect.Schedule e -> node.later(e.millis(), () -> elapse(e.timeout()));
+      case Effect.Schedule e -> {
+        armed.add(e.timeout());
+        node.later(e.millis(), () -> elapse(e.timeout()));
+      }
       case Effect.BuildBlock e -> node.later(world.random.nextInt(20), () -> build(e));
       case Effect.ValidateBlock e ->
           node.later(
@@ -106,6 +112,7 @@ final class HonestVoter {
   }
 
   private void elapse(Timeout timeout) {
+    armed.remove(timeout);
     boolean current =
         round(timeout.height()) == timeout.round() && view().filter(v -> !v.decided()).isPresent();
     if (current && chain.runs()) {
@@ -146,6 +153,15 @@ final class HonestVoter {
       }
       case BlockExecutor.Verdict.Later later ->
           world.note(node.index(), () -> "cannot validate " + value.brief() + " yet");
+    }
+  }
+
+  /** Its process has stood still: its timers elapse, and what it then says goes out. */
+  void wakeUp() {
+    for (Timeout timeout : armed) {
+      engine.handle(new EngineInput.Elapse(timeout)).stream()
+          .filter(Effect.Broadcast.class::isInstance)
+          .forEach(this::perform);
     }
   }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.store.HomeLayout;
+import org.alphadelta.testnet.Ports;
 import org.alphadelta.testnet.Postgres;
 import org.alphadelta.testnet.SystemCommand;
 
@@ -67,8 +68,15 @@ final class LiveCluster implements AutoCloseable {
       set(member, "adn.cluster.database.servers", "[\"127.0.0.1:" + toDatabase.port() + "\"]");
       set(member, "adn.cluster.database.tls", "false");
       set(member, "adn.disk.warn-below-mib", "64");
+      Relay fromMachines = listen(member);
       if (member.equals(first)) {
         adn("cluster", "migrate", "--home", first.home());
+      } else {
+        Path key = Path.of("keys", "cluster.key");
+        Files.copy(
+            first.home().resolve(key),
+            member.home().resolve(key),
+            StandardCopyOption.COPY_ATTRIBUTES);
       }
       VictimHome.copy(member.home(), spare(member));
       machines.add(
@@ -76,11 +84,23 @@ final class LiveCluster implements AutoCloseable {
               member,
               toDatabase,
               toPeers,
+              fromMachines,
               SettableClock.at(network.directory().resolve(name + ".clock")),
               SystemCommand.isRoot()
                   ? Optional.of(SmallDisk.under(member.home()))
                   : Optional.empty()));
     }
+  }
+
+  /** Each machine has an address of its own, by which a relay knows who speaks. */
+  private Relay listen(LiveMember member) {
+    String host = "127.0.1." + (machines.size() + 1);
+    int port = Ports.free(1, 7 * member.p2pPort()).getFirst();
+    Relay relay = Relay.to(host, port);
+    set(member, "adn.cluster.host", host);
+    set(member, "adn.cluster.port", String.valueOf(port));
+    set(member, "adn.cluster.advertised-port", String.valueOf(relay.port()));
+    return relay;
   }
 
   /** The home of another machine of the same validator. */
@@ -122,7 +142,7 @@ final class LiveCluster implements AutoCloseable {
     }
   }
 
-  private static void adn(Object... arguments) {
+  static void adn(Object... arguments) {
     OperatorCommands.json(Stream.of(arguments).map(String::valueOf).toList());
   }
 
@@ -152,6 +172,10 @@ final class LiveCluster implements AutoCloseable {
   Optional<LiveMachine> holder() {
     String name = database.sql("adn", "-c", "SELECT holder FROM adn.seat");
     return machines.stream().filter(machine -> machine.name().equals(name)).findFirst();
+  }
+
+  List<LiveMachine> machines() {
+    return List.copyOf(machines);
   }
 
   Postgres database() {

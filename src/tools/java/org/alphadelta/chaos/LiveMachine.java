@@ -6,12 +6,14 @@ import java.util.Optional;
 
 /**
  * One machine of a clustered validator: its node, and everything around it that may fail. Whatever
- * it says to the database and to the other validators goes through these relays.
+ * it says to the database and to the other validators, and whatever the other machines say to it,
+ * goes through these relays.
  */
 record LiveMachine(
     LiveMember member,
     Relay toDatabase,
     List<Relay> toPeers,
+    Relay fromMachines,
     Optional<SettableClock> clock,
     Optional<SmallDisk> disk) {
   LiveMachine {
@@ -29,6 +31,7 @@ record LiveMachine(
   /** Of a machine that has ended. */
   void close() {
     toDatabase.close();
+    fromMachines.close();
     toPeers.forEach(Relay::close);
     disk.ifPresent(SmallDisk::close);
   }

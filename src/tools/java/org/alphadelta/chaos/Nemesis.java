@@ -5,7 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.testnet.Ports;
 import org.alphadelta.testnet.Postgres;
@@ -22,15 +25,20 @@ final class Nemesis {
   /** What was sent before a fault has arrived. */
   private static final Duration UNDER_WAY = Duration.ofMillis(200);
 
-  /** After that a machine without peers has signed whatever it could. */
-  private static final Duration LAST_WORDS = Duration.ofSeconds(1);
-
   private final LiveCluster cluster;
   private final ClusterFindings findings;
   private final Random random;
   private final Duration pause;
+  private final LongSupplier signed;
 
-  Nemesis(LiveCluster cluster, ClusterFindings findings, Random random, Duration pause) {
+  /** {@code signed}: the newest Alpha height at which the validator was seen to sign. */
+  Nemesis(
+      LiveCluster cluster,
+      ClusterFindings findings,
+      Random random,
+      Duration pause,
+      LongSupplier signed) {
+    this.signed = signed;
     this.cluster = cluster;
     this.findings = findings;
     this.random = random;
@@ -52,16 +60,23 @@ final class Nemesis {
           case KILL -> kill(holder);
           case PAUSE -> pause(holder);
           case DATABASE_CUT -> cut(List.of(holder.toDatabase()));
-          case PEERS_CUT -> cut(holder.toPeers());
+          case PEERS_CUT -> cutPeers(holder);
           case DATABASE_RESTART -> restart();
-          case DATABASE_RESTORE -> restore();
-          case FAILOVER -> failOver();
+          case MACHINES_CUT -> cutMachines(holder);
+          case DATABASE_RESTORE -> restore(Postgres::save);
+          case DISK_SNAPSHOT -> restore(Postgres::saveDisk);
+          case FAILOVER -> failOver(List.of());
+          case HOLDER_AND_PRIMARY -> failOver(List.of(holder));
+          case STANDBY_LOST -> loseStandby();
+          case TWO_PRIMARIES -> promoteBeside(holder);
+          case MOVE -> move(holder);
+          case RESTART -> stop(holder);
           case POOLER -> pool(holder);
           case CLOCK -> setClock(holder);
           case FULL_DISK -> fillDisk(holder);
           case SECOND_START -> startAgain(holder);
         };
-    sleep(fault == MachineFault.PEERS_CUT ? LAST_WORDS : UNDER_WAY);
+    sleep(UNDER_WAY);
     return strike;
   }
 
@@ -94,31 +109,121 @@ final class Nemesis {
     return now(() -> ways.forEach(Relay::heal));
   }
 
+  /** The database has no reason to take the seat from it: the coordinator has to. */
+  private Strike cutPeers(LiveMachine holder) {
+    Strike strike = cut(holder.toPeers());
+    awaitGone(holder);
+    return strike;
+  }
+
+  private void awaitGone(LiveMachine holder) {
+    findings.await(
+        "end of the seat of " + holder.name(), () -> !cluster.holder().equals(Optional.of(holder)));
+  }
+
   private Strike restart() {
     cluster.database().kill();
     cluster.database().begin();
     return now(() -> {});
   }
 
-  private Strike restore() {
-    cluster.database().save();
+  private Strike restore(Consumer<Postgres> save) {
+    save.accept(cluster.database());
+    long saved = cluster.height();
+    findings.await("signature after the copy", () -> signed.getAsLong() > saved + 1);
     awaitBlocks(BLOCKS_FORGOTTEN);
     cluster.database().restore();
     return now(() -> {});
   }
 
-  private Strike failOver() {
+  private Strike failOver(List<LiveMachine> lost) {
     try (Relay way = Relay.to(cluster.database().port())) {
       Postgres standby = cluster.database().standby(way.port());
       way.cut();
       awaitBlocks(BLOCKS_FORGOTTEN);
+      lost.forEach(machine -> cluster.network().kill(machine.member()));
       cluster.database().kill();
       standby.promote();
       cluster.useInstead(standby);
-      return now(() -> {});
+      return now(() -> lost.forEach(cluster::start));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The resolver puts the holder out of the cluster; it signs on, and is taken in again. */
+  private Strike cutMachines(LiveMachine holder) {
+    awaitJoined();
+    cluster
+        .machines()
+        .forEach(machine -> machine.fromMachines().cutFrom(holder.fromMachines().host()));
+    holder.fromMachines().cut();
+    findings.await(
+        "machine outside of the cluster",
+        () -> cluster.database().joined() < cluster.machines().size());
+    return now(
+        () -> {
+          cluster.machines().forEach(machine -> machine.fromMachines().heal());
+          awaitJoined();
+        });
+  }
+
+  void awaitJoined() {
+    findings.await(
+        "cluster of all machines", () -> cluster.database().joined() == cluster.machines().size());
+  }
+
+  private Strike loseStandby() {
+    cluster.database().waitFor("lost");
+    awaitSilence("without the standby");
+    cluster.database().waitFor("");
+    return now(() -> {});
+  }
+
+  private Strike promoteBeside(LiveMachine holder) {
+    awaitJoined();
+    LiveMachine misled = other(holder);
+    try (Postgres second = cluster.database().standby(cluster.database().port())) {
+      second.promote();
+      misled.toDatabase().redirect(second.port());
+      for (LiveMachine machine : cluster.machines()) {
+        findings.await(
+            "word of two primaries from " + machine.name(),
+            () -> machine.member().status().toString().contains("two database servers"));
+      }
+      awaitSilence("with two primaries");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    misled.toDatabase().redirect(cluster.database().port());
+    return now(() -> {});
+  }
+
+  private void awaitSilence(String when) {
+    findings.await(
+        "end of signatures " + when,
+        () -> cluster.height() > signed.getAsLong() + BLOCKS_FORGOTTEN);
+  }
+
+  private Strike move(LiveMachine holder) {
+    LiveCluster.adn(
+        "cluster", "seat", "move", other(holder).name(), "--home", holder.member().home());
+    return now(() -> {});
+  }
+
+  private Strike stop(LiveMachine holder) {
+    signal("TERM", holder);
+    awaitGone(holder);
+    return now(
+        () -> {
+          cluster.network().stop(List.of(holder.member()));
+          cluster.start(holder);
+        });
+  }
+
+  private LiveMachine other(LiveMachine one) {
+    List<LiveMachine> all = cluster.machines();
+    return all.get((all.indexOf(one) + 1) % all.size());
   }
 
   private Strike pool(LiveMachine holder) {
@@ -169,6 +274,8 @@ final class Nemesis {
         LiveMember.of(name, home, ports.getFirst(), ports.getLast(), first.address());
     LiveCluster.set(again, "adn.p2p.port", String.valueOf(again.p2pPort()));
     LiveCluster.set(again, "adn.rest.port", String.valueOf(again.restPort()));
+    LiveCluster.set(again, "adn.cluster.port", "0");
+    LiveCluster.set(again, "adn.cluster.advertised-port", "0");
     cluster.network().start(again);
     return now(() -> awaitEnd(again, ExitCodes.USAGE));
   }

@@ -7,6 +7,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * The only way from one machine to one port of this host. Cut, it carries nothing, not even the end
@@ -19,7 +20,7 @@ final class Relay implements AutoCloseable {
   private final ServerSocket listener;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private int target;
-  private boolean cut;
+  private Predicate<InetAddress> cut = from -> false;
 
   private Relay(ServerSocket listener, int target) {
     this.listener = listener;
@@ -27,9 +28,13 @@ final class Relay implements AutoCloseable {
   }
 
   static Relay to(int target) {
+    return to(InetAddress.getLoopbackAddress().getHostAddress(), target);
+  }
+
+  /** At a loopback address of its own. */
+  static Relay to(String host, int target) {
     try {
-      Relay relay =
-          new Relay(new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress()), target);
+      Relay relay = new Relay(new ServerSocket(0, BACKLOG, InetAddress.getByName(host)), target);
       daemon(relay::accept);
       return relay;
     } catch (IOException e) {
@@ -42,11 +47,16 @@ final class Relay implements AutoCloseable {
   }
 
   synchronized void cut() {
-    cut = true;
+    cut = from -> true;
+  }
+
+  /** Cuts the connections that come from one address. */
+  synchronized void cutFrom(String host) {
+    cut = from -> from.getHostAddress().equals(host);
   }
 
   synchronized void heal() {
-    cut = false;
+    cut = from -> false;
     notifyAll();
   }
 
@@ -73,38 +83,38 @@ final class Relay implements AutoCloseable {
     open.add(near);
     try {
       near.setTcpNoDelay(true);
-      Socket far = new Socket(InetAddress.getLoopbackAddress(), awaitWhole());
+      Socket far = new Socket(listener.getInetAddress(), awaitWhole(near));
       far.setTcpNoDelay(true);
       open.add(far);
-      daemon(() -> carry(near, far));
-      carry(far, near);
+      daemon(() -> carry(near, far, near));
+      carry(far, near, near);
     } catch (IOException refused) {
       end(near);
     }
   }
 
-  private void carry(Socket from, Socket to) {
+  private void carry(Socket from, Socket to, Socket near) {
     byte[] chunk = new byte[CHUNK];
     try {
       while (true) {
         int count = from.getInputStream().read(chunk);
-        awaitWhole();
+        awaitWhole(near);
         if (count < 0) {
           break;
         }
         to.getOutputStream().write(chunk, 0, count);
       }
     } catch (IOException ended) {
-      awaitWhole();
+      awaitWhole(near);
     }
     end(from);
     end(to);
   }
 
   /** Waits until this way is whole; returns where it leads. */
-  private synchronized int awaitWhole() {
+  private synchronized int awaitWhole(Socket near) {
     try {
-      while (cut) {
+      while (cut.test(near.getInetAddress())) {
         wait();
       }
     } catch (InterruptedException e) {
@@ -139,5 +149,9 @@ final class Relay implements AutoCloseable {
     }
     open.forEach(Relay::close);
     heal();
+  }
+
+  String host() {
+    return listener.getInetAddress().getHostAddress();
   }
 }

@@ -55,6 +55,13 @@ final class SimulateCommand implements Callable<Integer> {
   private boolean split;
 
   @Option(
+      names = "--cluster",
+      description =
+          "Every honest operator has two or three machines over one database that fails and"
+              + " forgets.")
+  private boolean cluster;
+
+  @Option(
       names = "--log",
       paramLabel = "FILE",
       description =
@@ -89,7 +96,7 @@ final class SimulateCommand implements Callable<Integer> {
   private int run(EventLog events) {
     Campaign campaign =
         new Campaign(
-            new Campaign.Seeds(seed.orElse(firstSeed), seed.isPresent() ? 1 : seeds),
+            new Campaign.Seeds(seed.orElse(firstSeed), seed.isPresent() ? 1 : seeds, cluster),
             heights,
             Engines.REAL,
             split,
@@ -112,6 +119,7 @@ final class SimulateCommand implements Callable<Integer> {
             "repeat: ./adn chaos simulate --seed "
                 + bad.seed()
                 + (split ? " --split" : " --heights " + heights)
+                + (cluster ? " --cluster" : "")
                 + "; --log FILE writes its events");
   }
 
@@ -120,7 +128,7 @@ final class SimulateCommand implements Callable<Integer> {
         Locale.ROOT,
         "{\"seeds\":%d,\"heights\":%d,\"violations\":%d,\"undecided\":%d,\"double_signatures\":%d,"
             + "\"trace_hash\":\"%s\",\"seconds\":%.1f,\"decided_heights\":%d,\"events\":%d,\"without_memo\":%d,\"splits\":%d,\"old_disks\":%d,"
-            + "\"old_disks_refused\":%d}",
+            + "\"old_disks_refused\":%d,\"takeovers\":%d}",
         r.seeds(),
         split ? r.mostHeights() : heights,
         r.violations(),
@@ -133,7 +141,8 @@ final class SimulateCommand implements Callable<Integer> {
         r.withoutCache(),
         r.splits(),
         r.restored(),
-        r.stopped());
+        r.stopped(),
+        r.takeovers());
   }
 
   private String text(Campaign.Result r) {
@@ -141,7 +150,7 @@ final class SimulateCommand implements Callable<Integer> {
         Locale.ROOT,
         "%d seeds, %d heights, %d events in %.1f s: %d violations, %d undecided, %d double"
             + " signatures%ntrace hash %s (%d seeds also without the cache), %d upgrades, %d old"
-            + " disks of which %d ended a node",
+            + " disks of which %d ended a node, %d take-overs",
         r.seeds(),
         r.heights(),
         r.events(),
@@ -153,6 +162,7 @@ final class SimulateCommand implements Callable<Integer> {
         r.withoutCache(),
         r.splits(),
         r.restored(),
-        r.stopped());
+        r.stopped(),
+        r.takeovers());
   }
 }

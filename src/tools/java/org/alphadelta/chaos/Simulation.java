@@ -47,6 +47,7 @@ final class Simulation implements Listener {
       int splits,
       int restored,
       int stopped,
+      int takeovers,
       String traceHash) {
     Outcome violating(String what) {
       List<String> more = new ArrayList<>(violations);
@@ -62,6 +63,7 @@ final class Simulation implements Listener {
           splits,
           restored,
           stopped,
+          takeovers,
           traceHash);
     }
 
@@ -170,6 +172,7 @@ final class Simulation implements Listener {
         0,
         (int) honest.stream().filter(HonestNode::wasRestored).count(),
         (int) honest.stream().filter(HonestNode::gone).count(),
+        honest.stream().mapToInt(HonestNode::takeovers).sum(),
         world.trace.hex());
   }
 
@@ -246,7 +249,7 @@ final class Simulation implements Listener {
     world.network.heal();
     world.clocks.calm(world.plan.spared());
     world.relink();
-    honest.forEach(n -> n.home().calm());
+    honest.forEach(HonestNode::calm);
     recoveryHeight = Math.min(world.plan.heights(), highest() + 1);
     recoveryRound = honest.stream().mapToInt(n -> n.round(recoveryHeight)).max().orElse(0);
     recovering = true;

@@ -20,7 +20,8 @@ record SimulationPlan(
     boolean partitions,
     int crashPercent,
     int diskErrorPercent,
-    boolean restores) {
+    boolean restores,
+    boolean clustered) {
   private static final int[] SIZES = {4, 5, 6, 7, 10, 13};
 
   /** One in this many seeds has one, two or three validators, none of them Byzantine. */
@@ -78,16 +79,26 @@ record SimulationPlan(
         random.nextInt(3) > 0,
         random.nextInt(41),
         random.nextInt(4) == 0 ? 10 : 0,
-        restores);
+        restores,
+        false);
   }
 
   private static SimulationPlan dark(long seed, int heights) {
     return new SimulationPlan(
-        seed, heights, SIZES[0], List.of(Misdeed.LONE_POLKA), 0, 0, 0, false, 10, 0, false);
+        seed, heights, SIZES[0], List.of(Misdeed.LONE_POLKA), 0, 0, 0, false, 10, 0, false, false);
   }
 
   /** The same plan with at most this many Byzantine validators. */
   SimulationPlan lying(int most) {
+    return changed(most, clustered);
+  }
+
+  /** The same plan, in which every honest operator has several machines or has one. */
+  SimulationPlan onMachines(boolean several) {
+    return changed(byzantine.size(), several);
+  }
+
+  private SimulationPlan changed(int most, boolean several) {
     return new SimulationPlan(
         seed,
         heights,
@@ -99,7 +110,8 @@ record SimulationPlan(
         partitions,
         crashPercent,
         diskErrorPercent,
-        restores);
+        restores,
+        several);
   }
 
   private static int size(long seed) {

@@ -39,8 +39,8 @@ record SplitPlan(
   static final int HEIGHTS_AFTER = 3;
   private static final int LEEWAY = 4;
 
-  static SplitPlan of(long seed) {
-    SimulationPlan drawn = SimulationPlan.of(seed, 1);
+  static SplitPlan of(SimulationPlan drawn) {
+    long seed = drawn.seed();
     Random random = new Random(seed * 0x9E3779B97F4A7C15L + 11);
     int validators = drawn.validators();
     boolean mostStay = validators > 3 && random.nextInt(8) == 0;

@@ -93,6 +93,7 @@ final class SplitSimulation implements Listener {
         watch.approved() ? 1 : 0,
         (int) operators.honest().stream().filter(HonestNode::wasRestored).count(),
         (int) operators.honest().stream().filter(HonestNode::gone).count(),
+        operators.honest().stream().mapToInt(HonestNode::takeovers).sum(),
         first.trace.hex());
   }
 

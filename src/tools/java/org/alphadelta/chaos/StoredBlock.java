@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.alphadelta.consensus.CommitCertificate;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.DiskFile;
 
@@ -16,6 +17,10 @@ import org.alphadelta.store.DiskFile;
  */
 record StoredBlock(Bytes body, CommitCertificate certificate) {
   private static final int HEADER = 3 * Integer.BYTES;
+
+  static StoredBlock of(CertifiedBlock block) {
+    return new StoredBlock(block.block().canonical(), block.certificate());
+  }
 
   /** Height and the first digits of its hash. */
   String brief() {
