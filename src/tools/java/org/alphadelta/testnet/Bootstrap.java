@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,8 +30,15 @@ final class Bootstrap {
   private static final List<String> STAYING = List.of("--set", "adn.genesis.follow=chain");
 
   private final RunContext run;
+  private final String host;
 
   Bootstrap(RunContext run) {
+    this(run, "127.0.0.1");
+  }
+
+  /** {@code host}: the loopback address at which nodes listen for peers. */
+  Bootstrap(RunContext run, String host) {
+    this.host = host;
     this.run = run;
   }
 
@@ -102,7 +110,7 @@ final class Bootstrap {
               first.network(),
               validator.label(),
               validator.vote(),
-              port(p2p, validator),
+              new InetSocketAddress(host, port(p2p, validator)),
               port(rest, validator),
               known.stream().filter(v -> !v.equals(validator)).map(v -> port(p2p, v)).toList(),
               joins && validator.second().isEmpty() ? STAYING : List.of()));
@@ -116,21 +124,22 @@ final class Bootstrap {
       NetworkId network,
       String name,
       Optional<Ballot> vote,
-      int p2p,
+      InetSocketAddress p2p,
       int rest,
       List<Integer> peers,
       List<String> more) {
     Path home = run.directory().home(name);
     List<String> arguments =
         new ArrayList<>(List.of("init", "--home", home.toString(), "--network", network.label()));
-    arguments.addAll(List.of("--p2p-host", "127.0.0.1", "--p2p-port", String.valueOf(p2p)));
+    arguments.addAll(
+        List.of("--p2p-host", p2p.getHostString(), "--p2p-port", String.valueOf(p2p.getPort())));
     arguments.addAll(List.of("--rest-port", String.valueOf(rest), "--admin-port", "0"));
-    peers.forEach(port -> arguments.addAll(List.of("--peer", "127.0.0.1:" + port)));
+    peers.forEach(port -> arguments.addAll(List.of("--peer", p2p.getHostString() + ":" + port)));
     run.plan().scenario().settings().forEach(one -> arguments.addAll(List.of("--set", one)));
     arguments.addAll(more);
     JsonNode made = run.runner().demand(STEP, arguments.toArray(String[]::new));
     String address = made.path("validator").path("address").asText("");
-    return Participant.of(name, network, vote, home, p2p, rest, address);
+    return Participant.of(name, network, vote, home, p2p.getPort(), rest, address);
   }
 
   private BootstrappedNetwork.Pair genesis(
@@ -180,14 +189,14 @@ final class Bootstrap {
   }
 
   /** Records ports and addresses for {@code adn testnet join}. */
-  private static void remember(RunDirectory directory, BootstrappedNetwork network)
-      throws IOException {
+  private void remember(RunDirectory directory, BootstrappedNetwork network) throws IOException {
     ObjectNode json = new JsonMapper().createObjectNode();
     network
         .participants()
         .forEach(
             (validator, p) ->
                 json.putObject(p.name())
+                    .put("p2p_host", host)
                     .put("p2p_port", p.p2pPort())
                     .put("rest_port", p.restPort())
                     .put("address", p.address())

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +95,13 @@ final class JoinCommand extends AdnCommand {
             generation.network(),
             name,
             Optional.empty(),
-            ports.get(0),
+            new InetSocketAddress(
+                new JsonMapper()
+                    .readTree(directory.network().toFile())
+                    .path(contact.name())
+                    .path("p2p_host")
+                    .asText(),
+                ports.get(0)),
             ports.get(1),
             List.of(contact.p2pPort()),
             List.of("--observer"));

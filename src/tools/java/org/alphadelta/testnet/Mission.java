@@ -18,6 +18,7 @@ import org.alphadelta.cli.CommandFailure;
 final class Mission {
   private final RunContext run;
   private Optional<BootstrappedNetwork> network = Optional.empty();
+  private Optional<ClusterStep> cluster = Optional.empty();
   private List<Participant> started = List.of();
   private Map<String, Path> decided = Map.of();
 
@@ -61,20 +62,37 @@ final class Mission {
   }
 
   private void steps() throws IOException {
-    BootstrappedNetwork made = new Bootstrap(run).run();
+    BootstrappedNetwork made =
+        run.plan().scenario().cluster() ? bootstrapCluster() : new Bootstrap(run).run();
     network = Optional.of(made);
     started = made.founders();
     new AgreementStep(run, made).run();
+    Optional<Participant> signing = cluster.map(ClusterStep::start);
     if (run.plan().includes(ScenarioStep.TRANSFER)) {
       new TransferStep(run, made).run();
     }
     if (!run.plan().includes(ScenarioStep.VOTES)) {
       return;
     }
-    VoteStep.Voted voted = new VoteStep(run, made).run();
+    VoteStep.Voted voted = new VoteStep(run, made).run(signing);
+    cluster.ifPresent(step -> step.preflight(voted));
     if (run.plan().includes(ScenarioStep.SPLIT)) {
+      cluster.ifPresent(step -> step.upgrade(voted));
       activation(made, voted);
+      cluster.ifPresent(ClusterStep::noEvidence);
     }
+  }
+
+  /** The database outlives the nodes, because their journal is read from it. */
+  private BootstrappedNetwork bootstrapCluster() throws IOException {
+    Hosts hosts = Hosts.create(run, ClusterSetup.MACHINES);
+    Postgres database = Postgres.start(hosts.address(0));
+    if (run.plan().keep()) {
+      run.processes().start("postgresql", database.keeper(), run.directory().log("postgresql"));
+    }
+    BootstrappedNetwork made = new Bootstrap(run, hosts.address(0)).run();
+    cluster = Optional.of(new ClusterStep(new ClusterSetup(run, hosts, database), made));
+    return made;
   }
 
   /** What follows the votes, from the activation height on. */

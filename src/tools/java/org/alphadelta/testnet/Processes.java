@@ -133,6 +133,11 @@ final class Processes implements AutoCloseable {
     }
   }
 
+  /** Ends one process without a word; returns when it is gone. */
+  void kill(String name) {
+    take(name).ifPresent(process -> process.destroyForcibly().onExit().join());
+  }
+
   /** Ends one process; true when it ended on request. */
   boolean stop(String name) {
     Optional<Process> process = take(name);

@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
       "  adn testnet run --stay 2",
       "  adn testnet run --validators 11 --stay 4 --one-short",
       "  adn testnet run --late",
+      "  adn testnet run --cluster",
       "  adn testnet run --seed 7 -o json",
       ""
     })

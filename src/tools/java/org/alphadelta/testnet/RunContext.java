@@ -62,7 +62,8 @@ record RunContext(
     start(participant, command, Script.quoted(command));
   }
 
-  private void start(Participant participant, List<String> command, String typed) {
+  /** The same, shown as a person would type it. */
+  void start(Participant participant, List<String> command, String typed) {
     Path log = directory.log(participant.name());
     runner.shell(typed + " >>" + Script.quoted(log.toString()) + " 2>&1 &");
     processes.start(participant.name(), command, log);

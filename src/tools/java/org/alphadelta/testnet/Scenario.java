@@ -61,6 +61,13 @@ final class Scenario {
   private boolean late;
 
   @Option(
+      names = "--cluster",
+      description =
+          "The first validator runs on three machines with a PostgreSQL; the one that signs is"
+              + " killed after the votes, and the next one during the swap.")
+  private boolean cluster;
+
+  @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
       description = "A setting of every node, as 'adn init' takes it; may be repeated.")
@@ -69,6 +76,11 @@ final class Scenario {
   /** What every home is configured with. */
   List<String> settings() {
     return settings;
+  }
+
+  /** Whether the first validator has several machines. */
+  boolean cluster() {
+    return cluster;
   }
 
   /** Whether some nodes miss the upgrade and come back. */
@@ -113,7 +125,7 @@ final class Scenario {
 
   /** Contradictions, one line each. */
   List<String> impossible() {
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(cluster ? noCluster() : List.of());
     if (from == NetworkId.MAINNET) {
       lines.add("--from: found " + from + ", which has no successor, expected testnet or devnet");
     } else if (!Progression.allows(from, 0, to, target().number())) {
@@ -154,5 +166,18 @@ final class Scenario {
               + " or more start the new chains");
     }
     return lines;
+  }
+
+  private List<String> noCluster() {
+    if (late || oneShort || endsInMainnet()) {
+      return List.of(
+          "--cluster: found it with --late, --one-short or --to mainnet, expected an upgrade that"
+              + " ends in a swap");
+    }
+    return Postgres.programs().isPresent()
+        ? List.of()
+        : List.of(
+            "--cluster: found no PostgreSQL in /usr/lib/postgresql, expected Debian's package"
+                + " postgresql");
   }
 }

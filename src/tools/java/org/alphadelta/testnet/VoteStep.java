@@ -35,9 +35,20 @@ final class VoteStep {
     this.watch = run.watch(founders);
   }
 
-  Voted run() {
+  /** {@code signing}: the machine that signs for the proposer, if that is another one. */
+  Voted run(Optional<Participant> signing) {
     Voted voted = propose();
     fetched(voted);
+    signing.ifPresent(
+        machine ->
+            watch.untilTrue(
+                STEP,
+                "both parameter files at " + machine,
+                round ->
+                    machine
+                        .events("governor")
+                        .filter(e -> VoteAssertions.pinned(e, network.second().params()))
+                        .isPresent()));
     vote(voted);
     counted(voted);
     return voted;

@@ -1,0 +1,85 @@
+package org.alphadelta.testnet;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.cli.NodeHttpClient;
+
+/** Brings the first validator onto three machines with an operator's commands. */
+record ClusterSetup(RunContext run, Hosts hosts, Postgres database) {
+  static final String STEP = "cluster";
+  static final int MACHINES = 3;
+
+  /** Returns the machines, each on the host of its index; the first has the validator's home. */
+  List<Participant> machines(BootstrappedNetwork network) throws IOException {
+    Participant first = network.of(network.validators().proposer());
+    run.begin(STEP, first + " gets " + MACHINES + " machines (" + hosts + ") and a PostgreSQL");
+    List<Participant> machines = new ArrayList<>();
+    for (int host = 0; host < MACHINES; host++) {
+      Participant machine = host == 0 ? first : home(first, host, network.founders());
+      run.runner()
+          .demand(
+              STEP,
+              "cluster",
+              "init",
+              "--home",
+              machine.home().toString(),
+              "--machine",
+              machine.name(),
+              "--database",
+              hosts.address(0) + ":" + database.port(),
+              "--no-tls",
+              "--listen",
+              hosts.address(host) + ":" + Ports.free(1, 7 * first.p2pPort()).getFirst());
+      machines.add(machine);
+    }
+    return machines;
+  }
+
+  /** With the first machine's ports, at another address. It gets the genesis from its peers. */
+  private Participant home(Participant first, int host, List<Participant> peers)
+      throws IOException {
+    String name = first.name() + (char) ('a' + host);
+    Path keys = first.home().resolve("keys");
+    String address = hosts.address(host);
+    List<String> more =
+        new ArrayList<>(
+            List.of(
+                "--passphrase-file",
+                keys.resolve("passphrase").toString(),
+                "--set",
+                "adn.rest.host=" + address));
+    peers.forEach(peer -> more.addAll(List.of("--peer", hosts.address(0) + ":" + peer.p2pPort())));
+    Participant made =
+        Bootstrap.home(
+            run,
+            first.network(),
+            name,
+            first.vote(),
+            new InetSocketAddress(address, first.p2pPort()),
+            first.restPort(),
+            List.of(),
+            more);
+    Bootstrap.pin(run, made, run.directory().pins(0));
+    run.command(
+        STEP,
+        List.of(
+            "cp",
+            "-p",
+            keys.resolve("validator.key").toString(),
+            keys.resolve("cluster.key").toString(),
+            made.home().resolve("keys").toString()));
+    return new Participant(
+        name,
+        first.network(),
+        first.vote(),
+        made.home(),
+        first.p2pPort(),
+        first.restPort(),
+        first.address(),
+        NodeHttpClient.at(URI.create("http://" + address + ":" + first.restPort())));
+  }
+}
