@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
       FloorBench.class,
       UpgradeBench.class,
       JournalBench.class,
+      SeatBench.class,
       StateBench.class,
       GenesisBench.class,
       MicroBench.class

@@ -1,0 +1,129 @@
+package org.alphadelta.bench;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.cluster.ClusterSettings;
+import org.alphadelta.cluster.Database;
+import org.alphadelta.cluster.HeldSeat;
+import org.alphadelta.cluster.PostgresStore;
+import org.alphadelta.cluster.SharedHome;
+import org.alphadelta.consensus.Position;
+import org.alphadelta.consensus.SignRecord;
+import org.alphadelta.consensus.SigningStep;
+import org.alphadelta.core.ChainId;
+import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.FileSignState;
+import org.alphadelta.store.HomeLayout;
+import org.alphadelta.testnet.Postgres;
+import org.alphadelta.wire.ListenAddress;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code adn bench seat}: what it costs a validator of several machines to record a signature, in
+ * turn with a bare {@code UPDATE} of the same database.
+ */
+@Command(
+    name = "seat",
+    description =
+        "Measures a clustered signer's write beside a bare UPDATE, on a PostgreSQL of its own.",
+    mixinStandardHelpOptions = true)
+final class SeatBench extends Benchmark {
+  private static final PublicKey VALIDATOR = PublicKey.ofHex("ab".repeat(32));
+  private static final ChainId CHAIN =
+      new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Hash.of(new byte[Hash.LENGTH]));
+
+  @Option(
+      names = "--writes",
+      description = "Of each kind, after as many to warm up (default: ${DEFAULT-VALUE}).")
+  private int writes = 5_000;
+
+  @Override
+  Optional<String> mistake() {
+    return Postgres.programs().isEmpty()
+        ? Optional.of("PostgreSQL: found none, expected Debian's package postgresql")
+        : outside("--writes", List.of(writes), 1, 1_000_000);
+  }
+
+  @Override
+  ObjectNode measure() throws IOException {
+    try (Postgres server = Postgres.start();
+        TemporaryFolder folder = TemporaryFolder.create()) {
+      server.sql(
+          "adn",
+          "-c",
+          "UPDATE adn.seat SET epoch = 1, validator = '"
+              + VALIDATOR.hex()
+              + "'; CREATE TABLE bare AS SELECT 0 AS version; GRANT ALL ON bare TO adn");
+      ListenAddress address = new ListenAddress("127.0.0.1", server.port());
+      Path none = folder.path().resolve("none");
+      Database database =
+          new Database(
+              new ClusterSettings("m1", List.of(address), "adn", "adn", none, false, none));
+      try (HeldSeat seat = database.take(VALIDATOR, database.look(new HomeLayout(folder.path())));
+          Connection bare =
+              DriverManager.getConnection("jdbc:postgresql://" + address + "/adn?user=adn");
+          PreparedStatement update =
+              bare.prepareStatement("UPDATE bare SET version = version + 1")) {
+        HomeLayout home = new HomeLayout(folder.path());
+        return inTurn(
+            update,
+            new FileSignState(
+                new SharedHome(new FileDisk(), home, new PostgresStore(seat)).disk(),
+                home,
+                CHAIN,
+                VALIDATOR),
+            new FileSignState(new FileDisk(), home.follower(), CHAIN, VALIDATOR));
+      }
+    } catch (SQLException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private ObjectNode inTurn(PreparedStatement bare, FileSignState shared, FileSignState alone)
+      throws IOException, SQLException {
+    shared.create();
+    alone.create();
+    long[][] nanos = new long[3][writes];
+    for (int i = 0; i < 2 * writes; i++) {
+      SignRecord next =
+          SignRecord.fresh(CHAIN, VALIDATOR).raisedTo(new Position(i + 1L, 0, SigningStep.PREVOTE));
+      long begin = System.nanoTime();
+      bare.executeUpdate();
+      long updated = System.nanoTime();
+      shared.store(next);
+      long signed = System.nanoTime();
+      alone.store(next);
+      nanos[2][i % writes] = System.nanoTime() - signed;
+      nanos[1][i % writes] = signed - updated;
+      nanos[0][i % writes] = updated - begin;
+    }
+    shared.close();
+    alone.close();
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("bare_update_us", median(nanos[0]))
+        .put("signer_write_us", median(nanos[1]))
+        .put("of_that_own_file_us", median(nanos[2]))
+        .put("of_bare", Math.round(100.0 * median(nanos[1]) / median(nanos[0])) / 100.0);
+  }
+
+  private static long median(long[] nanos) {
+    Arrays.sort(nanos);
+    return TimeUnit.NANOSECONDS.toMicros(nanos[nanos.length / 2]);
+  }
+}
