@@ -84,7 +84,10 @@ final class SeatCandidate {
       try {
         switch (machines.await()) {
           case SeatWatch.Free free -> {
-            return caughtUp(database.take(validator, free.look()), free.reason());
+            // Without a genesis it would wait for the attestation that only a holder can make.
+            if (disk.exists(home.current())) {
+              return caughtUp(database.take(validator, free.look()), free.reason());
+            }
           }
           case SeatWatch.Remind remind -> {
             try (HeldSeat seat = database.take(validator, remind.look())) {

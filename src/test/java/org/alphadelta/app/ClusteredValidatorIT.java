@@ -39,6 +39,8 @@ class ClusteredValidatorIT extends OnPostgres {
     join(sole.home(), 0);
     Path home = another(sole);
     join(home, 1);
+    leavesTheSeatWithoutAGenesis(home);
+    SoleValidator.command("genesis", "import", sole.pair().toString(), "--home", home.toString());
     try (sole;
         Adn.RunningNode first = holding(sole);
         Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
@@ -88,13 +90,20 @@ class ClusteredValidatorIT extends OnPostgres {
     SoleValidator.command("journal", "verify", "--home", home.toString());
   }
 
+  private void leavesTheSeatWithoutAGenesis(Path home) {
+    String epoch = sql("SELECT epoch FROM adn.seat");
+    try (Adn.RunningNode early = Adn.RunningNode.start(home, directory.resolve("early.log"))) {
+      until(() -> early.isAlive() && sql("SELECT port <> 0 FROM adn.machine").equals("t"));
+    }
+    assertThat(sql("SELECT epoch FROM adn.seat")).isEqualTo(epoch);
+  }
+
   private static boolean reachesTheGovernor(SoleValidator follower) {
     return follower.vote("00".repeat(32), "no").body().toString().contains("unknown-proposal");
   }
 
   private Adn.RunningNode holding(SoleValidator sole) {
-    // Blocks stay in the database for the machines that it knows.
-    sql("INSERT INTO adn.machine (name, seen_at) VALUES ('m1', now())");
+
     Adn.RunningNode node = Adn.RunningNode.start(sole.home(), directory.resolve("m0.log"));
     until(() -> height(sole, node) > 0);
     return node;
@@ -111,7 +120,7 @@ class ClusteredValidatorIT extends OnPostgres {
           home.resolve("keys").resolve(key),
           StandardCopyOption.REPLACE_EXISTING);
     }
-    SoleValidator.pinAndImport(sole.genesis(0), home);
+    SoleValidator.pin(sole.genesis(0), home);
     return home;
   }
 
