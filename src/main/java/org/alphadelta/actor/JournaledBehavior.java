@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.alphadelta.core.Canonical;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 
 /**
@@ -53,6 +54,11 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
             .thenRun(
                 after -> {
                   linked.forEach(next -> journaling.causes().add(next.record()));
+                  JournalRecord first = linked.getFirst().record();
+                  if (first.sequence() == 1) {
+                    // The anchor names a journal by a first link, also when more came with it.
+                    journaling.anchor().accept(new LinkChain(first.stream(), 1, first.link()));
+                  }
                   durable(after);
                   then.accept(after.state());
                 });

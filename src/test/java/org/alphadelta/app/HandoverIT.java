@@ -33,6 +33,10 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.inspect.JournalRepair;
 import org.alphadelta.inspect.StartCheck;
 import org.alphadelta.inspect.Takeover;
+import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.store.AnchorFile;
 import org.alphadelta.store.ChainDirectory;
 import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.Disk;
@@ -109,16 +113,24 @@ class HandoverIT {
     assertThat(start(upgrades, home).exitCode()).isEqualTo(OTHER_BUILD);
 
     SoleValidator asked = SoleValidator.of(home);
+    List<LinkChain> last = anchor(home).newest();
     try (Adn.RunningNode node = run(mainnet, home, "mainnet")) {
       asked.until(node, "/network/delta/height/latest", a -> a.body().path("height").asInt() > 0);
       JsonNode hash = asked.get(node, "/network/genesis/hash?chain=alpha").body();
       assertThat(hash.path("genesis_hash").asText())
           .isEqualTo(info.path("target").path("alpha").asText());
+      JsonNode first =
+          asked.get(node, "/v1/journal/streams/node/events?from=1&limit=1").body().at("/events/0");
+      assertThat(last).isNotEmpty();
+      assertThat(first.path("payload").asText())
+          .isEqualTo(new NodeEvent.JournalBegan(last).canonical().hex());
       node.kill();
     }
     try (Adn.RunningNode again = run(mainnet, home, "mainnet-again")) {
       asked.until(again, "/mainnet/alpha/height/latest", a -> a.status() == 200);
     }
+    assertThat(anchor(home).journal()).as("the name of the new journal").isPresent();
+    assertThat(anchor(home).before()).isEmpty();
     Adn.Outcome verified =
         Adn.run(Optional.of(mainnet), "journal", "verify", "--home", home.toString());
     assertThat(verified.exitCode()).as(verified.out() + verified.err()).isZero();
@@ -223,6 +235,12 @@ class HandoverIT {
     GenesisPairId pair = Takeover.handedOver(disk, layout).orElseThrow();
     StartCheck.run(new FileDisk(), layout);
     new Takeover(disk, layout, Ed25519.verifier()).run(pins(home), pair, validator);
+  }
+
+  private static JournalAnchor anchor(Path home) {
+    return JournalAnchor.CODEC
+        .decode(AnchorFile.read(new HomeLayout(home)).orElseThrow())
+        .orThrow();
   }
 
   private static Pins pins(Path home) {
