@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.ChildFailures;
@@ -57,6 +58,9 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   /** Fetch this parameter file; {@link Stored} answers when it is here. */
   public record Fetch(Cid cid, ActorRef<Stored> replyTo) implements Command {}
+
+  /** The parameter files that the journal names, with their sizes: lost ones are fetched again. */
+  public record Keep(Map<Cid, Long> pinned) implements Command {}
 
   /** A parameter file from the operator. */
   public record Pin(Bytes content, ActorRef<CommandResult> replyTo) implements Command {}
@@ -190,6 +194,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         offer();
       }
       case Fetch fetch -> ask(parameters.fetch(fetch.cid(), fetch.replyTo()));
+      case Keep keep -> parameters.keep(keep.pinned());
       case FetchState(StateFetcher.Command wanted) -> fetcher.tell(wanted);
       case AccountsFetched(boolean usable) -> ask(usable ? parameters.requests() : List.of());
       case FollowCertificates follow -> {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Bytes;
@@ -35,6 +36,7 @@ final class ParameterFetches {
   private static final int MAX_ASKERS = 8;
 
   private final ParameterStore files;
+  private final KeptParameters kept;
   private final StateFiles state;
   private final ActorRef<StateFetcher.Command> fetcher;
   private final ActorRef<StateFetcher.Fetched> self;
@@ -52,6 +54,7 @@ final class ParameterFetches {
       ActorRef<StateFetcher.Fetched> self) {
     this.files = new ParameterStore(environment.disk(), environment.home());
     this.state = new StateFiles(environment.disk(), environment.home().state());
+    this.kept = new KeptParameters(environment.disk(), environment.home());
     this.fetcher = fetcher;
     this.self = self;
   }
@@ -78,7 +81,16 @@ final class ParameterFetches {
   /** Time has passed; returns the requests to repeat. */
   List<GenesisMessage.ParametersRequest> tick() {
     ticks++;
-    return requests();
+    return Stream.concat(
+            requests().stream(),
+            kept.nextLost().stream().map(GenesisMessage.ParametersRequest::new))
+        .distinct()
+        .toList();
+  }
+
+  /** Files that were here before the process began, with their sizes. */
+  void keep(Map<Cid, Long> pinned) {
+    pinned.forEach(kept::keep);
   }
 
   /** A request for each missing file. */
@@ -91,12 +103,15 @@ final class ParameterFetches {
 
   /** Stores a file that was asked for; false when it is not what its content id names. */
   boolean take(GenesisMessage.ParametersResponse answer) {
-    if (!wanted.containsKey(answer.cid()) || answer.content().isEmpty()) {
+    if (answer.content().isEmpty()
+        || !(wanted.containsKey(answer.cid()) || kept.isLost(answer.cid()))) {
       return true; // it came too late, or the peer does not have it
     }
     boolean right = answer.cid().names(answer.content());
-    if (right) {
+    if (right && wanted.containsKey(answer.cid())) {
       store(answer.content());
+    } else if (right) {
+      kept.keep(files.write(answer.content()), answer.content().length());
     }
     return right;
   }
@@ -123,6 +138,7 @@ final class ParameterFetches {
     if (!(files.read(cid) instanceof ParameterStore.Found(Bytes content))) {
       return false;
     }
+    kept.keep(cid, content.length());
     Optional<StateFetcher.Fetch> missing =
         GenesisParameters.CODEC.decode(content).toOptional().flatMap(this::missing);
     missing.ifPresent(fetcher::tell);

@@ -139,6 +139,35 @@ class GenesisStoreTest {
   }
 
   @Test
+  void aFileThatTheJournalNamesIsFetchedAgainWheneverItIsGoneOrCut() throws IOException {
+    Path file = environment.home().parameters(CID);
+    Caller peer = peer("having");
+    genesisStore.tell(new GenesisStore.Keep(Map.of(CID, (long) FILE.length())));
+    givesItBack(peer, file);
+    Files.writeString(file, "{}");
+    givesItBack(peer, file);
+    life.time.timePasses(TICK);
+    peer.hearsNothing();
+  }
+
+  @Test
+  void aFileThatWasStoredIsFetchedAgainThoughNobodyNeedsIt() throws IOException {
+    TestProbe<CommandResult> operator = life.probe();
+    genesisStore.tell(new GenesisStore.Pin(FILE, operator.getRef()));
+    operator.receiveMessage(Life.PATIENCE);
+    Files.delete(environment.home().parameters(CID));
+    givesItBack(peer("having"), environment.home().parameters(CID));
+  }
+
+  private void givesItBack(Caller peer, Path file) {
+    life.time.timePasses(TICK);
+    assertThat(peer.hears(ParametersRequest.class).cid()).isEqualTo(CID);
+    peer.says(new ParametersResponse(CID, FILE));
+    assertThat(served(HELD)).isEmpty();
+    assertThat(file).hasBinaryContent(FILE.toArray());
+  }
+
+  @Test
   void parametersNobodyAskedForAreNotStored() {
     peer("pushy").says(new ParametersResponse(CID, FILE));
     assertThat(served(HELD)).isEmpty();
