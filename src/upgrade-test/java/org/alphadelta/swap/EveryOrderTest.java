@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.UpgradeProtocol.Activate;
 import org.alphadelta.actor.UpgradeProtocol.ChainAdvanced;
 import org.alphadelta.actor.UpgradeProtocol.Command;
@@ -57,7 +58,7 @@ class EveryOrderTest {
   private static void everyScript(SwapWorld world, Delivery delivery, UpgradeStep end) {
     FaultyDisk settled = new FaultyDisk();
     world.settle(world.machine(settled, HOME, Optional.of(world.key(1))));
-    for (List<Command> order : permutations(said(world))) {
+    for (List<Command> order : Deliveries.orders(said(world))) {
       scripts(order, delivery)
           .forEach(
               script -> {
@@ -100,19 +101,5 @@ class EveryOrderTest {
       case ONE_LOST ->
           order.stream().map(lost -> order.stream().filter(c -> !c.equals(lost)).toList());
     };
-  }
-
-  private static <T> List<List<T>> permutations(List<T> all) {
-    if (all.isEmpty()) {
-      return List.of(List.of());
-    }
-    List<List<T>> permutations = new ArrayList<>();
-    for (T first : all) {
-      List<T> others = all.stream().filter(other -> !other.equals(first)).toList();
-      for (List<T> rest : permutations(others)) {
-        permutations.add(Stream.concat(Stream.of(first), rest.stream()).toList());
-      }
-    }
-    return permutations;
   }
 }

@@ -165,12 +165,15 @@ public final class CertificateAssembler
                 to -> new GenesisStore.Served(source.get(), to),
                 PATIENCE,
                 getContext().getSystem().scheduler()),
-            (served, late) ->
-                new AttestationsAre(
-                    proposal,
-                    served == null
-                        ? List.of()
-                        : served.map(ServedGenesis::attestations).orElse(List.of())));
+            (served, late) -> answer(proposal, served == null ? Optional.empty() : served));
+  }
+
+  /** The store announces a certificate once, so each of its answers is searched for it too. */
+  private static Private answer(Hash proposal, Optional<ServedGenesis> served) {
+    List<UpgradeCertificate> held = served.map(ServedGenesis::certificates).orElse(List.of());
+    return held.stream().anyMatch(certificate -> certificate.proposal().equals(proposal))
+        ? new Held(held)
+        : new AttestationsAre(proposal, served.map(ServedGenesis::attestations).orElse(List.of()));
   }
 
   private void askCertificate(AttestationsAre are) {

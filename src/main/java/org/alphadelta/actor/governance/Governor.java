@@ -114,6 +114,9 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   @Override
   protected void recovered(GovernorState state) {
     links.node().tell(new Recovered());
+    if (!state.pinned().isEmpty()) {
+      links.genesisStore().tell(new GenesisStore.Keep(state.pinned()));
+    }
   }
 
   @Override
@@ -129,6 +132,12 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> observe(
       Journaled<GovernorEvent, GovernorState> journal, Observe observed) {
     GovernanceSnapshot snapshot = observed.snapshot();
+    if (chains
+        .get(snapshot.chain())
+        .filter(known -> known.snapshot().height() > snapshot.height())
+        .isPresent()) {
+      return Effect().none(); // a late one would take counted votes back
+    }
     chains.put(snapshot.chain(), observed);
     return decided(
         journal,

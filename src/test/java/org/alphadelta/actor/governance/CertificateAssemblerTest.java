@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Validator 1 of four has voted Yes on an upgrade that its chain approved. */
 class CertificateAssemblerTest {
@@ -141,5 +144,29 @@ class CertificateAssemblerTest {
     opened();
     assembler.tell(approval());
     assembles(Optional.of(CERTIFICATE));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource(Deliveries.OF_THREE)
+  void theUpgradeIsActivatedHoweverPairApprovalAndCertificateCome(List<Integer> script) {
+    Runnable approved = () -> assembler.tell(approval());
+    Runnable certified = () -> held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
+    List<Runnable> said = List.of(this::opened, approved, certified);
+
+    script.stream().map(said::get).forEach(Runnable::run);
+    if (!script.contains(said.indexOf(approved))) {
+      approved.run();
+    }
+    if (!script.contains(said.indexOf(certified))) {
+      // Nobody repeats that one: the assembler has to ask.
+      approved.run();
+      store
+          .expectMessageClass(GenesisStore.Served.class, Life.PATIENCE)
+          .replyTo()
+          .tell(Optional.of(new ServedGenesis(SOURCE, ATTESTATIONS, List.of(CERTIFICATE))));
+    }
+
+    upgrade.expectMessage(Life.PATIENCE, new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
   }
 }

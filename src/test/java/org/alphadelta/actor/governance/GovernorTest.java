@@ -10,9 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.alphadelta.Records;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
@@ -35,7 +38,10 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.ParameterStore;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Validator 2's governor, with a real chain to look at, a real journal and a real parameter store.
@@ -86,6 +92,15 @@ class GovernorTest extends RestartedActorTest {
                     Optional.of(told.getRef().narrow()))),
             "governor");
     assertThat(next()).isEqualTo(new Governor.Recovered());
+    Map<Cid, Long> pinned = new TreeMap<>();
+    for (Object event : life.journal(Streams.GOVERNOR)) {
+      if (event instanceof GovernorEvent.ParametersPinned file) {
+        pinned.put(file.cid(), file.size());
+      }
+    }
+    if (!pinned.isEmpty()) {
+      assertThat(next()).isEqualTo(new GenesisStore.Keep(pinned));
+    }
   }
 
   private void observe() {
@@ -360,5 +375,32 @@ class GovernorTest extends RestartedActorTest {
     live();
     prepare();
     assertThat(refusal(proposal, Ballot.YES).found()).contains("without a validator key");
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource(Deliveries.OF_THREE)
+  void aTallyNeverFallsHoweverTheStatesOfTheChainCome(List<Integer> script) {
+    List<Governor.Observe> states = new ArrayList<>();
+    for (int voter : List.of(1, 3, 4)) {
+      chains.alphaBlock(
+          TestChains.sign(
+              chains.alpha, Actors.pair(voter), new Payload.CastVote(proposal, Ballot.YES)));
+      states.add(new Governor.Observe(Pairs.snapshot(SOURCE, chains), told.getRef().narrow()));
+    }
+
+    script.stream().map(states::get).forEach(governor::tell);
+    observe();
+    orders();
+
+    List<Object> events = life.journal(Streams.GOVERNOR);
+    assertThat(events).filteredOn(GovernorEvent.VoteRecorded.class::isInstance).hasSize(3);
+    assertThat(
+            events.stream()
+                .filter(GovernorEvent.TallyRecorded.class::isInstance)
+                .map(tally -> ((GovernorEvent.TallyRecorded) tally).governors().yes()))
+        .isSorted()
+        .doesNotHaveDuplicates()
+        .endsWith(3);
   }
 }

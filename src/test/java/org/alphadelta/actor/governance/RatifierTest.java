@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
@@ -19,7 +21,10 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The ratifier beside a real chain that reaches an activation height, over several lives. */
 class RatifierTest extends RestartedActorTest {
@@ -147,5 +152,25 @@ class RatifierTest extends RestartedActorTest {
     RatifierEvent.ProposalClosed closed = (RatifierEvent.ProposalClosed) decisions().get(0);
     assertThat(closed.status()).isEqualTo(ProposalStatus.REJECTED);
     assertThat(closed.height()).isEqualTo(H);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource(Deliveries.OF_THREE)
+  void decidesOnceHoweverTheStatesAroundTheHeightCome(List<Integer> script) {
+    vote(propose(), 1, 2, 3);
+    List<Ratifier.Observe> states = new ArrayList<>();
+    for (long height = H - 1; height <= H + 1; height++) {
+      chains.alphaTo(height);
+      states.add(new Ratifier.Observe(Pairs.snapshot(SOURCE, chains)));
+    }
+
+    script.stream().map(states::get).forEach(ratifier::tell);
+    observe();
+
+    for (long told = 0; told <= script.stream().filter(state -> state > 0).count(); told++) {
+      isTheDecisionAtH(approved().decision());
+    }
+    assertThat(decisions()).hasSize(1);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A whole node, whose upgrade is the test and whose disk is slow when told. It was activated by a
@@ -79,6 +82,33 @@ class LeavingOrderTest {
     assertThat(node.running()).contains(OLD.id());
     assertThat(marksAtStop).isEmpty();
     await().atMost(Life.PATIENCE).until(() -> !marksAtStop.isEmpty());
+  }
+
+  @ParameterizedTest
+  @MethodSource(Deliveries.OF_THREE)
+  void theOldAlphaIsLeftAndBothNewChainsOpenHoweverTheOrdersCome(List<Integer> script) {
+    List<UpgradeProtocol.Notification> orders =
+        List.of(
+            new UpgradeProtocol.RetireSource(OLD.id(), LAST),
+            new UpgradeProtocol.StartAlpha(NEW, Optional.empty()),
+            new UpgradeProtocol.StartDelta(NEW.id()));
+
+    script.stream().map(orders::get).forEach(node::order);
+
+    await()
+        .atMost(Life.PATIENCE)
+        .untilAsserted(
+            () -> {
+              orders.forEach(node::order); // as the upgrade does until it sees their effect
+              assertThat(node.running()).contains(NEW.id());
+              assertThat(new HomeLayout(directory).blocks(NEW.id(), ChainKind.DELTA)).isDirectory();
+              assertThat(
+                      node.signState(OLD.id(), ChainKind.ALPHA)
+                          .load()
+                          .flatMap(SignRecord::lastHeight))
+                  .contains(LAST);
+            });
+    assertThat(marksAtStop).isEmpty();
   }
 
   private void stopped(Node.Stop why) {

@@ -1,0 +1,37 @@
+package org.alphadelta.actor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The ways in which messages may reach an actor. */
+public final class Deliveries {
+  /** For a method source: the scripts of three messages, by their places in a list. */
+  public static final String OF_THREE = "org.alphadelta.actor.Deliveries#ofThree";
+
+  private Deliveries() {}
+
+  /** Every order with each message twice, and every order with one of them lost. */
+  public static Stream<List<Integer>> ofThree() {
+    return orders(List.of(0, 1, 2)).stream()
+        .flatMap(
+            order ->
+                Stream.of(
+                    order.stream().flatMap(one -> Stream.of(one, one)).toList(),
+                    order.subList(0, 2)));
+  }
+
+  public static <T> List<List<T>> orders(List<T> all) {
+    if (all.isEmpty()) {
+      return List.of(List.of());
+    }
+    List<List<T>> orders = new ArrayList<>();
+    for (T first : all) {
+      List<T> others = all.stream().filter(other -> !other.equals(first)).toList();
+      for (List<T> rest : orders(others)) {
+        orders.add(Stream.concat(Stream.of(first), rest.stream()).toList());
+      }
+    }
+    return orders;
+  }
+}
