@@ -30,6 +30,8 @@ class FaultInjectorTest {
 
   private final List<RuntimeException> failures = new CopyOnWriteArrayList<>();
 
+  private final List<Integer> steps = new CopyOnWriteArrayList<>();
+
   private Path file() {
     return directory.resolve("file");
   }
@@ -46,7 +48,7 @@ class FaultInjectorTest {
   }
 
   private Disk disk(Optional<FaultInjector.Plan> plan) {
-    FaultInjector injector = new FaultInjector(new HomeLayout(directory), file(), plan);
+    FaultInjector injector = new FaultInjector(new HomeLayout(directory), file(), plan, steps::add);
     return InterceptedDisk.of(new FileDisk(), injector::before, injector::after);
   }
 
@@ -56,6 +58,7 @@ class FaultInjectorTest {
 
     assertThat(Files.readAllLines(file()).stream().map(FaultPoint::parse))
         .containsExactly(WRITE, new FaultPoint("AnchorWriter", "sync", WRITE.place(), 1));
+    assertThat(steps).containsExactly(0);
   }
 
   @Test

@@ -2,12 +2,16 @@ package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.alphadelta.chaos.UpgradeCase.Start;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class UpgradeMatrixTest {
   @Test
@@ -44,6 +48,41 @@ class UpgradeMatrixTest {
         .matches(one -> !one.isPossible());
     assertThat(new UpgradeCase(Start.BEFORE_ACTIVATION, InjectedFault.PARAMETERS_GONE, event))
         .matches(UpgradeCase::isPossible);
+  }
+
+  @Test
+  void aCaseStartsWhereTheStepOfItsActorBeganAndCountsFromThere(@TempDir Path saved)
+      throws IOException {
+    FaultPoint sync = FaultPoint.parse("ChainSwap syncDirectory chains 1");
+    List<FaultPoint> passed =
+        List.of(
+            sync,
+            FaultPoint.parse("ChainSwap persist one 1"),
+            sync.at(2),
+            FaultPoint.parse("Governor persist other 1"),
+            sync.at(3));
+    for (String step : List.of("0", "2", "3")) {
+      Files.createDirectory(saved.resolve(step));
+    }
+    StepHomes homes = new StepHomes(saved);
+
+    assertThat(homes.before(passed.get(1), passed).home()).isEqualTo(saved.resolve("0"));
+    assertThat(homes.before(sync.at(3), passed))
+        .isEqualTo(new StepHomes.Entry(saved.resolve("2"), sync.at(2)));
+  }
+
+  @Test
+  void aByteThatChangesAndAFileThatComesOrGoesAreFound(@TempDir Path pair) throws IOException {
+    for (String name : List.of("changed", "gone", "same")) {
+      Files.writeString(pair.resolve(name), "a");
+    }
+    Files.writeString(pair.resolve("LOG"), "Compacting, long ago");
+    OldChainFiles files = OldChainFiles.of(pair);
+
+    Files.writeString(pair.resolve("changed"), "b");
+    Files.move(pair.resolve("gone"), pair.resolve("new"));
+
+    assertThat(files.changed()).map(Path::toString).containsExactly("changed", "gone", "new");
   }
 
   private static UpgradeCase kill(Start start, int occurrence) {

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.HomeLayout;
@@ -42,11 +44,23 @@ final class FaultInjector {
   private final Path points;
   private final Optional<Plan> plan;
   private final Map<FaultPoint, Integer> counts = new HashMap<>();
+  private final IntConsumer stepBegins;
+
+  /** Actors whose last point has not ended a step. */
+  private final Set<String> withinStep = new HashSet<>();
+
+  private int passed;
   private volatile boolean injected;
   private volatile boolean persisting;
 
-  /** {@code points}: where points are written. */
-  FaultInjector(HomeLayout home, Path points, Optional<Plan> plan) {
+  /**
+   * An injector for one process.
+   *
+   * @param points where points are written when there is no plan
+   * @param stepBegins told then, before the first point of an actor's step, how many were passed
+   */
+  FaultInjector(HomeLayout home, Path points, Optional<Plan> plan, IntConsumer stepBegins) {
+    this.stepBegins = stepBegins;
     this.home = home;
     this.points = points;
     this.plan = plan;
@@ -105,7 +119,7 @@ final class FaultInjector {
   private void reached(FaultPoint point, Path path) {
     FaultPoint counted = count(point);
     if (plan.isEmpty()) {
-      note(points, counted + "\n");
+      record(counted);
       return;
     }
     Plan planned = plan.get();
@@ -117,6 +131,17 @@ final class FaultInjector {
     if (first || injected && planned.point().at(0).equals(point) && Files.exists(planned.mark())) {
       inject(planned, first, path);
     }
+  }
+
+  private synchronized void record(FaultPoint point) {
+    if (withinStep.add(point.actor())) {
+      stepBegins.accept(passed);
+    }
+    if (point.endsStep()) {
+      withinStep.remove(point.actor());
+    }
+    note(points, point + "\n");
+    passed++;
   }
 
   private synchronized FaultPoint count(FaultPoint point) {

@@ -3,6 +3,7 @@ package org.alphadelta.chaos;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.alphadelta.actor.genesis.GenesisStore;
 
 /**
  * A moment at which a fault can be injected into a node: an actor is about to change a file or to
@@ -25,6 +26,12 @@ record FaultPoint(String actor, String operation, String place, int occurrence) 
 
   boolean isEvent() {
     return operation.equals(PERSIST);
+  }
+
+  /** A step ends with its event; one of the genesis store, which has none, with a durable file. */
+  boolean endsStep() {
+    return isEvent()
+        || (actor.equals(GenesisStore.class.getSimpleName()) && operation.equals("syncDirectory"));
   }
 
   FaultPoint at(int other) {

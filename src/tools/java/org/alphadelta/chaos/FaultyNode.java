@@ -29,6 +29,12 @@ public final class FaultyNode {
 
   private FaultyNode() {}
 
+  /** Options of the JVM for a fault that lasts as long as its mark. */
+  static List<String> options(InjectedFault fault, FaultPoint point, Path mark) {
+    return List.of(
+        "-D" + FAULT + "=" + fault, "-D" + POINT + "=" + point, "-D" + FILE + "=" + mark);
+  }
+
   public static void main(String[] arguments) {
     HomeLayout home = new HomeLayout(Path.of(arguments[arguments.length - 1]));
     Path file = Path.of(System.getProperty(FILE, ""));
@@ -39,7 +45,9 @@ public final class FaultyNode {
                 fault ->
                     new FaultInjector.Plan(
                         fault, FaultPoint.parse(System.getProperty(POINT, "")), file));
-    FaultInjector injector = new FaultInjector(home, file, plan);
+    FaultInjector injector =
+        new FaultInjector(
+            home, file, plan, passed -> StepHomes.beside(file).save(home.home(), passed));
     CliContext context = announced(Main.context(Shell.ofProcess()), injector::persist);
     System.exit(
         Main.node(context, InterceptedDisk.of(new FileDisk(), injector::before, injector::after))

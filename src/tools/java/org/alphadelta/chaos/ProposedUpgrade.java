@@ -14,13 +14,16 @@ import org.alphadelta.core.NetworkId;
 
 /** The proposal of all members of a real network to go on with the same members, and its votes. */
 record ProposedUpgrade(String id, GenesisPairId target, long activation) {
+  /** Blocks of Alpha before the first of Delta. */
+  static final int DELTA_GATE = 3;
+
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
   /** Options of {@code adn genesis create}; periods are in blocks. */
   static List<String> numbers(int blockIntervalMillis, int votingPeriod, int notice) {
     return List.of(
         "--block-interval-ms", String.valueOf(blockIntervalMillis),
-        "--delta-min-alpha-blocks", "3",
+        "--delta-min-alpha-blocks", String.valueOf(DELTA_GATE),
         "--voting-period", String.valueOf(votingPeriod),
         "--notice", String.valueOf(notice),
         "--freeze", "2",
@@ -42,15 +45,9 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
     create.addAll(numbers);
     JsonNode made = OperatorCommands.json(create);
     LiveMember proposer = network.members().getFirst();
-    await("Alpha that takes proposals", () -> proposer.height(ChainKind.ALPHA) > 3);
+    await("Alpha that takes proposals", () -> proposer.height(ChainKind.ALPHA) > DELTA_GATE);
     long activation = proposer.height(ChainKind.ALPHA) + ahead;
-    Path terms = network.directory().resolve("terms");
-    Path home = proposer.home();
-    List<Object> draft = new ArrayList<>(List.of("proposal", "draft", terms));
-    draft.addAll(List.of("--params", parameters, "--home", home));
-    draft.addAll(List.of("--activation-height", activation, "--readiness-required"));
-    adn(draft.toArray());
-    adn("proposal", "submit", terms, "--params", parameters, "--home", home);
+    propose(network, proposer, activation);
     await("proposal", () -> !proposals(proposer).isEmpty());
     return new ProposedUpgrade(
         proposals(proposer).path(0).path("proposal_id").asText(),
@@ -60,6 +57,18 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
             Hash.ofHex(made.path("alpha_hash").asText()),
             Hash.ofHex(made.path("delta_hash").asText())),
         activation);
+  }
+
+  /** A member proposes the successor that {@link #submit} has made. */
+  static void propose(LiveNetwork network, LiveMember proposer, long activation) {
+    Path parameters = network.directory().resolve("successor");
+    Path terms = network.directory().resolve(proposer.name() + ".terms");
+    Path home = proposer.home();
+    List<Object> draft = new ArrayList<>(List.of("proposal", "draft", terms));
+    draft.addAll(List.of("--params", parameters, "--home", home));
+    draft.addAll(List.of("--activation-height", activation, "--readiness-required"));
+    adn(draft.toArray());
+    adn("proposal", "submit", terms, "--params", parameters, "--home", home);
   }
 
   private static JsonNode proposals(LiveMember member) {
@@ -76,7 +85,7 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
     await("rebuilt genesis at " + member.name(), () -> member.has("governor", "genesis-rebuilt"));
   }
 
-  private static void adn(Object... arguments) {
+  static void adn(Object... arguments) {
     OperatorCommands.json(Stream.of(arguments).map(String::valueOf).toList());
   }
 

@@ -18,8 +18,8 @@ abstract class TrialGoal {
   private final LiveMember member;
   private final GenesisPairId source;
 
-  /** Blocks of the old chains before the first case, with their certificates. */
-  private final Map<ChainKind, List<Bytes>> before;
+  /** Blocks of the old chains before a case, with their certificates. */
+  private Map<ChainKind, List<Bytes>> before;
 
   private final Path scratch;
 
@@ -28,6 +28,18 @@ abstract class TrialGoal {
     this.source = source;
     this.scratch = scratch;
     this.before = oldBlocks();
+  }
+
+  /** The home was restored: these are the blocks that it must keep. */
+  void begin() {
+    before = oldBlocks();
+  }
+
+  /**
+   * Whether the node leaves the old chains, so that nothing may change their files after H and D.
+   */
+  boolean leavesOldChains() {
+    return false;
   }
 
   /** Does what an operator has to do for it; called again and again. */

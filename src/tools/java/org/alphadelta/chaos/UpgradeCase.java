@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** One way of a node to the new chain: where it begins, and what fails where. */
 record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
-  /** What the node has on its disk when a case begins. */
+  /** What the node has on its disk before its first step. */
   enum Start {
     /** A validator that voted Yes and was killed a few blocks before the activation. */
     BEFORE_ACTIVATION,
@@ -20,6 +20,15 @@ record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
   boolean isPossible() {
     boolean alone = start == Start.BEFORE_VOTE; // no peer has a file that is lost
     return fault.isPossibleAt(point) && !(alone && fault.losesParameters());
+  }
+
+  /** Only the upgrade outlives a disk that fails: it is blocked. */
+  boolean endsTheNode() {
+    return switch (fault) {
+      case KILLED_BEFORE, KILLED_AFTER, SYNC_FAILED -> true;
+      case DISK_FULL, PERMISSION_DENIED -> !point.actor().equals("ChainSwap");
+      case PARAMETERS_GONE, PARAMETERS_DAMAGED -> false;
+    };
   }
 
   /** The same in every run, so that a seed chooses the same cases. */

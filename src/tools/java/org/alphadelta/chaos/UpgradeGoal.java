@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.GenesisPairId;
 
-/** The end of an upgrade: the node runs its last pair, and has decided on the proposal once. */
+/** The end of an upgrade: the node runs its last pair, and has decided on each proposal once. */
 final class UpgradeGoal extends TrialGoal {
   private final LiveMember member;
   private final GenesisPairId source;
@@ -27,6 +27,11 @@ final class UpgradeGoal extends TrialGoal {
   }
 
   @Override
+  boolean leavesOldChains() {
+    return !last.equals(source);
+  }
+
+  @Override
   Optional<String> wrong() {
     JsonNode pair = member.status().orElseThrow().path("pair");
     if (!pair.path("alpha").asText().equals(last.alpha().hex())
@@ -34,9 +39,20 @@ final class UpgradeGoal extends TrialGoal {
       return Optional.of("found the pair " + pair + ", expected " + last);
     }
     int decisions = decisions();
-    return decisions == 1
+    int proposals =
+        member
+            .ask("/v1/proposals?generation=" + source.generation())
+            .orElseThrow()
+            .path("proposals")
+            .size();
+    return decisions == proposals
         ? Optional.empty()
-        : Optional.of("found " + decisions + " decisions on one proposal, expected 1");
+        : Optional.of(
+            "found "
+                + decisions
+                + " decisions, expected one on each of "
+                + proposals
+                + " proposals");
   }
 
   private int decisions() {

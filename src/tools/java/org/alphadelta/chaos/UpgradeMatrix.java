@@ -6,18 +6,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /**
  * The crash matrix of an upgrade: every fault at every point that a run without faults has passed.
@@ -27,8 +27,7 @@ final class UpgradeMatrix {
   private static final int MOST_OCCURRENCES = 2;
 
   /** A case is mostly two starts of a process, and a start keeps one processor busy. */
-  private static final int AT_ONCE =
-      Math.min(UpgradeCase.Start.values().length, Runtime.getRuntime().availableProcessors());
+  private final Semaphore places = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
   private final Path directory;
   private final String matching;
@@ -55,35 +54,62 @@ final class UpgradeMatrix {
               case BEFORE_VOTE -> voting.trial();
             });
       }
-      List<UpgradeCase> all = cases(trials);
+      List<UpgradeCase> all =
+          inTurn(cases(sideBySide(trials, (start, trial) -> trial.points())), seed);
       talk.accept(all.size() + " cases");
       UpgradeMatrixResult verdict = new UpgradeMatrixResult(all.size());
-      Queue<UpgradeCase> waiting = new ConcurrentLinkedQueue<>(inTurn(all, seed));
-      try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
-        Stream.generate(
-                () -> CompletableFuture.runAsync(() -> next(waiting, trials, verdict), threads))
-            .limit(Math.min(most, all.size()))
-            .toList()
-            .forEach(CompletableFuture::join);
-      }
+      sideBySide(
+              trials,
+              (start, trial) ->
+                  run(
+                      trial,
+                      all.stream().filter(one -> one.start() == start).toList(),
+                      all.stream().limit(most).filter(one -> one.start() == start).count()))
+          .values()
+          .forEach(outcomes -> outcomes.forEach(verdict::add));
       verdict.ended((System.nanoTime() - began) / 1e9);
       return verdict;
     }
   }
 
-  /** Runs waiting cases until one comes to its point. */
-  private void next(
-      Queue<UpgradeCase> waiting,
-      Map<UpgradeCase.Start, UpgradeTrial> trials,
-      UpgradeMatrixResult verdict) {
-    for (UpgradeCase one = waiting.poll(); one != null; one = waiting.poll()) {
-      UpgradeTrial.Outcome outcome = Objects.requireNonNull(trials.get(one.start())).run(one);
+  /** Runs cases of one node until so many have come to their points. */
+  private Map<UpgradeCase, UpgradeTrial.Outcome> run(
+      UpgradeTrial trial, List<UpgradeCase> cases, long most) {
+    Map<UpgradeCase, UpgradeTrial.Outcome> outcomes = new LinkedHashMap<>();
+    for (int i = 0; i < cases.size() && outcomes.size() < most; i++) {
+      UpgradeCase one = cases.get(i);
+      UpgradeTrial.Outcome outcome = inPlace(() -> trial.run(one));
       talk.accept(sentence(one, outcome));
       if (outcome.reached() || outcome.problem().isPresent()) {
-        verdict.add(one, outcome);
-        return;
+        outcomes.put(one, outcome);
       }
     }
+    return outcomes;
+  }
+
+  private <T> T inPlace(Supplier<T> work) {
+    places.acquireUninterruptibly();
+    try {
+      return work.get();
+    } finally {
+      places.release();
+    }
+  }
+
+  /** Each node has a thread, so that none waits for a case of another one while a place is free. */
+  private static <T> Map<UpgradeCase.Start, T> sideBySide(
+      Map<UpgradeCase.Start, UpgradeTrial> trials,
+      BiFunction<UpgradeCase.Start, UpgradeTrial, T> work) {
+    Map<UpgradeCase.Start, CompletableFuture<T>> begun = new EnumMap<>(UpgradeCase.Start.class);
+    try (ExecutorService threads = Executors.newFixedThreadPool(trials.size())) {
+      trials.forEach(
+          (start, trial) ->
+              begun.put(
+                  start, CompletableFuture.supplyAsync(() -> work.apply(start, trial), threads)));
+    }
+    Map<UpgradeCase.Start, T> results = new EnumMap<>(UpgradeCase.Start.class);
+    begun.forEach((start, result) -> results.put(start, result.join()));
+    return results;
   }
 
   /**
@@ -103,11 +129,11 @@ final class UpgradeMatrix {
         .toList();
   }
 
-  private List<UpgradeCase> cases(Map<UpgradeCase.Start, UpgradeTrial> trials) {
+  private List<UpgradeCase> cases(Map<UpgradeCase.Start, List<FaultPoint>> passed) {
     List<UpgradeCase> cases = new ArrayList<>();
     List<FaultPoint> known = new ArrayList<>();
-    for (Map.Entry<UpgradeCase.Start, UpgradeTrial> start : trials.entrySet()) {
-      List<FaultPoint> points = new ArrayList<>(start.getValue().points());
+    for (Map.Entry<UpgradeCase.Start, List<FaultPoint>> start : passed.entrySet()) {
+      List<FaultPoint> points = new ArrayList<>(start.getValue());
       points.removeIf(point -> point.occurrence() > MOST_OCCURRENCES);
       points.removeAll(known);
       known.addAll(points);
@@ -127,6 +153,9 @@ final class UpgradeMatrix {
         Locale.ROOT,
         "%5.1f s  %s",
         outcome.seconds(),
-        outcome.problem().map(what -> "FAILED " + what).orElse(one + ": " + how));
+        outcome
+            .problem()
+            .map(what -> "FAILED " + what)
+            .orElse(one + ": " + how + (outcome.fromFirstHome() ? ", from the first home" : "")));
   }
 }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import org.alphadelta.core.ChainKind;
@@ -11,9 +13,9 @@ import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.store.HomeLayout;
 
 /**
- * Four validators that all approve an upgrade. The last one, the victim, is killed shortly before
- * the activation height; the others complete the upgrade and one of them goes on serving all
- * chains, so that the victim's home can be restored and take the same way again and again.
+ * Four validators that all approve an upgrade. One, the victim, is killed shortly before the
+ * activation height; the others complete the upgrade and go on running all chains, so that the
+ * victim's home can be restored and take the same way again and again.
  */
 final class UpgradeNetwork implements AutoCloseable {
   private static final int VALIDATORS = 4;
@@ -28,6 +30,12 @@ final class UpgradeNetwork implements AutoCloseable {
 
   private static final List<String> NUMBERS = ProposedUpgrade.numbers(150, VOTING_PERIOD, NOTICE);
 
+  /**
+   * The new chains rest for a day unless a transaction waits. So the victim has nothing to sign
+   * there: the next case would show it that signature, which it rightly takes for a restored disk.
+   */
+  private static final int REST_MILLIS = 86_400_000;
+
   private final LiveNetwork network;
   private final ProposedUpgrade upgrade;
 
@@ -41,15 +49,25 @@ final class UpgradeNetwork implements AutoCloseable {
     LiveNetwork network = LiveNetwork.found(directory, VALIDATORS, List.of(), NUMBERS);
     Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
     try {
-      // It ends after its upgrade, with all the classes that each case will load.
-      network.startArchivist(network.members().getFirst());
-      network.members().stream().skip(1).forEach(network::start);
+      // It is restarted after its upgrade, and leaves all the classes that each case will load.
+      LiveMember archivist = proposer(network, 1);
+      network.startArchivist(archivist);
+      network.members().stream()
+          .filter(member -> !member.equals(archivist))
+          .forEach(network::start);
+      List<String> successor =
+          new ArrayList<>(ProposedUpgrade.numbers(REST_MILLIS, VOTING_PERIOD, NOTICE));
+      network
+          .members()
+          .forEach(member -> successor.addAll(List.of("--account", member.address() + "=1000")));
       ProposedUpgrade upgrade =
-          ProposedUpgrade.submit(network, VOTING_PERIOD + NOTICE + MARGIN, NUMBERS);
+          ProposedUpgrade.submit(network, VOTING_PERIOD + NOTICE + MARGIN, successor);
       talk.accept("approving " + upgrade.id() + " at Alpha height " + upgrade.activation());
       network.members().forEach(upgrade::approve);
       UpgradeNetwork approved = new UpgradeNetwork(network, upgrade);
       approved.leaveTheVictimBehind();
+      network.stop(List.of(archivist));
+      network.start(archivist);
       return approved;
     } catch (RuntimeException e) {
       network.close();
@@ -64,16 +82,46 @@ final class UpgradeNetwork implements AutoCloseable {
     long last = upgrade.activation() - BEFORE_ACTIVATION;
     ProposedUpgrade.await("activation", () -> victim.height(ChainKind.ALPHA) >= last);
     network.kill(victim);
-    for (LiveMember peer : network.members().subList(0, VALIDATORS - 1)) {
-      ProposedUpgrade.await("upgrade of " + peer.name(), peer::hasUpgraded);
+    List<LiveMember> peers =
+        network.members().stream().filter(member -> !member.equals(victim)).toList();
+    for (LiveMember peer : peers) {
+      ProposedUpgrade.await("new Alpha at " + peer.name(), () -> runsTheNewAlpha(peer));
     }
-    // Two peers would let the victim sign on the new chains, and would show it that signature in
-    // the next case, which it rightly takes for a restored disk.
-    network.stop(network.members().subList(0, VALIDATORS - 2));
+    for (int height = 1; height <= ProposedUpgrade.DELTA_GATE; height++) {
+      ProposedUpgrade.adn(
+          "tx",
+          "transfer",
+          "--home",
+          proposer(network, height).home(),
+          "--chain",
+          "alpha",
+          "--to",
+          victim.address(),
+          "--amount",
+          1,
+          "--wait");
+    }
+    peers.forEach(peer -> ProposedUpgrade.await("upgrade of " + peer.name(), peer::hasUpgraded));
   }
 
+  private boolean runsTheNewAlpha(LiveMember peer) {
+    return peer.status()
+            .filter(
+                status -> status.at("/pair/alpha").asText().equals(upgrade.target().alpha().hex()))
+            .isPresent()
+        && peer.ask("/network/program/credits.alpha/mapping/account/" + peer.address()).isPresent();
+  }
+
+  /** Its turn on the new chains comes after the blocks that an upgrade needs. */
   private LiveMember victim() {
-    return network.members().getLast();
+    return proposer(network, ProposedUpgrade.DELTA_GATE + 1);
+  }
+
+  private static LiveMember proposer(LiveNetwork network, int height) {
+    return network.members().stream()
+        .sorted(Comparator.comparing(LiveMember::key))
+        .toList()
+        .get(height % VALIDATORS);
   }
 
   /** Prepares the node that goes through the cases with this start. */

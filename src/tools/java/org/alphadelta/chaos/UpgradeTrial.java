@@ -4,115 +4,127 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 
 /**
- * Lets a node take its way to a goal again and again: its home is restored, one fault is injected,
- * its cause is removed, and the node must reach the same goal.
+ * Lets a node take its way to a goal again and again: its home is restored as it was one step
+ * before, one fault is injected, its cause is removed, and the node must reach the same goal.
  */
 final class UpgradeTrial {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
   private static final Duration LATE_POINTS = Duration.ofSeconds(5);
+
+  /** A look reads pages of the journal, which costs a node that has just started its processor. */
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
+
   private static final String BLOCKED = "blocked";
 
   private final LiveNetwork network;
   private final LiveMember node;
-  private final VictimHome home;
+  private final Path firstHome;
   private final TrialGoal goal;
 
   /** Where the node writes the points that it passes, or that its fault was injected. */
   private final Path file;
 
+  /** The points of the run without faults, in their order. */
+  private List<FaultPoint> passed = List.of();
+
   /**
    * How a case ended; no problem means that it is ok.
    *
    * @param reached whether the node came to the point; a late one may lie behind the goal
+   * @param fromFirstHome whether it had to come the whole way for that
    */
-  record Outcome(boolean reached, boolean blocked, Optional<String> problem, double seconds) {}
+  record Outcome(
+      boolean reached,
+      boolean fromFirstHome,
+      boolean blocked,
+      Optional<String> problem,
+      double seconds) {}
 
   UpgradeTrial(LiveNetwork network, LiveMember node, TrialGoal goal) {
     this.network = network;
     this.node = node;
     this.goal = goal;
-    this.home = VictimHome.save(node.home(), network.directory().resolve(node.name() + ".saved"));
+    this.firstHome = network.directory().resolve(node.name() + ".saved");
+    VictimHome.copy(node.home(), firstHome);
     this.file = network.directory().resolve(node.name() + ".fault");
   }
 
-  /** The points that the node passes when nothing fails. */
-  List<FaultPoint> points() {
-    begin(List.of());
+  /** The points that the node passes when nothing fails; its home is saved before each step. */
+  synchronized List<FaultPoint> points() {
+    begin(firstHome, List.of("-D" + FaultyNode.FILE + "=" + file));
     require("node that reaches its goal", goal::isReached);
     network.kill(node);
     try {
-      return Files.readAllLines(file).stream().map(FaultPoint::parse).toList();
+      passed = Files.readAllLines(file).stream().map(FaultPoint::parse).toList();
+      return passed;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** One case at a time: all have the same home. */
+  /** One case at a time: all run in the same place. */
   synchronized Outcome run(UpgradeCase one) {
+    Outcome outcome = run(one, StepHomes.beside(file).before(one.point(), passed));
+    // What a node does only on its way, and not after a restart, has to fail too.
+    return outcome.reached() || outcome.problem().isPresent()
+        ? outcome
+        : run(one, new StepHomes.Entry(firstHome, one.point()));
+  }
+
+  private Outcome run(UpgradeCase one, StepHomes.Entry entry) {
     long began = System.nanoTime();
     boolean reached = true;
     boolean blocked = false;
     Optional<String> problem = Optional.empty();
     try {
-      begin(
-          List.of(
-              "-D" + FaultyNode.FAULT + "=" + one.fault(),
-              "-D" + FaultyNode.POINT + "=" + one.point()));
+      begin(entry.home(), FaultyNode.options(one.fault(), entry.point(), file));
       reached = comesToThePoint();
-      blocked = reached && fail(one.fault());
+      blocked = reached && fail(one);
       require("node that reaches its goal", goal::isReached);
+      require("parameter files from peers", this::hasItsParameters);
       problem = goal.wrong();
     } catch (IllegalStateException e) {
       problem = Optional.of(String.valueOf(e.getMessage()));
     } finally {
       network.kill(node);
     }
-    returnParameters();
     return new Outcome(
         reached,
+        entry.home().equals(firstHome),
         blocked,
         problem.or(goal::wrongOnDisk).map(what -> one + ": " + what),
         (System.nanoTime() - began) / 1e9);
   }
 
-  /**
-   * A node fetches again only what it needs. One that reached its goal without the files gets them
-   * back from its operator, to whom {@code journal verify} rightly reports them as lost.
-   */
-  private void returnParameters() {
-    Path backup = FaultInjector.backup(file);
-    if (!Files.isDirectory(backup)) {
-      return;
-    }
-    try (Stream<Path> lost = Files.list(backup)) {
-      Path folder = new HomeLayout(node.home()).parameters();
-      for (Path one : lost.toList()) {
-        Files.move(one, folder.resolve(one.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Whether each file that a fault has taken is back; {@code journal verify} reads them later. */
+  private boolean hasItsParameters() {
+    Path taken = FaultInjector.backup(file);
+    Path folder = new HomeLayout(node.home()).parameters();
+    return new FileDisk()
+        .list(taken).stream()
+            .allMatch(
+                name ->
+                    folder.resolve(name).toFile().length()
+                        == taken.resolve(name).toFile().length());
   }
 
-  private void begin(List<String> options) {
+  private void begin(Path saved, List<String> options) {
     network.kill(node);
-    home.restore();
+    VictimHome.delete(node.home());
+    VictimHome.copy(saved, node.home());
     VictimHome.delete(FaultInjector.backup(file));
     VictimHome.delete(file);
-    List<String> all = new ArrayList<>(options);
-    all.add("-D" + FaultyNode.FILE + "=" + file);
-    network.start(node, FaultyNode.class, all);
+    goal.begin();
+    network.start(node, FaultyNode.class, options);
   }
 
   private boolean comesToThePoint() {
@@ -124,17 +136,53 @@ final class UpgradeTrial {
   }
 
   /** Removes the cause of the fault once it shows; whether the upgrade was blocked by it. */
-  private boolean fail(InjectedFault fault) {
+  private boolean fail(UpgradeCase one) {
     require("end, blocked upgrade or goal", () -> ended() || blocked() || goal.isReached());
+    if (one.endsTheNode() && !blocked()) {
+      // A node may show its goal in the moment before the fault ends it.
+      Waiting.until(LATE_POINTS, this::ended);
+    }
     boolean blocked = !ended() && blocked();
+    if (blocked && goal.leavesOldChains()) {
+      resumeBesideOldChains();
+      return true;
+    }
     VictimHome.delete(file);
     if (ended()) {
-      requireExitCode(fault);
+      requireExitCode(one.fault());
       network.start(node);
     } else if (blocked) {
-      OperatorCommands.run(List.of("upgrade", "retry", "--home", node.home().toString()));
+      retry();
     }
     return blocked;
+  }
+
+  /**
+   * Blocks up to H and D arrive while an upgrade is blocked. After them no byte may change, neither
+   * when the step fails again nor when it succeeds.
+   */
+  private void resumeBesideOldChains() {
+    require("end of the old chains", () -> node.has("succession", "source-closed"));
+    OldChainFiles files = OldChainFiles.of(new HomeLayout(node.home()).pair(network.pair()));
+    retry();
+    VictimHome.delete(file);
+    retry();
+    require("node that reaches its goal", goal::isReached);
+    List<Path> changed = files.changed();
+    if (!changed.isEmpty()) {
+      throw new IllegalStateException("found changed files of the old chains: " + changed);
+    }
+  }
+
+  /** Refused only when the upgrade has gone on by itself meanwhile. */
+  private void retry() {
+    try {
+      OperatorCommands.run(List.of("upgrade", "retry", "--home", node.home().toString()));
+    } catch (IllegalStateException refused) {
+      if (blocked()) {
+        throw refused;
+      }
+    }
   }
 
   private void requireExitCode(InjectedFault fault) {
@@ -152,7 +200,7 @@ final class UpgradeTrial {
   }
 
   private void require(String what, BooleanSupplier condition) {
-    if (!Waiting.until(PATIENCE, () -> pursued(condition))) {
+    if (!Waiting.until(PATIENCE, LOOK_AGAIN, () -> pursued(condition))) {
       throw new IllegalStateException(
           "found no "
               + what

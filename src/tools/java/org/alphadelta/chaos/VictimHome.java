@@ -8,26 +8,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** The home of the victim, saved when it was killed, and restored before each case. */
+/** Copies and deletes the home of a node that does not run. */
 final class VictimHome {
-  private final Path home;
-  private final Path saved;
-
-  private VictimHome(Path home, Path saved) {
-    this.home = home;
-    this.saved = saved;
-  }
-
-  /** Saves the home of a node that does not run. */
-  static VictimHome save(Path home, Path saved) {
-    copy(home, saved);
-    return new VictimHome(home, saved);
-  }
-
-  void restore() {
-    delete(home);
-    copy(saved, home);
-  }
+  private VictimHome() {}
 
   static void delete(Path directory) {
     if (!Files.exists(directory)) {

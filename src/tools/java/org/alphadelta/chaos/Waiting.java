@@ -5,19 +5,24 @@ import java.util.function.BooleanSupplier;
 
 /** Waits for conditions that can be observed from outside. */
 final class Waiting {
-  private static final long LOOK_AGAIN_MILLIS = 50;
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
   private Waiting() {}
 
   /** Whether the condition became true in time. */
   static boolean until(Duration patience, BooleanSupplier condition) {
+    return until(patience, LOOK_AGAIN, condition);
+  }
+
+  /** Like the other, with this pause between two looks. */
+  static boolean until(Duration patience, Duration pause, BooleanSupplier condition) {
     long end = System.nanoTime() + patience.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - end > 0) {
         return false;
       }
       try {
-        Thread.sleep(LOOK_AGAIN_MILLIS);
+        Thread.sleep(pause);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return false;
