@@ -2,17 +2,22 @@ package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Of four real validators that voted Yes, one is killed long before the activation height. */
 @NotInMainnetBuild
+@Isolated
 class LaggardIT {
   private static final int BEHIND = 500;
 
@@ -45,16 +50,19 @@ class LaggardIT {
           .isGreaterThan(BEHIND);
       network.start(others.getLast(), IMPATIENT);
       others.forEach(upgrade::approve);
+      ProposedUpgrade.propose(
+          network, others.get(1), others.get(1).height(ChainKind.ALPHA) + 2 * BEHIND);
       others.forEach(other -> ProposedUpgrade.await("upgrade", other::hasUpgraded));
+      others.forEach(other -> everyOtherProposalHasLapsed(other, upgrade));
       UpgradeGoal goal =
           new UpgradeGoal(laggard, network.pair(), upgrade.target(), directory.resolve("scratch"));
 
-      network.start(laggard);
+      whoIsBlockedAfterDDialsForTheFilesThatItLacks(network, laggard, others);
 
       ProposedUpgrade.await("upgrade of the laggard", goal::isReached);
       assertThat(goal.wrong()).isEmpty();
-      // Without this one the others have no quorum unless the laggard signs.
-      network.kill(others.getLast());
+      // The two others have no quorum unless the laggard signs.
+      ProposedUpgrade.await("answer", () -> newHeight(others.getFirst()) > 0);
       long later = newHeight(others.getFirst()) + 3;
       ProposedUpgrade.await("signature of the laggard", () -> newHeight(laggard) >= later);
       assertThat(others.getFirst().status().orElseThrow().path("evidence").asInt(-1)).isZero();
@@ -63,7 +71,46 @@ class LaggardIT {
     }
   }
 
+  private static void everyOtherProposalHasLapsed(LiveMember member, ProposedUpgrade approved) {
+    JsonNode proposals = member.ask("/v1/proposals?generation=0").orElseThrow().path("proposals");
+    assertThat(proposals)
+        .hasSize(2)
+        .allSatisfy(
+            one ->
+                assertThat(one.path("status").asText())
+                    .isEqualTo(
+                        one.path("proposal_id").asText().equals(approved.id())
+                            ? "approved"
+                            : "lapsed"));
+  }
+
+  /**
+   * No connection outlives the end of its old chains, and the others dial for the new ones only.
+   */
+  private void whoIsBlockedAfterDDialsForTheFilesThatItLacks(
+      LiveNetwork network, LiveMember laggard, List<LiveMember> others) throws IOException {
+    Path fullDisk = directory.resolve("full");
+    FaultPoint pointer = new FaultPoint("ChainSwap", "create", "chains/current.new", 1);
+    network.start(
+        laggard, FaultyNode.class, FaultyNode.options(InjectedFault.DISK_FULL, pointer, fullDisk));
+    ProposedUpgrade.await(
+        "blocked upgrade after D",
+        () ->
+            laggard.upgradeStep().equals("blocked") && laggard.has("succession", "source-closed"));
+    others.forEach(network::kill);
+    VictimHome.delete(new HomeLayout(laggard.home()).parameters());
+    ProposedUpgrade.adn("upgrade", "retry", "--home", laggard.home());
+    ProposedUpgrade.await(
+        "lack of parameters",
+        () -> laggard.status().orElseThrow().toString().contains("parameters-missing"));
+    Files.delete(fullDisk);
+    others.subList(0, 2).forEach(network::start);
+  }
+
   private static long newHeight(LiveMember member) {
-    return member.ask("/network/alpha/height/latest").orElseThrow().path("height").asLong();
+    return member
+        .ask("/network/alpha/height/latest")
+        .map(latest -> latest.path("height").asLong())
+        .orElse(-1L);
   }
 }

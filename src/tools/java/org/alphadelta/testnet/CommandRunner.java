@@ -74,6 +74,14 @@ final class CommandRunner {
     return run(line, arguments);
   }
 
+  /** Runs a command that is meant to fail, which the script then expects too. */
+  Outcome attempt(String... arguments) {
+    String line = Script.line(List.of(arguments));
+    runLog.command(line);
+    write("! " + line);
+    return run(line, arguments);
+  }
+
   /** Runs a command that must succeed, and parses the JSON it prints. */
   JsonNode demand(String step, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.core.ChainKind;
 
 /** Waits for the activation height at a stayer, and checks the split on both old chains. */
@@ -60,6 +61,27 @@ final class SplitStep {
     JsonNode first = block(ChainKind.ALPHA, activation + ALONE);
     run.runLog().check(Assertions.certified("split.alone.alpha", first, staying));
     delta(watch, old, next);
+    takesNoSecondUpgrade();
+  }
+
+  private void takesNoSecondUpgrade() {
+    run.begin(STEP, stayer + " proposes another upgrade of " + source + ", which has had its one");
+    CommandRunner.Outcome second =
+        run.runner()
+            .attempt(
+                "proposal",
+                "submit",
+                run.directory().terms().toString(),
+                "--home",
+                stayer.home().toString());
+    run.runLog()
+        .check(
+            Check.of(
+                "split.once",
+                second.exitCode() == ExitCodes.NO
+                    && second.complaint().contains("upgrade-approved"),
+                second.complaint(),
+                "a refusal because an upgrade is approved"));
   }
 
   private void delta(Watch watch, String old, String next) {
