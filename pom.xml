@@ -772,8 +772,17 @@
             <exclude>**/chaos/KillIT.java</exclude>
             <exclude>**/chaos/FloodIT.java</exclude>
           </excludes>
-          <!-- Networks of real validators need both processors. -->
+          <!-- Two classes at a time: a single node mostly waits for blocks. What needs both processors is @Isolated. -->
           <forkCount>1</forkCount>
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+            </configurationParameters>
+          </properties>
           <!-- The first nodes that end leave the class-data archive with which the later ones start. -->
           <runOrder>alphabetical</runOrder>
           <argLine>${adn.test.jvm} ${adn.test.heap}</argLine>

@@ -208,31 +208,14 @@ final class Adn {
     return builder;
   }
 
-  /** With everything that this process has on its class path. */
+  /** With everything that this process has on its class path, behind the built jar. */
   private static List<String> ofTests(
       Optional<Path> front, String main, List<String> properties, List<String> arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        List.of(
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-Xmx160m",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow"));
-    String logging = System.getProperty("logback.configurationFile", "");
-    if (!logging.isEmpty()) {
-      command.add("-Dlogback.configurationFile=" + logging);
-    }
-    command.addAll(properties);
-    String classPath = System.getProperty("java.class.path");
-    command.addAll(
-        List.of(
-            "-cp",
-            front.map(directory -> directory + File.pathSeparator + classPath).orElse(classPath),
-            main));
-    command.addAll(arguments);
+    Launch all = Launch.ofBuiltJar().withLast(System.getProperty("java.class.path"));
+    List<String> command =
+        new ArrayList<>(front.map(all::withFirst).orElse(all).adn(arguments, false));
+    command.set(command.indexOf(MAIN), main);
+    command.addAll(command.indexOf("-cp"), properties);
     return command;
   }
 }

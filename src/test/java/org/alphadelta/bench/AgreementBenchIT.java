@@ -9,11 +9,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A real validator takes transfers by either way, and every figure is there. */
 @NotInMainnetBuild
+@Isolated
 class AgreementBenchIT {
   @ParameterizedTest
   @EnumSource

@@ -10,9 +10,11 @@ import java.io.StringWriter;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** More accounts than a genesis has room for, so that the joiner fetches them. */
 @NotInMainnetBuild
+@Isolated
 class GenesisBenchIT {
   @Test
   void measuresAJoinerThatFetchesAccounts() throws IOException {

@@ -17,6 +17,7 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Typed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
 /**
@@ -24,6 +25,7 @@ import picocli.CommandLine;
  * million: {@code -Dadn.test.events=1000000 -Dadn.test.mib=96}.
  */
 @NotInMainnetBuild
+@Isolated
 class JournalBenchIT {
   private static final int EVENTS = Integer.getInteger("adn.test.events", 40_000);
   private static final int HEAP_MIB = Integer.getInteger("adn.test.mib", 28);

@@ -3,8 +3,10 @@ package org.alphadelta.build;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Asks for two builds at once. */
+@Isolated
 class BothFlagsIT {
   @Test
   void refusesTwoBuildsAtOnceInOneLine() throws Exception {

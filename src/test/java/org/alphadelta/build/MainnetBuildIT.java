@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Looks for upgrade code and the test network in the jars, byte by byte; does not run them. */
+@Isolated
 class MainnetBuildIT {
   private static final List<String> MARKS =
       List.of("org/alphadelta/swap", "org.alphadelta.swap", "alphadelta.swap", "adn.upgrade");

@@ -14,12 +14,14 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.ChainKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Of two real validators one has lost its home and begins again far behind; the other stands still
  * without it, so that no new block tells its height.
  */
 @NotInMainnetBuild
+@Isolated
 class CatchUpIT {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
 

@@ -36,6 +36,7 @@ import org.alphadelta.testnet.TestnetCommand;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
 /**
@@ -43,6 +44,7 @@ import picocli.CommandLine;
  * to the validator that stayed.
  */
 @NotInMainnetBuild
+@Isolated
 class DepartedKeyIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final Optional<Hash> VALUE = Optional.of(Sha256.plain(Bytes.utf8("value")));

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * One of four real validators has a build that computes another genesis for readiness than for its
  * vote: it is not counted, and every other validator names it long before the activation height.
  */
+@Isolated
 class DivergentReadinessIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final int VOTING_PERIOD = 1_000;

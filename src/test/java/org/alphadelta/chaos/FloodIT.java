@@ -7,12 +7,14 @@ import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Strangers and a member of the committee flood the others. {@code -Dflood.seconds=N} chooses for
  * how long with each kind.
  */
 @NotInMainnetBuild
+@Isolated
 class FloodIT {
   private static final int SECONDS = Integer.getInteger("flood.seconds", 15);
 

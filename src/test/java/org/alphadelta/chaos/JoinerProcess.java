@@ -59,7 +59,7 @@ final class JoinerProcess implements AutoCloseable {
     Launch launch =
         main.equals(MAIN)
             ? Launch.ofBuiltJar()
-            : Launch.of(System.getProperties(), Runtime.version().feature());
+            : Launch.ofBuiltJar().withLast(System.getProperty("java.class.path"));
     List<String> command = new ArrayList<>(launch.node(home, false));
     command.replaceAll(word -> word.equals(MAIN) ? main : word);
     command.addAll(command.indexOf("-cp"), options);

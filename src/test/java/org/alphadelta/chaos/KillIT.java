@@ -6,12 +6,14 @@ import java.nio.file.Path;
 import org.alphadelta.NotInMainnetBuild;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Real processes, killed at random under load. {@code -Dkills=N} and {@code -Dkill.seed=S} choose
  * another storm.
  */
 @NotInMainnetBuild
+@Isolated
 class KillIT {
   private static final int KILLS = Integer.getInteger("kills", 100);
   private static final long SEED = Long.getLong("kill.seed", 1);

@@ -20,6 +20,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.ChainKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The wall clock of one of four real validators is set an hour ahead and an hour back while it
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and no block has a wrong time.
  */
 @NotInMainnetBuild
+@Isolated
 class WallClockIT {
   private static final Duration PATIENCE = Duration.ofSeconds(240);
   private static final Duration HOUR = Duration.ofHours(1);

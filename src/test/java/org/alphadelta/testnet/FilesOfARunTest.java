@@ -11,6 +11,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -52,10 +53,15 @@ class FilesOfARunTest {
 
   @Test
   void portsThatSomebodyHasAreLeftToThem() throws Exception {
-    int first = Ports.free(1, 0).get(0);
+    int given = Ports.free(1, 0).get(0);
+    int first =
+        IntStream.iterate(given + 1, port -> port + 1)
+            .filter(Ports::isFree)
+            .findFirst()
+            .orElseThrow();
     try (ServerSocket taken = new ServerSocket(first, 1, InetAddress.getLoopbackAddress())) {
       assertThat(taken.isBound()).isTrue();
-      assertThat(Ports.free(3, 0)).hasSize(3).doesNotContain(first).doesNotHaveDuplicates();
+      assertThat(Ports.free(3, 0)).hasSize(3).doesNotContain(given, first).doesNotHaveDuplicates();
     }
   }
 

@@ -31,7 +31,7 @@ import org.alphadelta.testnet.Ports;
  */
 public final class LiveNetwork implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final int PLACES_BETWEEN = 97;
+
   private static final long CREDITS = 1_000_000_000_000L;
   private static final String NETWORK = NetworkId.DEVNET.label();
 
@@ -160,8 +160,7 @@ public final class LiveNetwork implements AutoCloseable {
 
   /** Like the other, with more options of {@code adn init}. */
   LiveMember newcomer(String name, List<String> more) throws IOException {
-    // Nothing listens there yet, so the next newcomer must not search in the same place.
-    List<Integer> ports = Ports.free(2, PLACES_BETWEEN * name.hashCode());
+    List<Integer> ports = Ports.free(2, members.getLast().restPort());
     LiveMember newcomer =
         home(directory, name, ports, members.stream().map(LiveMember::p2pPort).toList(), more);
     Files.copy(

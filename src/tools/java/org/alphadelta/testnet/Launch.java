@@ -70,6 +70,11 @@ public record Launch(
         launcher, java, options, classes + File.pathSeparator + classPath, Optional.empty());
   }
 
+  /** The same with more code behind that of the node, to which the archive still fits. */
+  public Launch withLast(String more) {
+    return new Launch(launcher, java, options, classPath + File.pathSeparator + more, archive);
+  }
+
   /** Nothing of the tools is on the class path of a node. */
   private static String withoutTools(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator, -1))

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -15,6 +16,9 @@ public final class Ports {
   private static final int FIRST = 20_000;
   private static final int LAST = 31_999;
 
+  /** Ports that this process has given out, though nothing may listen on them yet. */
+  private static final BitSet GIVEN = new BitSet();
+
   private Ports() {}
 
   /**
@@ -22,13 +26,14 @@ public final class Ports {
    *
    * @throws MissionFailed when there are fewer
    */
-  public static List<Integer> free(int count, int offset) {
+  public static synchronized List<Integer> free(int count, int offset) {
     int range = LAST - FIRST + 1;
     List<Integer> found = new ArrayList<>();
     int start = Math.floorMod(offset, range);
     for (int i = 0; i < range && found.size() < count; i++) {
       int port = FIRST + (start + i) % range;
-      if (isFree(port)) {
+      if (!GIVEN.get(port) && isFree(port)) {
+        GIVEN.set(port);
         found.add(port);
       }
     }
