@@ -73,7 +73,9 @@ final class SplitStep {
                 "submit",
                 run.directory().terms().toString(),
                 "--home",
-                stayer.home().toString());
+                stayer.home().toString(),
+                "--params",
+                run.directory().genesis(1).toString());
     run.runLog()
         .check(
             Check.of(
