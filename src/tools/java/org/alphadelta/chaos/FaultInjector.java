@@ -126,10 +126,14 @@ final class FaultInjector {
     boolean first = !injected && counted.equals(planned.point());
     if (first) {
       injected = true;
+      if (planned.fault().losesParameters()) {
+        // Before the mark: whoever sees that one knows which files have to come back.
+        parameters(planned.fault() == InjectedFault.PARAMETERS_DAMAGED, backup(planned.mark()));
+      }
       note(planned.mark(), counted + "\n");
     }
     if (first || injected && planned.point().at(0).equals(point) && Files.exists(planned.mark())) {
-      inject(planned, first, path);
+      inject(planned, path);
     }
   }
 
@@ -148,17 +152,13 @@ final class FaultInjector {
     return point.at(counts.merge(point, 1, Integer::sum));
   }
 
-  private void inject(Plan planned, boolean first, Path path) {
+  private void inject(Plan planned, Path path) {
     switch (planned.fault()) {
       case KILLED_BEFORE -> end();
       case KILLED_AFTER -> persisting = planned.point().isEvent();
       case DISK_FULL, PERMISSION_DENIED, SYNC_FAILED ->
           throw new DiskFailure(planned.point().operation(), path, planned.fault().reason());
-      case PARAMETERS_GONE, PARAMETERS_DAMAGED -> {
-        if (first) {
-          parameters(planned.fault() == InjectedFault.PARAMETERS_DAMAGED, backup(planned.mark()));
-        }
-      }
+      case PARAMETERS_GONE, PARAMETERS_DAMAGED -> {}
     }
   }
 
