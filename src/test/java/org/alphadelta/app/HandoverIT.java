@@ -2,6 +2,7 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -44,6 +45,7 @@ import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.StoreDamage;
+import org.alphadelta.testnet.Postgres;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -180,6 +182,29 @@ class HandoverIT {
       assertThat(content(home)).as("ended after change " + last).isEqualTo(expected);
       assertThat(JournalRepair.anchor(new HomeLayout(home)))
           .isEqualTo(JournalRepair.anchor(new HomeLayout(whole)));
+    }
+  }
+
+  @Test
+  void aValidatorOfSeveralMachinesGoesOnWithTheFirstThatStartsMainnet() throws IOException {
+    assumeTrue(Postgres.programs().isPresent(), "no PostgreSQL is installed");
+    Path home = copy("machine");
+    try (Postgres database = Postgres.start()) {
+      command(
+          "cluster",
+          "init",
+          "--home",
+          home,
+          "--machine",
+          "m1",
+          "--database",
+          "127.0.0.1:" + database.port(),
+          "--no-tls");
+      try (Adn.RunningNode node = run(mainnet, home, "machine")) {
+        SoleValidator.of(home)
+            .until(node, "/mainnet/alpha/height/latest", a -> a.body().path("height").asInt() > 0);
+      }
+      assertThat(database.sql("adn", "-c", "SELECT halted FROM adn.seat")).contains("m1 alone");
     }
   }
 
