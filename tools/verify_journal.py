@@ -657,7 +657,7 @@ Evidence | first_vote:SignedVote second_vote:SignedVote
     | departed_proposal_chain:ChainId departed_proposal:SignedProposal last_proposal_height:u64
 Offence chain:ChainId? evidence:Evidence
 
-TransferPublic recipient:key amount:u64
+TransferPublic recipient:key amount:u64 memo:bytes
 SubmitProposal terms:ProposalTerms
 WithdrawProposal proposal:hash
 CastVote proposal:hash ballot:1-3

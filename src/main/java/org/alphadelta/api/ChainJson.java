@@ -117,6 +117,9 @@ final class ChainJson {
         json.put("type", "transfer_public");
         json.set("recipient", Json.address(network, transfer.recipient()));
         json.set("amount", Json.number(transfer.amount()));
+        if (!transfer.memo().isEmpty()) {
+          json.put("memo", transfer.memo().hex());
+        }
       }
       case Payload.SubmitProposal submit -> {
         json.put("type", "submit_proposal");

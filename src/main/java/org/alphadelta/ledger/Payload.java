@@ -23,20 +23,35 @@ public sealed interface Payload extends Canonical {
           .with(8, "attest_readiness", AttestReadiness.class, AttestReadiness.CODEC)
           .complete();
 
-  /** Moves credits; the sender also pays the chain's flat fee. */
-  record TransferPublic(PublicKey recipient, long amount) implements Payload {
+  /**
+   * Moves credits; the sender also pays the chain's flat fee. The memo is for the recipient: it is
+   * signed and stays in the block, and no rule reads it.
+   */
+  record TransferPublic(PublicKey recipient, long amount, Bytes memo) implements Payload {
+    /** Makes a signed transfer a little more than 1 KiB, so that a full mempool stays small. */
+    public static final int MAX_MEMO_BYTES = 896;
+
     public static final Codec<TransferPublic> CODEC =
         Codec.of(
             "transfer public",
             Codec.SMALL_BYTES,
             Field.of(1, "recipient", FieldType.PUBLIC_KEY, TransferPublic::recipient),
             Field.of(2, "amount", FieldType.UINT64, TransferPublic::amount),
+            Field.of(3, "memo", FieldType.BYTES, TransferPublic::memo),
             TransferPublic::new);
 
     public TransferPublic {
       if (amount < 1) {
         throw new IllegalArgumentException("a transfer moves at least 1 credit, found " + amount);
       }
+      if (memo.length() > MAX_MEMO_BYTES) {
+        throw new IllegalArgumentException(
+            "a memo has at most " + MAX_MEMO_BYTES + " bytes, found " + memo.length());
+      }
+    }
+
+    public TransferPublic(PublicKey recipient, long amount) {
+      this(recipient, amount, Bytes.EMPTY);
     }
 
     @Override

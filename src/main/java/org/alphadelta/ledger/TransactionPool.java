@@ -108,7 +108,8 @@ public final class TransactionPool {
 
   /** A recipient may have become too rich since the transaction came. */
   private Optional<Rejection> checkRecipient(Transaction transaction) {
-    return transaction.payload() instanceof Payload.TransferPublic(PublicKey to, long amount)
+    return transaction.payload()
+                instanceof Payload.TransferPublic(PublicKey to, long amount, var memo)
             && !to.equals(transaction.sender())
         ? TransactionRules.checkOverflow(state.account(to), amount)
         : Optional.empty();

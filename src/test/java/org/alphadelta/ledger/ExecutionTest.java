@@ -6,6 +6,7 @@ import static org.alphadelta.governance.Actors.v;
 import static org.alphadelta.ledger.TestChains.pay;
 import static org.alphadelta.ledger.TestChains.sign;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,20 @@ class ExecutionTest {
   void aTransferToOneselfCostsTheFee() {
     chains.alphaBlock(sign(head, pair(1), pay(v(1), 10)));
     assertThat(chains.alpha.state().account(v(1))).isEqualTo(new Account(999, 1));
+  }
+
+  @Test
+  void aMemoIsSignedAndBoundedAndChangesNoBalance() {
+    int most = Payload.TransferPublic.MAX_MEMO_BYTES;
+    SignedTransaction noted =
+        sign(head, pair(1), new Payload.TransferPublic(v(9), 10, Bytes.of(new byte[most])));
+    SignedTransaction stripped =
+        new SignedTransaction(sign(head, pair(1), pay(v(9), 10)).transaction(), noted.signature());
+    assertThat(check(head, stripped).map(Rejection::code)).contains("bad-signature");
+    chains.alphaBlock(SignedTransaction.CODEC.decode(noted.canonical()).orThrow());
+    assertThat(chains.alpha.state().account(v(1))).isEqualTo(new Account(989, 1));
+    assertThatThrownBy(() -> new Payload.TransferPublic(v(9), 10, Bytes.of(new byte[most + 1])))
+        .hasMessage("a memo has at most 896 bytes, found 897");
   }
 
   @Test
