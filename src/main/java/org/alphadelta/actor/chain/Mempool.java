@@ -73,8 +73,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** Tell this one from now on what is new. */
   record Listen(ActorRef<Fresh> listener) implements Command {}
 
-  /** Transactions that wait since now. */
-  record Fresh(List<SignedTransaction> transactions, Source source) implements LocalMessage {}
+  /** Transactions that wait since now; {@code alone} when no others do. */
+  record Fresh(List<SignedTransaction> transactions, Source source, boolean alone)
+      implements LocalMessage {}
 
   /** From now on wait so long after a block before an empty one is built. */
   record Rest(Duration duration) implements Command {}
@@ -190,7 +191,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       }
     }
     if (!fresh.isEmpty()) {
-      listener.ifPresent(to -> to.tell(new Fresh(fresh, source)));
+      boolean alone = pool.orElseThrow().size() == fresh.size();
+      listener.ifPresent(to -> to.tell(new Fresh(fresh, source, alone)));
       gathering.ifPresent(this::gather);
     }
     return checks;
@@ -235,6 +237,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
             pool =
                 Optional.of(
                     new TransactionPool(maxTransactions, advanced.state(), advanced.next())));
-    expected = advanced.included().size() + pool.orElseThrow().size();
+    int included = advanced.included().size();
+    // What waits after a block of one may be its sender's answer already, and nothing more comes.
+    expected = included > 1 ? included + pool.orElseThrow().size() : 0;
   }
 }

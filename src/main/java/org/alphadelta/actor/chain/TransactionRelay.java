@@ -114,8 +114,8 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /**
-   * The first transaction after a pause is passed on at once, because its proposer may wait for it.
-   * For so long further ones are collected, and passed on together.
+   * The first transaction after a pause, or in an empty mempool, is passed on at once, because its
+   * proposer may wait for it. For so long further ones are collected, and passed on together.
    */
   static final Duration PASS_AFTER = Duration.ofMillis(20);
 
@@ -313,7 +313,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     if (!listeners(news.source()).isEmpty()) {
       fresh.computeIfAbsent(news.source(), key -> new ArrayList<>()).addAll(news.transactions());
     }
-    if (!timers.isTimerActive(new PassDue())) {
+    if (news.alone() || !timers.isTimerActive(new PassDue())) {
       pass();
     }
   }

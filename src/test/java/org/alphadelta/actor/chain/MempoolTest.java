@@ -206,6 +206,21 @@ class MempoolTest {
   }
 
   @Test
+  void aSingleSenderWaitsForNoTimer() {
+    Caller peer = peer("peer");
+    add(pay(2, 0));
+    peer.hears(TransactionGossip.class);
+    block(pay(2, 0));
+    add(pay(2, 1));
+    assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1)));
+
+    add(pay(2, 2));
+    nanos.set(Duration.ofSeconds(10).toNanos());
+    block(pay(2, 1));
+    assertThat(gathered(0)).containsExactly(pay(2, 2));
+  }
+
+  @Test
   void aShorterRestEndsThePauseOfAProposerThatWaits() {
     mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
     mempool.tell(new Mempool.Rest(INTERVAL.multipliedBy(2)));
@@ -273,7 +288,7 @@ class MempoolTest {
             .toList();
     pool.expectMessageClass(Mempool.Listen.class, Life.PATIENCE)
         .listener()
-        .tell(new Mempool.Fresh(proposals, new TransactionPool.Source("port", false)));
+        .tell(new Mempool.Fresh(proposals, new TransactionPool.Source("port", false), true));
     Caller newcomer = peer("newcomer");
     List<SignedTransaction> heard = new ArrayList<>();
     while (heard.size() < proposals.size()) {
