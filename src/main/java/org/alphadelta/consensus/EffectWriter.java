@@ -193,6 +193,12 @@ final class EffectWriter {
     enqueue(height, new DriverInput.OwnSigned(message));
   }
 
+  /** The block before is durable, so no start reads the own messages of its height again. */
+  void startHeight(long height) throws IOException {
+    log.startHeight(height);
+    unsyncedOwn = false;
+  }
+
   void append(LogEntry entry) throws IOException {
     log.append(entry);
     unsynced = true;

@@ -25,7 +25,7 @@ final class Replay {
           "the log is at height " + log.height() + ", the ledger only at height " + height.number);
     }
     if (log.height() < height.number) {
-      log.startHeight(height.number);
+      writer.startHeight(height.number);
     } else {
       ConsensusLog.Entries entries = log.entries();
       for (Optional<LogEntry> entry = entries.next(); entry.isPresent(); entry = entries.next()) {

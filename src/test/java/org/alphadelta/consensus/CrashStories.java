@@ -7,6 +7,7 @@ import static org.alphadelta.consensus.Said.answer;
 import static org.alphadelta.consensus.Said.decisions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
@@ -87,6 +88,25 @@ class CrashStories {
                           assertThat(p.proposal().polka()).isPresent();
                           assertThat(p.body()).contains(BODY_A);
                         }));
+  }
+
+  @Test
+  void rule19_theFirstVoteOfAHeightNeedsTheSignStateOnly() {
+    EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
+    stage
+        .hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1)
+        .hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 1);
+    stage.order.clear();
+    List<Vote> said = stage.start(2).hearsProposal(0, BODY_A).votesSaid();
+    assertThat(said).hasSize(1);
+    assertThat(stage.order).contains("store").doesNotContain("sync");
+
+    stage.powerLoss().start(2).doesNotStop();
+    List<Vote> again = new ArrayList<>(stage.answers(2, 0, List.of()).doesNotStop().votesSaid());
+    again.addAll(stage.answers(2, 1, List.of()).doesNotStop().votesSaid());
+    again.addAll(stage.elapses(TimeoutKind.PROPOSE, 0).doesNotStop().votesSaid());
+    again.addAll(stage.elapses(TimeoutKind.REPAIR, 0).doesNotStop().votesSaid());
+    assertThat(again).containsOnly(said.getFirst());
   }
 
   @Test
