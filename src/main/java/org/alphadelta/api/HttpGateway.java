@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,9 @@ final class HttpGateway {
   private static final int MOST_SERVED = 4;
   private static final int LINE_SECONDS = 10;
 
+  /** Requests with a body that one address may have in line: more would only wait longer. */
+  static final int MOST_SUBMITTED = 50;
+
   /** Clients from other hosts have one in so many parts of the time. */
   static final int READING_PART = 8;
 
@@ -37,6 +41,13 @@ final class HttpGateway {
   private final RouteTable routes;
   private final Gate gate;
   private final Semaphore served = new Semaphore(MOST_SERVED, true);
+
+  /**
+   * Requests with a body have a line before the common one, so that no reader waits behind many.
+   */
+  private final Semaphore submitting = new Semaphore(MOST_SERVED, true);
+
+  private final Map<InetAddress, Integer> submitted = new ConcurrentHashMap<>();
   private final LargeAnswers large = new LargeAnswers(MonotonicClock.system());
 
   // Shares of their own, so that costly questions delay neither reading nor a look at the health.
@@ -99,22 +110,59 @@ final class HttpGateway {
   private Answer handle(Operation operation, Call call, HttpConnection.Exchange exchange)
       throws IOException, InterruptedException {
     Operation.Body body = operation.body();
-    Call whole = call;
-    if (body.maxBytes() > 0) {
-      if (!body.contentTypes().contains(call.contentType())) {
-        String expected = String.join(" or ", body.contentTypes());
-        throw Problem.of(
-                Status.UNSUPPORTED_MEDIA_TYPE,
-                "wrong-content-type",
-                Call.brief(call.contentType()),
-                expected)
-            .exception();
-      }
-      whole = call.withBody(exchange.body(body.maxBytes()));
+    if (body.maxBytes() == 0) {
+      return inTurn(operation, call, exchange);
     }
+    if (!body.contentTypes().contains(call.contentType())) {
+      String expected = String.join(" or ", body.contentTypes());
+      throw Problem.of(
+              Status.UNSUPPORTED_MEDIA_TYPE,
+              "wrong-content-type",
+              Call.brief(call.contentType()),
+              expected)
+          .exception();
+    }
+    Call whole = call.withBody(exchange.body(body.maxBytes()));
+    InetAddress client = exchange.client();
+    int waiting = submitted.merge(client, 1, Integer::sum);
+    try {
+      return waiting > MOST_SUBMITTED ? overloaded() : inTurn(operation, whole, exchange);
+    } finally {
+      submitted.computeIfPresent(client, (same, count) -> count == 1 ? null : count - 1);
+    }
+  }
+
+  private static Answer overloaded() {
+    return Problem.of(
+            Status.TOO_MANY_REQUESTS,
+            "overloaded",
+            MOST_SUBMITTED + " requests of this address wait already")
+        .answer()
+        .with("Retry-After", "1");
+  }
+
+  private Answer inTurn(Operation operation, Call whole, HttpConnection.Exchange exchange)
+      throws IOException, InterruptedException {
     exchange.now(operation.isVital() ? Activity.SERVED : Activity.IN_LINE);
     try (ClientTurns.Turn turn = (operation.isVital() ? vital : working).take(exchange.client())) {
-      return operation.isVital() ? result(operation, whole) : serve(operation, whole, exchange);
+      if (operation.isVital()) {
+        return result(operation, whole);
+      }
+      return operation.body().maxBytes() > 0
+          ? submit(operation, whole, exchange)
+          : serve(operation, whole, exchange);
+    }
+  }
+
+  private Answer submit(Operation operation, Call whole, HttpConnection.Exchange exchange)
+      throws InterruptedException {
+    if (!submitting.tryAcquire(LINE_SECONDS, TimeUnit.SECONDS)) {
+      return busy();
+    }
+    try {
+      return serve(operation, whole, exchange);
+    } finally {
+      submitting.release();
     }
   }
 

@@ -91,9 +91,8 @@ record Operation(
         .toList();
   }
 
-  /** The path parameters when the path fits this template, else empty. */
-  Optional<Map<String, String>> match(List<String> segments) {
-    List<String> wanted = templateSegments();
+  /** The path parameters when the path fits the segments of a template, else empty. */
+  static Optional<Map<String, String>> match(List<String> wanted, List<String> segments) {
     if (wanted.size() != segments.size()) {
       return Optional.empty();
     }

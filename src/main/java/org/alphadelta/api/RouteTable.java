@@ -25,10 +25,12 @@ final class RouteTable {
   private static final long ANSWER_SECONDS = 10;
 
   private final List<Operation> operations;
+  private final List<List<String>> templates;
   private final RarelySaid failed = new RarelySaid(MonotonicClock.system());
 
   RouteTable(List<Operation> operations) {
     this.operations = List.copyOf(operations);
+    this.templates = operations.stream().map(Operation::templateSegments).toList();
   }
 
   /** Result of looking up a request's path. */
@@ -46,8 +48,9 @@ final class RouteTable {
 
   Found find(String method, List<String> segments) {
     TreeSet<String> allowed = new TreeSet<>();
-    for (Operation operation : operations) {
-      Optional<Map<String, String>> places = operation.match(segments);
+    for (int i = 0; i < operations.size(); i++) {
+      Operation operation = operations.get(i);
+      Optional<Map<String, String>> places = Operation.match(templates.get(i), segments);
       if (places.isPresent() && operation.method().name().equals(method)) {
         return new Found.Route(operation, places.get());
       }

@@ -41,6 +41,8 @@ class HttpServerTest {
                   Operation.get("/large", "", call -> done("x".repeat(LARGE))),
                   Operation.get("/never", "", call -> never),
                   Operation.post(
+                      "/never", "", new Operation.Body(List.of("text/plain"), 100), call -> never),
+                  Operation.post(
                       "/body",
                       "",
                       new Operation.Body(List.of("text/plain"), 100),
@@ -144,6 +146,48 @@ class HttpServerTest {
     }
     assertThat(get("127.0.0.1", "/small")).endsWith("small");
     assertThat(server.connections()).isLessThanOrEqualTo(40);
+  }
+
+  @Test
+  void anAddressThatSubmitsMoreThanIsAnsweredIsToldAtOnce() throws IOException {
+    String post =
+        "POST /never HTTP/1.1\r\n"
+            + "Host: x\r\n"
+            + "Connection: close\r\n"
+            + "Content-Type: text/plain\r\n"
+            + "Content-Length: 1\r\n\r\n"
+            + "1";
+    try (HttpServer roomy =
+        HttpServer.bind("127.0.0.1", 0, gateway, new ConnectionPlaces(100, 100), DEADLINES)) {
+      Socket other = client(roomy, "127.0.0.2", post);
+      List<Socket> many = new ArrayList<>();
+      for (int i = 0; i <= HttpGateway.MOST_SUBMITTED; i++) {
+        many.add(client(roomy, "127.0.0.1", post));
+      }
+      await().atMost(PATIENCE).until(() -> isAnyAnswered(many));
+      never.complete(done("late").join());
+      List<String> answers = new ArrayList<>();
+      for (Socket one : many) {
+        answers.add(all(one));
+      }
+      assertThat(answers)
+          .filteredOn(answer -> !answer.endsWith("late"))
+          .singleElement()
+          .asString()
+          .startsWith("HTTP/1.1 429 ")
+          .contains("overloaded");
+      assertThat(all(other)).endsWith("late");
+      assertThat(all(client(roomy, "127.0.0.1", post))).endsWith("late");
+    }
+  }
+
+  private static boolean isAnyAnswered(List<Socket> sockets) throws IOException {
+    for (Socket one : sockets) {
+      if (one.getInputStream().available() > 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Test

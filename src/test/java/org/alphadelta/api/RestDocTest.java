@@ -101,7 +101,8 @@ class RestDocTest {
   private static boolean fits(Operation operation, RestDocExamples.Example example) {
     String path = example.target().split("\\?", 2)[0];
     return operation.method().name().equals(example.method())
-        && operation.match(List.of(path.substring(1).split("/"))).isPresent();
+        && Operation.match(operation.templateSegments(), List.of(path.substring(1).split("/")))
+            .isPresent();
   }
 
   private static JsonNode json(String text) throws IOException {
