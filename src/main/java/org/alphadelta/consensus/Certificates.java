@@ -2,11 +2,10 @@ package org.alphadelta.consensus;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.alphadelta.core.ChainId;
 import org.alphadelta.core.Committee;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
@@ -28,13 +27,19 @@ public final class Certificates {
       ChainId chain,
       Committee committee,
       SignatureVerifier verifier) {
-    return verify(
-        certificate.signatures(),
-        certificate::vote,
-        committee,
-        signed ->
-            verifier.verify(
-                signed.vote().validator(), signed.vote().signingBytes(chain), signed.signature()));
+    List<VoteSignature> all = certificate.signatures();
+    BiPredicate<VoteSignature, SignatureVerifier> rule =
+        (one, by) ->
+            by.verify(
+                one.validator(),
+                certificate.vote(one.validator()).signingBytes(chain),
+                one.signature());
+    return checkSigners(all, committee)
+        .or(
+            () -> {
+              verifier.expect(all, rule);
+              return checkSignatures(all, one -> rule.test(one, verifier));
+            });
   }
 
   /** Empty when the certificate proves that a quorum of its committee prevoted its value. */
@@ -53,14 +58,14 @@ public final class Certificates {
 
   static Optional<Rejection> verify(
       PolkaCertificate certificate, Committee committee, Predicate<SignedVote> genuine) {
-    return verify(certificate.signatures(), certificate::vote, committee, genuine);
+    Predicate<VoteSignature> signed =
+        one -> genuine.test(new SignedVote(certificate.vote(one.validator()), one.signature()));
+    return checkSigners(certificate.signatures(), committee)
+        .or(() -> checkSignatures(certificate.signatures(), signed));
   }
 
-  private static Optional<Rejection> verify(
-      List<VoteSignature> signatures,
-      Function<PublicKey, Vote> vote,
-      Committee committee,
-      Predicate<SignedVote> genuine) {
+  private static Optional<Rejection> checkSigners(
+      List<VoteSignature> signatures, Committee committee) {
     for (VoteSignature one : signatures) {
       if (!committee.contains(one.validator())) {
         return Optional.of(ConsensusRejections.unknownSigner(one.validator()));
@@ -71,9 +76,13 @@ public final class Certificates {
           ConsensusRejections.tooLittleWeight(
               signatures.size(), Quorum.agreementNeeded(committee.size())));
     }
+    return Optional.empty();
+  }
+
+  private static Optional<Rejection> checkSignatures(
+      List<VoteSignature> signatures, Predicate<VoteSignature> genuine) {
     for (VoteSignature one : signatures) {
-      SignedVote signed = new SignedVote(vote.apply(one.validator()), one.signature());
-      if (!genuine.test(signed)) {
+      if (!genuine.test(one)) {
         return Optional.of(ConsensusRejections.badCertificateSignature(one.validator()));
       }
     }

@@ -1,6 +1,8 @@
 package org.alphadelta.crypto;
 
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class VerifiedSignatures implements SignatureVerifier {
   /** Has room for three full blocks; about 4 MB in each generation. */
   public static final int GENERATION = 32_768;
+
+  /** Fewer signatures are checked before another thread has woken. */
+  private static final int MANY = 8;
 
   private final SignatureVerifier verifier;
   private final int most;
@@ -65,6 +70,14 @@ public final class VerifiedSignatures implements SignatureVerifier {
       age(now);
     }
     return true;
+  }
+
+  /** Checks on all processors; each stops at a forged claim, so many of those cost no more. */
+  @Override
+  public <T> void expect(List<T> claims, BiPredicate<T, SignatureVerifier> rule) {
+    if (claims.size() >= MANY) {
+      boolean unused = claims.parallelStream().allMatch(claim -> rule.test(claim, this));
+    }
   }
 
   private synchronized void age(Generations full) {

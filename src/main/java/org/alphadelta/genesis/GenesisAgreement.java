@@ -181,11 +181,17 @@ public final class GenesisAgreement {
   /** This agreement with all of these attestations that count. */
   public GenesisAgreement withAll(
       List<SignedAttestation> attestations, SignatureVerifier verifier) {
+    expect(attestations, verifier);
     GenesisAgreement counting = this;
     for (SignedAttestation attestation : attestations) {
       counting = counting.with(attestation, verifier).agreement();
     }
     return counting;
+  }
+
+  /** Lets the verifier check together those of these that could count. */
+  void expect(List<SignedAttestation> attestations, SignatureVerifier verifier) {
+    verifier.expect(attestations.stream().filter(this::isNews).toList(), SignedAttestation::verify);
   }
 
   public Pins pins() {

@@ -67,6 +67,7 @@ final class UpgradeCheck {
 
   private Optional<Rejection> checkAttestations() {
     GenesisAgreement agreement = GenesisAgreement.of(trusted);
+    agreement.expect(certificate.attestations(), verifier);
     for (SignedAttestation one : certificate.attestations()) {
       GenesisAgreement.Heard heard = agreement.with(one, verifier);
       if (heard.rejection().isPresent()) {

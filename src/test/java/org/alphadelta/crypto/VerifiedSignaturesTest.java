@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
@@ -47,6 +48,17 @@ class VerifiedSignaturesTest {
     assertThat(verify(1)).isTrue();
     assertThat(verify(1)).isTrue();
     assertThat(checked).hasValue(1);
+  }
+
+  @Test
+  void expectedSignaturesAreCheckedAheadUntilOneIsForged() {
+    List<Integer> numbers = IntStream.range(0, 1_000).boxed().toList();
+    verifier.expect(numbers.subList(0, 10), (number, by) -> verify(number));
+    assertThat(checked).hasValue(10);
+
+    Signature forged = PAIR.sign(message(-1));
+    verifier.expect(numbers, (number, by) -> by.verify(PAIR.publicKey(), message(number), forged));
+    assertThat(checked).hasValueBetween(11, numbers.size() / 2);
   }
 
   /** As when a transaction comes from a peer while the block that holds it is validated. */
