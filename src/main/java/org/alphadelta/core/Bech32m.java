@@ -3,6 +3,7 @@ package org.alphadelta.core;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Bech32m text encoding (BIP-350, with BIP-173's character set and rules). */
 public final class Bech32m {
@@ -19,6 +20,9 @@ public final class Bech32m {
   private static final int[] REMAINDERS = remainders();
   private static final String SORTED =
       CHARSET.chars().sorted().mapToObj(Character::toString).collect(Collectors.joining());
+
+  /** The group of each character of ASCII; -1 for those that have none. */
+  private static final int[] GROUPS = IntStream.range(0, 128).map(CHARSET::indexOf).toArray();
 
   private Bech32m() {}
 
@@ -92,7 +96,7 @@ public final class Bech32m {
     String prefix = folded.substring(0, separator);
     byte[] groups = new byte[folded.length() - separator - 1];
     for (int i = 0; i < groups.length; i++) {
-      int group = CHARSET.indexOf(folded.charAt(separator + 1 + i));
+      int group = GROUPS[folded.charAt(separator + 1 + i)];
       if (group < 0) {
         return Optional.empty();
       }

@@ -30,6 +30,7 @@ import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.StateDivision;
 import org.alphadelta.ledger.StateNode.Leaf;
 import org.alphadelta.ledger.StateOutline;
+import org.alphadelta.ledger.StatePart;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.StateFiles;
@@ -203,5 +204,17 @@ class AccountsJoinTest {
           .contains("genesis-impossible-accounts");
     }
     assertThat(joined().has(NetworkId.TESTNET, accounts(pair))).isFalse();
+  }
+
+  @Test
+  void aChunkThatWasHereBeforeTheDownloadIsProvenToo() throws IOException {
+    GenesisPair pair = pair(NetworkId.TESTNET);
+    List<StatePart> parts = served().outline(accounts(pair).root()).orElseThrow().parts();
+    joined().write(parts.getFirst(), served().chunk(parts.getLast()).orElseThrow());
+    peer(pair, honest());
+    try (SocketJoiner joiner = joiner(pair)) {
+      assertThat(joiner.awaits(GenesisFetcher.Contradicted.class, PATIENCE).reason())
+          .contains("state-wrong-chunk");
+    }
   }
 }

@@ -40,6 +40,7 @@ final class StateDownload {
   private Map<Hash, StatePart> parts = Map.of();
   private ChunkRequests<PeerConnection, Hash> requests;
   private final Set<PublicKey> misleading = new HashSet<>();
+  private final Set<StatePart> proven = new HashSet<>();
   private Optional<PublicKey> author = Optional.empty();
   private int patience = PATIENCE_TICKS;
   private int idle;
@@ -111,9 +112,22 @@ final class StateDownload {
     return outline.filter(all -> requests.complete());
   }
 
+  /**
+   * Why a stored chunk is not that of a part. What this download proved for the very part is not
+   * hashed again; two parts of a forged tree can have one hash, and its entries belong below one of
+   * them.
+   */
+  Optional<Rejection> mismatch(StatePart part, StateChunk stored) {
+    return !proven.contains(part)
+            && part.check(stored) instanceof StatePart.Content.Wrong(Rejection why)
+        ? Optional.of(why)
+        : Optional.empty();
+  }
+
   /** A stored chunk turned out to be damaged. */
   void lost(StatePart part) {
     files.remove(part);
+    proven.remove(part);
     parts.put(part.hash(), part);
     requests.lost(part.hash());
   }
@@ -162,6 +176,7 @@ final class StateDownload {
               "the one with root " + tree.brief()));
     }
     files.write(all);
+    proven.clear();
     outline = Optional.of(all);
     author = Optional.of(from.nodeKey());
     idle = 0;
@@ -179,6 +194,7 @@ final class StateDownload {
             case StatePart.Content.Right right -> {
               if (requests.delivered(from, hash)) {
                 files.write(part, chunk);
+                proven.add(part);
                 idle = 0;
               }
               yield Optional.empty();

@@ -250,11 +250,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       work.check = new AccountsCheck(work.wanted.network(), work.wanted.accounts());
       return;
     }
-    // Two parts of a forged tree can have one hash, and its entries belong below one of them.
     Optional<Rejection> wrong =
-        parts.getFirst().check(chunk.get()) instanceof StatePart.Content.Wrong(Rejection why)
-            ? Optional.of(why)
-            : work.check.add(chunk.get());
+        work.download.mismatch(parts.getFirst(), chunk.get()).or(() -> work.check.add(chunk.get()));
     if (wrong.isPresent()) {
       finish(tree, wrong);
     } else {
