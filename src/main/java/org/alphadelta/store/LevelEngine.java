@@ -28,6 +28,12 @@ public enum LevelEngine {
   private static final int CACHE_BYTES = 8 * 1024 * 1024;
   private static final int WRITE_BUFFER_BYTES = 4 * 1024 * 1024;
 
+  /**
+   * The least that the library takes: 64 tables. An open table is mapped, and what was read of it
+   * stays resident; by default a thousand are.
+   */
+  private static final int OPEN_FILES = 74;
+
   /** The engine that this process uses. */
   public static LevelEngine current() {
     return "off".equals(System.getProperty(PROPERTY, "on")) ? JAVA : NATIVE;
@@ -105,6 +111,7 @@ public enum LevelEngine {
             .verifyChecksums(true)
             .compressionType(CompressionType.NONE)
             .cacheSize(CACHE_BYTES)
+            .maxOpenFiles(OPEN_FILES)
             .writeBufferSize(WRITE_BUFFER_BYTES);
     try {
       return factory().open(new File(directory.toString()), options);
