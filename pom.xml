@@ -72,6 +72,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
+    <jmh.version>1.37</jmh.version>
 
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.15</nullaway.version>
@@ -348,6 +349,20 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+
+    <!-- For `adn bench micro` alone: GPL with the Classpath Exception, and on no node's class path. -->
+    <dependency>
+      <groupId>org.openjdk.jmh</groupId>
+      <artifactId>jmh-core</artifactId>
+      <version>${jmh.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.openjdk.jmh</groupId>
+      <artifactId>jmh-generator-reflection</artifactId>
+      <version>${jmh.version}</version>
+      <scope>provided</scope>
     </dependency>
 
     <!-- Tests. -->
@@ -832,6 +847,18 @@
             </configuration>
           </execution>
           <execution>
+            <id>jmh</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <outputDirectory>${project.build.directory}/jmh</outputDirectory>
+              <silent>true</silent>
+            </configuration>
+          </execution>
+          <execution>
             <!-- What is declared is used, what is used is declared. Without tests their libraries would look unused. -->
             <id>declared-is-used</id>
             <phase>verify</phase>
@@ -1105,6 +1132,7 @@
             <version>2.9.1</version>
             <configuration>
               <includeTestScope>false</includeTestScope>
+              <includeProvidedScope>false</includeProvidedScope>
               <outputName>adn-sbom</outputName>
             </configuration>
             <executions>

@@ -9,26 +9,29 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
-import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
 /** A real validator takes transfers by either way, and every figure is there. */
 @NotInMainnetBuild
-@Isolated
 class AgreementBenchIT {
-  @ParameterizedTest
-  @EnumSource
-  void measuresAValidatorBesideItsFloor(Via via) throws IOException {
+  @Test
+  void measuresAValidatorBesideItsFloor() throws IOException {
     StringWriter out = new StringWriter();
     String command =
-        "agreement -o json --validators 1 --window 5 --accounts 10 --warm-up 0 --seconds 3 --via ";
+        "agreement -o json --validators 1 --window 5 --accounts 10 --warm-up 0 --seconds 3 --then"
+            + " 5,p2p,1024 --overload 3";
     int exitCode =
-        BenchMain.commandLine()
-            .setOut(new PrintWriter(out, true))
-            .execute((command + via).split(" "));
+        BenchMain.commandLine().setOut(new PrintWriter(out, true)).execute(command.split(" "));
     assertThat(exitCode).isZero();
     JsonNode figures = new JsonMapper().readTree(out.toString());
+    assertMeasured(figures, 256);
+    assertMeasured(figures.path("then").path(0), 1024);
+    assertThat(figures.at("/overload/tx_per_second").asDouble()).isPositive();
+    assertThat(figures.at("/overload/answers/202").asLong()).isPositive();
+  }
+
+  private static void assertMeasured(JsonNode figures, int bytes) {
+    assertThat(figures.path("bytes_per_tx").asInt()).isEqualTo(bytes);
     for (String figure :
         List.of("tx_per_second", "blocks_per_second", "p50_ms", "p99_ms", "cpu_us_per_tx")) {
       assertThat(figures.path(figure).asDouble()).as(figure).isPositive();

@@ -22,7 +22,7 @@ class GenesisBenchIT {
     int exitCode =
         BenchMain.commandLine()
             .setOut(new PrintWriter(out, true))
-            .execute("genesis", "--accounts", "200001", "-o", "json");
+            .execute("genesis", "--accounts", "200001", "--validators", "1", "-o", "json");
     assertThat(exitCode).isZero();
     JsonNode one = new JsonMapper().readTree(out.toString()).path("genesis").path(0);
     for (String figure : List.of("first_start_s", "join_s", "join_cpu_s", "restart_s")) {

@@ -19,7 +19,7 @@ class MicroBenchTest {
     int exitCode =
         BenchMain.commandLine()
             .setOut(new PrintWriter(out, true))
-            .execute("micro", "--millis", "11", "-o", "json");
+            .execute("micro", "--millis", "5", "--forks", "0", "-o", "json");
     assertThat(exitCode).isZero();
     JsonNode parts = new JsonMapper().readTree(out.toString());
     assertThat(parts.fieldNames())

@@ -1,10 +1,13 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.LiveNetwork;
+import org.alphadelta.crypto.KeyPair;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,7 +22,9 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 final class AgreementBench extends Benchmark {
-  private static final int MOST_WINDOW = 50_000;
+  private static final int MOST_OVERLOAD = 10;
+  private static final int LATER_WARM_UP = 8;
+  private static final int LATER_SECONDS = 15;
   private static final int MOST_ACCOUNTS = 1_000_000;
 
   @Mixin private final LoadOptions load = new LoadOptions();
@@ -35,8 +40,7 @@ final class AgreementBench extends Benchmark {
   @Option(
       names = "--bytes",
       description =
-          "Bytes of each transaction of the floor (default: ${DEFAULT-VALUE}). A transfer has one"
-              + " form; bytes_per_tx tells the size of both.")
+          "Bytes of each signed transfer, filled by its memo (default: ${DEFAULT-VALUE}).")
   private int bytes = FloorBench.TRANSACTION_BYTES;
 
   @Option(
@@ -46,15 +50,83 @@ final class AgreementBench extends Benchmark {
               + " ${DEFAULT-VALUE}).")
   private Via via = Via.REST;
 
+  @Option(
+      names = "--then",
+      paramLabel = "WINDOW,VIA,BYTES",
+      description =
+          "Another load on the same warm network, as 1000,p2p,256; may be repeated. Each takes at"
+              + " most 8 s to settle and 15 s to measure.")
+  private List<String> then = new ArrayList<>();
+
+  @Option(
+      names = "--overload",
+      paramLabel = "TIMES",
+      description =
+          "At the end, offer over REST so many times the transfers a second of the last load,"
+              + " whatever the validators answer.")
+  private int overload;
+
+  @Option(
+      names = "--floor-seconds",
+      description =
+          "The longest warm-up and the longest measurement of a floor; 0 leaves it out (default: as"
+              + " the network).")
+  private int floorSeconds = LoadOptions.MOST_SECONDS;
+
   @Override
   ObjectNode measure() throws IOException {
+    List<ObjectNode> floors = new ArrayList<>();
+    if (floorSeconds > 0) {
+      for (Load one : loads()) {
+        floors.add(floor(one));
+      }
+    }
+    List<KeyPair> keys = Senders.accounts(accounts);
+    try (TemporaryFolder folder = TemporaryFolder.create();
+        LiveNetwork network =
+            LiveNetwork.found(
+                folder.path(),
+                load.validators,
+                LoadedNetwork.BLOCK_INTERVAL_MILLIS,
+                keys.stream().map(KeyPair::publicKey).toList())) {
+      return measure(LoadedNetwork.start(network, keys, load.java()), floors);
+    }
+  }
 
-    int transactions = Math.min(window, FloorBench.TRANSACTIONS);
-    FloorResult floor = Floor.measure(load, transactions, bytes);
-    ObjectNode json =
-        json(new LoadedNetwork(load, window, accounts, via).measure(), load.validators);
-    json.set("floor", floor.json(load.validators, transactions, bytes));
+  private ObjectNode measure(LoadedNetwork network, List<ObjectNode> floors) throws IOException {
+    int warmUp = Math.min(load.warmUp, LATER_WARM_UP);
+    int seconds = Math.min(load.seconds, LATER_SECONDS);
+    List<Load> loads = loads();
+    ObjectNode json = network.closedLoop(loads.getFirst(), load.warmUp, load.seconds);
+    List<ObjectNode> all = new ArrayList<>(List.of(json));
+    for (Load later : loads.subList(1, loads.size())) {
+      all.add(network.closedLoop(later, warmUp, seconds));
+      json.withArrayProperty("then").add(all.getLast());
+    }
+    for (int i = 0; i < floors.size(); i++) {
+      all.get(i).set("floor", floors.get(i));
+    }
+    if (overload > 0) {
+      double rate = overload * all.getLast().path("tx_per_second").asDouble();
+      json.set("overload", network.openLoop(rate, loads.getLast().bytes(), warmUp, seconds));
+    }
     return json;
+  }
+
+  private ObjectNode floor(Load one) throws IOException {
+    int transactions = Math.min(one.window(), FloorBench.TRANSACTIONS);
+    LoadOptions times = load.atMost(floorSeconds);
+    return Floor.measure(times, transactions, one.bytes())
+        .json(load.validators, transactions, one.bytes())
+        .put("warm_up_s", times.warmUp)
+        .put("measured_s", times.seconds);
+  }
+
+  private List<Load> loads() {
+    return Stream.concat(
+            Stream.of(new Load(window, via, bytes)),
+            then.stream().flatMap(text -> Load.parse(text).stream()))
+        .toList();
   }
 
   @Override
@@ -63,45 +135,23 @@ final class AgreementBench extends Benchmark {
   }
 
   private Optional<String> ownMistake() {
-    if (window < 1 || window > MOST_WINDOW) {
-      return LoadOptions.wrong("--window", window, "1 to " + MOST_WINDOW);
-    }
-    if (accounts < Math.max(2, window) || accounts > MOST_ACCOUNTS) {
-      return LoadOptions.wrong(
-          "--accounts",
-          accounts,
-          Math.max(2, window) + " (--window, each transfer has its account) to " + MOST_ACCOUNTS);
-    }
-    return FloorBench.mistake(bytes);
+    return then.stream()
+        .filter(text -> Load.parse(text).isEmpty())
+        .findFirst()
+        .flatMap(text -> LoadOptions.wrong("--then", text, "a load like 1000,p2p,256"))
+        .or(() -> loads().stream().flatMap(one -> one.mistake().stream()).findFirst())
+        .or(() -> outside("--overload", List.of(overload), 0, MOST_OVERLOAD))
+        .or(() -> outside("--floor-seconds", List.of(floorSeconds), 0, LoadOptions.MOST_SECONDS))
+        .or(this::accountsMistake);
   }
 
-  private static ObjectNode json(LoadedNetwork.Result result, int validators) {
-    Moment from = result.from();
-    Moment to = result.to();
-    ClosedLoop.Progress progress = result.progress();
-    double seconds = to.processor().seconds(from.processor());
-    ObjectNode json = new JsonMapper().createObjectNode();
-    json.put("tx_per_second", Rounded.to(1, progress.done() / seconds));
-    json.put("blocks_per_second", Rounded.to(1, (to.alpha() - from.alpha()) / seconds));
-    json.put("p50_ms", Rounded.to(2, progress.p50Millis()));
-    json.put("p99_ms", Rounded.to(2, progress.p99Millis()));
-    json.put(
-        "cpu_us_per_tx",
-        Rounded.to(0, to.processor().micros(from.processor()) / Math.max(1, progress.done())));
-    json.put("syncs_per_block", Rounded.to(2, to.syncsPerBlock(from, validators)));
-    json.put(
-        "checks_per_tx",
-        Rounded.to(
-            2, (to.checks() - from.checks()) / (double) validators / Math.max(1, progress.done())));
-    ArrayNode resident = json.putArray("resident_mb");
-    result.residentMib().forEach(resident::add);
-    to.processor()
-        .others(from.processor())
-        .ifPresentOrElse(
-            share -> json.put("others_busy", Rounded.to(2, share)),
-            () -> json.putNull("others_busy"));
-    json.put("refused", progress.refused());
-    json.put("bytes_per_tx", result.transactionBytes());
-    return json;
+  private Optional<String> accountsMistake() {
+    int least = loads().stream().mapToInt(Load::window).reduce(2, Math::max);
+    return accounts < least || accounts > MOST_ACCOUNTS
+        ? LoadOptions.wrong(
+            "--accounts",
+            accounts,
+            least + " (--window, each transfer has its account) to " + MOST_ACCOUNTS)
+        : Optional.empty();
   }
 }

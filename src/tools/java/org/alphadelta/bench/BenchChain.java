@@ -37,7 +37,7 @@ final class BenchChain {
   /** For measurements without signatures, which cost the same with any state. */
   static final SignatureVerifier TRUSTING = (key, message, signature) -> true;
 
-  private static final Signature NONE = new Signature(Bytes.of(new byte[Signature.LENGTH]));
+  static final Signature NONE = new Signature(Bytes.of(new byte[Signature.LENGTH]));
   private static final ChainParameters PARAMETERS = new ChainParameters(400, 5, 8, 2, 100, 3, 1);
   private static final long BALANCE = 1_000_000;
 

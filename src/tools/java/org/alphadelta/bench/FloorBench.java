@@ -2,6 +2,7 @@ package org.alphadelta.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,7 +14,8 @@ import picocli.CommandLine.Option;
     description = {
       "Measures the least that agreement costs on this machine: processes that propose, prevote",
       "and precommit over TLS, with signed votes, one synced write for each vote and block, and",
-      "every transaction verified on every node. No ledger, no mempool."
+      "every transaction verified on every node. No ledger, no mempool. Then the limits of its"
+          + " parts."
     },
     mixinStandardHelpOptions = true)
 final class FloorBench extends Benchmark {
@@ -41,7 +43,9 @@ final class FloorBench extends Benchmark {
   @Override
   ObjectNode measure() throws IOException {
 
-    return Floor.measure(load, transactions, bytes).json(load.validators, transactions, bytes);
+    ObjectNode json =
+        Floor.measure(load, transactions, bytes).json(load.validators, transactions, bytes);
+    return json.set("part_limits_per_second", new PartLimits(Duration.ofSeconds(1)).measure());
   }
 
   @Override
@@ -57,7 +61,7 @@ final class FloorBench extends Benchmark {
   }
 
   /** Whether a transaction of the floor cannot have this size. */
-  static Optional<String> mistake(int bytes) {
+  private static Optional<String> mistake(int bytes) {
     return bytes <= FloorBlock.SIGNED_BYTES || bytes > MOST_BYTES
         ? LoadOptions.wrong("--bytes", bytes, FloorBlock.SIGNED_BYTES + 1 + " to " + MOST_BYTES)
         : Optional.empty();

@@ -25,12 +25,12 @@ import picocli.CommandLine.Option;
 @Command(
     name = "genesis",
     description = {
-      "Measures, by the number of accounts in a genesis, the first start of four validators that",
+      "Measures, by the number of accounts in a genesis, the first start of validators that",
       "have it, a joiner that fetches it from them, and the joiner's next start."
     },
     mixinStandardHelpOptions = true)
 final class GenesisBench extends Benchmark {
-  private static final int VALIDATORS = 4;
+  private static final int MOST_VALIDATORS = 16;
   private static final int MOST_ACCOUNTS = 5_000_000;
 
   /** Slow, because the validators share the processors with the joiner. */
@@ -45,11 +45,17 @@ final class GenesisBench extends Benchmark {
   @Option(names = "--accounts", split = ",", description = "Each number (default: 1000,1000000).")
   private List<Integer> accounts = List.of(1_000, 1_000_000);
 
+  @Option(
+      names = "--validators",
+      description = "Those that have the genesis (default: ${DEFAULT-VALUE}).")
+  private int validators = 4;
+
   private final MonotonicClock clock = MonotonicClock.system();
 
   @Override
   Optional<String> mistake() {
-    return outside("--accounts", accounts, 1, MOST_ACCOUNTS);
+    return outside("--accounts", accounts, 1, MOST_ACCOUNTS)
+        .or(() -> outside("--validators", List.of(validators), 1, MOST_VALIDATORS));
   }
 
   @Override
@@ -68,14 +74,14 @@ final class GenesisBench extends Benchmark {
     List<PublicKey> keys = IntStream.range(0, count).mapToObj(BenchChain::key).toList();
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
-            LiveNetwork.found(folder.path(), VALIDATORS, BLOCK_INTERVAL_MILLIS, keys)) {
+            LiveNetwork.found(folder.path(), validators, BLOCK_INTERVAL_MILLIS, keys)) {
       Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
       List<LiveMember> members = network.members();
       members.forEach(member -> network.start(member, Main.class, JAVA));
       json.put(
           "first_start_s",
           seconds(network, members, () -> members.stream().allMatch(GenesisBench::hasBlocks)));
-      json.put("first_start_cpu_s", processor(network, members) / VALIDATORS);
+      json.put("first_start_cpu_s", processor(network, members) / validators);
       LiveMember joiner = network.newcomer("joiner");
       network.start(joiner, Main.class, JAVA);
       json.put("join_s", seconds(network, List.of(joiner), () -> hasBlocks(joiner)));

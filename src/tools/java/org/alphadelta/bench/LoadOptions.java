@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 /** What a network is measured with; the same for the bare round beside it. A mixin. */
 final class LoadOptions {
   private static final int MOST_VALIDATORS = 100;
-  private static final int MOST_SECONDS = 3_600;
+  static final int MOST_SECONDS = 3_600;
 
   @Option(names = "--validators", description = "Processes that agree (default: ${DEFAULT-VALUE}).")
   int validators = 4;
@@ -54,5 +54,15 @@ final class LoadOptions {
     List<String> all = new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=4"));
     all.addAll(javaOptions);
     return all;
+  }
+
+  /** The same, with warm-up and measurement no longer than this. */
+  LoadOptions atMost(int mostSeconds) {
+    LoadOptions shorter = new LoadOptions();
+    shorter.validators = validators;
+    shorter.javaOptions = javaOptions;
+    shorter.warmUp = Math.min(warmUp, mostSeconds);
+    shorter.seconds = Math.min(seconds, mostSeconds);
+    return shorter;
   }
 }

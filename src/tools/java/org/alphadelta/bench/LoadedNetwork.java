@@ -1,11 +1,17 @@
 package org.alphadelta.bench;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
 import org.alphadelta.chaos.LiveMember;
 import org.alphadelta.chaos.LiveNetwork;
 import org.alphadelta.chaos.WireClient;
@@ -14,39 +20,31 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.testnet.Memory;
 
-/** A new network of validators, the load on it, and what both make of the time. */
-record LoadedNetwork(LoadOptions load, int window, int accounts, Via via) {
-  private static final long BLOCK_INTERVAL_MILLIS = 100;
+/** A network of validators that takes one load after the other. */
+record LoadedNetwork(LiveNetwork network, Senders senders) {
+  static final long BLOCK_INTERVAL_MILLIS = 100;
   private static final int MOST_CONNECTIONS = 16;
+
+  /** Nearly all that a port gives to one address. */
+  private static final int OVERLOAD_CONNECTIONS = 60;
+
+  private static final int SAMPLE_SECONDS = 30;
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /** {@code transactionBytes}: size of a transfer with its signature. */
-  record Result(
-      Moment from,
-      Moment to,
-      ClosedLoop.Progress progress,
-      List<Long> residentMib,
-      int transactionBytes) {}
-
-  Result measure() throws IOException {
-    List<KeyPair> keys = Senders.accounts(accounts);
-    try (TemporaryFolder folder = TemporaryFolder.create();
-        LiveNetwork network =
-            LiveNetwork.found(
-                folder.path(),
-                load.validators,
-                BLOCK_INTERVAL_MILLIS,
-                keys.stream().map(KeyPair::publicKey).toList())) {
-      Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
-      for (LiveMember member : network.members()) {
-        List<String> options = new ArrayList<>(load.java());
-        options.add(MeteredNode.option(Moment.counts(member)));
-        network.start(member, MeteredNode.class, options);
-      }
-      awaitBothChains(network);
-      return measure(network, keys);
+  /** Starts the validators of a network whose accounts have these keys. */
+  static LoadedNetwork start(LiveNetwork network, List<KeyPair> keys, List<String> java)
+      throws IOException {
+    Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
+    for (LiveMember member : network.members()) {
+      List<String> options = new ArrayList<>(java);
+      options.add(MeteredNode.option(Moment.counts(member)));
+      network.start(member, MeteredNode.class, options);
     }
+    awaitBothChains(network);
+    return new LoadedNetwork(
+        network,
+        new Senders(network.pair().chain(ChainKind.ALPHA), keys, network.members().size()));
   }
 
   private static void awaitBothChains(LiveNetwork network) throws IOException {
@@ -62,53 +60,99 @@ record LoadedNetwork(LoadOptions load, int window, int accounts, Via via) {
     }
   }
 
-  private Result measure(LiveNetwork network, List<KeyPair> keys) throws IOException {
-    Senders senders = new Senders(network.pair().chain(ChainKind.ALPHA), keys, window);
-    List<List<Entry>> entries = new ArrayList<>();
-    for (LiveMember member : network.members()) {
-      entries.add(entries(network, member));
-    }
-    LiveMember first = network.members().getFirst();
-    try (BlockWatch watch = new BlockWatch(dial(network, first), first);
-        ClosedLoop loop = new ClosedLoop(senders, entries)) {
-      follow(watch, network, loop, load.warmUp);
-      loop.take();
-      Moment from = Moment.of(network);
-      follow(watch, network, loop, load.seconds);
-      ClosedLoop.Progress progress = loop.take();
-      Moment to = Moment.of(network);
-      List<Long> resident = new ArrayList<>();
-      for (LiveMember member : network.members()) {
-        resident.add(Memory.of(network.pid(member)).nowMib());
+  /** Measures a closed loop, and leaves no transfer behind. */
+  ObjectNode closedLoop(Load load, int warmUp, int seconds) throws IOException {
+    int connections =
+        Math.min(Math.ceilDiv(load.window(), network.members().size()), MOST_CONNECTIONS);
+    try (BlockWatch watch = watch();
+        Clients clients =
+            new Clients(senders, load.bytes(), entries(load.via(), connections, status -> {}))) {
+      clients.keep(load.window());
+      ObjectNode json = measure(watch, clients, warmUp, seconds);
+      for (long waited = 0; !clients.drain(); waited++) {
+        if (waited > PATIENCE.toSeconds()) {
+          throw new IOException("found transfers that no block takes");
+        }
+        follow(watch, clients, 1);
       }
-      int bytes = senders.next(0).canonical().length();
-      return new Result(from, to, progress, resident, bytes);
+      return json.put("window", load.window()).put("via", load.via().label());
     }
   }
 
-  private List<Entry> entries(LiveNetwork network, LiveMember member) throws IOException {
-    if (via == Via.P2P) {
-      return List.of(new PeerEntry(dial(network, member)));
+  /** Measures an open loop over REST, where a refusal is an answer; no load can follow it. */
+  ObjectNode openLoop(double perSecond, int bytes, int warmUp, int seconds) throws IOException {
+    Map<Integer, Long> statuses = new ConcurrentHashMap<>();
+    IntConsumer count = status -> statuses.merge(status, 1L, Long::sum);
+    try (BlockWatch watch = watch();
+        Clients clients =
+            new Clients(senders, bytes, entries(Via.REST, OVERLOAD_CONNECTIONS, count))) {
+      clients.offer(perSecond);
+      ObjectNode json = measure(watch, clients, warmUp, seconds);
+      ObjectNode answers = json.putObject("answers");
+      new TreeMap<>(statuses).forEach((status, times) -> answers.put(status.toString(), times));
+      return json.put("offered_per_second", Rounded.to(1, perSecond));
     }
-    List<Entry> all = new ArrayList<>();
-    int lanes = Math.ceilDiv(window, load.validators);
-    for (int i = 0; i < Math.min(lanes, MOST_CONNECTIONS); i++) {
-      all.add(new RestEntry(new RestConnection(member.restPort())));
+  }
+
+  private ObjectNode measure(BlockWatch watch, Clients clients, int warmUp, int seconds)
+      throws IOException {
+    follow(watch, clients, warmUp);
+    clients.take();
+    Moment from = Moment.of(network);
+    List<Long> largest = new ArrayList<>();
+    for (int left = seconds; left > 0; left -= SAMPLE_SECONDS) {
+      follow(watch, clients, Math.min(left, SAMPLE_SECONDS));
+      largest.add(Collections.max(resident()));
+    }
+    Clients.Progress progress = clients.take();
+    ObjectNode json =
+        new LoadResult(from, Moment.of(network), progress).json(network.members().size());
+    resident().forEach(json.putArray("resident_mb")::add);
+    largest.forEach(json.putArray("resident_mb_each_30_s")::add);
+    return json.put("warm_up_s", warmUp).put("measured_s", seconds);
+  }
+
+  private List<Long> resident() throws IOException {
+    List<Long> all = new ArrayList<>();
+    for (LiveMember member : network.members()) {
+      all.add(Memory.of(network.pid(member)).nowMib());
     }
     return all;
   }
 
-  private static WireClient dial(LiveNetwork network, LiveMember member) throws IOException {
+  private BlockWatch watch() throws IOException {
+    LiveMember first = network.members().getFirst();
+    return new BlockWatch(dial(first), first);
+  }
+
+  private List<List<Entry>> entries(Via via, int connections, IntConsumer statuses)
+      throws IOException {
+    List<List<Entry>> all = new ArrayList<>();
+    for (LiveMember member : network.members()) {
+      List<Entry> own = new ArrayList<>();
+      switch (via) {
+        case P2P -> own.add(new PeerEntry(dial(member)));
+        case REST -> {
+          while (own.size() < connections) {
+            own.add(new RestEntry(new RestConnection(member.restPort()), statuses));
+          }
+        }
+      }
+      all.add(own);
+    }
+    return all;
+  }
+
+  private WireClient dial(LiveMember member) throws IOException {
     KeyPair own = KeyPair.generate(new SecureRandom());
     return WireClient.dial(member.p2pPort(), network.pair(), own, Optional.empty());
   }
 
-  private static void follow(BlockWatch watch, LiveNetwork network, ClosedLoop loop, int seconds)
-      throws IOException {
+  private void follow(BlockWatch watch, Clients clients, int seconds) throws IOException {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.nanos() + Duration.ofSeconds(seconds).toNanos();
     while (clock.nanos() - end < 0) {
-      watch.next(network.pair(), loop::included);
+      watch.next(network.pair(), clients::included);
     }
   }
 

@@ -36,7 +36,7 @@ record Moment(ProcessorTime processor, long alpha, long delta, long syncs, long 
    * Synced writes of one of so many nodes for a block of either chain; one of them is LevelDB's.
    */
   double syncsPerBlock(Moment before, int nodes) {
-    double blocks = alpha - before.alpha + delta - before.delta;
+    double blocks = Math.max(1, alpha - before.alpha + delta - before.delta);
     return 1 + (syncs - before.syncs) / blocks / nodes;
   }
 }

@@ -2,10 +2,11 @@ package org.alphadelta.bench;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.alphadelta.ledger.SignedTransaction;
 
-/** The public port: one transaction a request. */
-record RestEntry(RestConnection connection) implements Entry {
+/** The public port: one transaction a request. {@code statuses} hears of each answer. */
+record RestEntry(RestConnection connection, IntConsumer statuses) implements Entry {
   private static final String PATH = "/network/transaction/broadcast";
   private static final int ACCEPTED = 202;
 
@@ -17,6 +18,7 @@ record RestEntry(RestConnection connection) implements Entry {
   @Override
   public List<SignedTransaction> send(List<SignedTransaction> transactions) throws IOException {
     int status = connection.post(PATH, transactions.getFirst().canonical()).status();
+    statuses.accept(status);
     return status == ACCEPTED ? List.of() : transactions;
   }
 

@@ -1,6 +1,12 @@
 package org.alphadelta.bench;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainId;
@@ -12,22 +18,38 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * The accounts that send, dealt out to {@code window} lanes. A lane has one transfer under way, so
- * the transfers of an account follow each other. A lane is used by one thread at a time.
+ * The accounts that send, dealt out to the nodes. An account has one transfer under way, and always
+ * at the same node, which has the transfers before. Any thread may call it.
  */
 final class Senders {
+  /** A transfer without a memo, whatever its sequence number, and room for the frame of one. */
+  static final int LEAST_BYTES = 200;
+
+  static final int MOST_BYTES = 1_024;
+
   private final ChainId chain;
   private final List<KeyPair> accounts;
-  private final int window;
   private final long[] sequences;
-  private final int[] turns;
+  private final List<Deque<Integer>> idle = new ArrayList<>();
 
-  Senders(ChainId chain, List<KeyPair> accounts, int window) {
+  /** Offered again as they are: clients share the processors with the nodes. */
+  private final Map<Integer, SignedTransaction> refused = new HashMap<>();
+
+  private int turn;
+
+  /** A transfer of the account with this number, for the node with that one. */
+  record Transfer(int account, int node, SignedTransaction signed) {}
+
+  Senders(ChainId chain, List<KeyPair> accounts, int nodes) {
     this.chain = chain;
     this.accounts = List.copyOf(accounts);
-    this.window = window;
     this.sequences = new long[accounts.size()];
-    this.turns = new int[window];
+    for (int node = 0; node < nodes; node++) {
+      idle.add(new ArrayDeque<>());
+    }
+    for (int account = 0; account < accounts.size(); account++) {
+      idle.get(account % nodes).add(account);
+    }
   }
 
   /** Accounts that every run of this benchmark has. */
@@ -38,33 +60,52 @@ final class Senders {
         .toList();
   }
 
-  int window() {
-    return window;
+  /** A transfer of so many bytes for the next node; empty when every account has one under way. */
+  synchronized Optional<Transfer> next(int bytes) {
+    for (int tried = 0; tried < idle.size(); tried++) {
+      turn = (turn + 1) % idle.size();
+      Integer account = idle.get(turn).poll();
+      if (account != null) {
+        SignedTransaction again = refused.remove(account);
+        return Optional.of(
+            new Transfer(account, turn, again == null ? sign(account, bytes) : again));
+      }
+    }
+    return Optional.empty();
   }
 
-  /** The next transfer of a lane, to some other account; the same until it is {@link #done}. */
-  SignedTransaction next(int lane) {
-    int account = account(lane);
-    KeyPair sender = accounts.get(account);
+  /** Lengths take a second byte from 128 on, so a few sizes are missed by one. */
+  private SignedTransaction sign(int account, int bytes) {
+    int memo = bytes - size(transfer(account, 0));
+    while (size(transfer(account, memo)) > bytes) {
+      memo--;
+    }
+    return SignedTransaction.sign(transfer(account, memo), accounts.get(account));
+  }
+
+  private static int size(Transaction transaction) {
+    return new SignedTransaction(transaction, BenchChain.NONE).canonical().length();
+  }
+
+  private Transaction transfer(int account, int memoBytes) {
     PublicKey recipient =
         accounts.get((int) ((account + 1 + 31 * sequences[account]) % accounts.size())).publicKey();
-    return SignedTransaction.sign(
-        new Transaction(
-            chain,
-            sender.publicKey(),
-            sequences[account],
-            new Payload.TransferPublic(recipient, 1)),
-        sender);
+    return new Transaction(
+        chain,
+        accounts.get(account).publicKey(),
+        sequences[account],
+        new Payload.TransferPublic(recipient, 1, Bytes.of(new byte[memoBytes])));
   }
 
-  /** The lane's transfer is in a block; another account of the lane has its turn. */
-  void done(int lane) {
-    sequences[account(lane)]++;
-    turns[lane]++;
+  /** It is in a block; its account sends again after all others of its node. */
+  synchronized void done(Transfer transfer) {
+    sequences[transfer.account()]++;
+    idle.get(transfer.node()).addLast(transfer.account());
   }
 
-  private int account(int lane) {
-    int own = (accounts.size() - lane + window - 1) / window;
-    return lane + window * (turns[lane] % own);
+  /** No node holds it; it is the next for its node. */
+  synchronized void takeBack(Transfer transfer) {
+    refused.put(transfer.account(), transfer.signed());
+    idle.get(transfer.node()).addFirst(transfer.account());
   }
 }

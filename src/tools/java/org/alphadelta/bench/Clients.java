@@ -1,0 +1,203 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Signature;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.SignedTransaction;
+
+/**
+ * The load on a network. In a closed loop the next transfer is sent when one before is in a durable
+ * block, and a refused or lost one is sent again. In an open loop transfers come at a fixed rate,
+ * whatever becomes of them.
+ */
+final class Clients implements AutoCloseable {
+  private static final long AGAIN_MILLIS = 100;
+  private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long OFFER_MILLIS = 10;
+
+  /** Transfers of an open loop that wait for a free connection to one node. */
+  private static final int MOST_QUEUED = 100;
+
+  private enum Loop {
+    CLOSED,
+    OPEN,
+    ENDING
+  }
+
+  private final Senders senders;
+  private final int bytes;
+  private final List<BlockingQueue<SignedTransaction>> queues = new ArrayList<>();
+  private final List<Thread> threads = new ArrayList<>();
+  private final Map<Signature, Outstanding> outstanding = new HashMap<>();
+  private final ScheduledExecutorService later =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("bench-timer").factory());
+  private final MonotonicClock clock = MonotonicClock.system();
+  private final Latencies latencies = new Latencies();
+  private Loop loop = Loop.ENDING;
+  private Optional<IOException> failure = Optional.empty();
+  private double owed;
+  private long done;
+  private long doneBytes;
+  private long refused;
+  private long unsent;
+
+  private record Outstanding(Senders.Transfer transfer, long begun) {}
+
+  /** Figures since the last {@link #take}; {@code unsent} found no free connection or account. */
+  record Progress(
+      long done, long doneBytes, long refused, long unsent, double p50Millis, double p99Millis) {}
+
+  /** {@code entries}: of each node one or more, each used by a thread of its own. */
+  Clients(Senders senders, int bytes, List<List<Entry>> entries) {
+    this.senders = senders;
+    this.bytes = bytes;
+    for (List<Entry> node : entries) {
+      BlockingQueue<SignedTransaction> queue = new LinkedBlockingQueue<>();
+      queues.add(queue);
+      node.forEach(
+          entry ->
+              threads.add(
+                  Thread.ofPlatform().daemon().name("bench").start(() -> send(queue, entry))));
+    }
+  }
+
+  /** Keeps so many transfers outstanding. */
+  synchronized void keep(int window) {
+    loop = Loop.CLOSED;
+    for (int i = 0; i < window; i++) {
+      begin();
+    }
+    later.scheduleWithFixedDelay(this::findLost, LOST_NANOS, LOST_NANOS, TimeUnit.NANOSECONDS);
+  }
+
+  /** Offers so many transfers a second. */
+  synchronized void offer(double perSecond) {
+    loop = Loop.OPEN;
+    later.scheduleAtFixedRate(
+        () -> owe(perSecond * OFFER_MILLIS / 1e3), 0, OFFER_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private synchronized void owe(double more) {
+    for (owed += more; owed >= 1; owed--) {
+      begin();
+    }
+  }
+
+  /** Begins no more transfers; returns whether all are in blocks. */
+  synchronized boolean drain() {
+    loop = Loop.ENDING;
+    return outstanding.isEmpty();
+  }
+
+  private void begin() {
+    long begun = clock.nanos();
+    Optional<Senders.Transfer> next = senders.next(bytes);
+    if (next.isEmpty()
+        || (loop == Loop.OPEN && queues.get(next.get().node()).size() >= MOST_QUEUED)) {
+      unsent++;
+      next.ifPresent(senders::takeBack);
+      return;
+    }
+    outstanding.put(next.get().signed().signature(), new Outstanding(next.get(), begun));
+    queue(next.get());
+  }
+
+  private synchronized void queue(Senders.Transfer transfer) {
+    if (outstanding.containsKey(transfer.signed().signature())) {
+      queues.get(transfer.node()).add(transfer.signed());
+    }
+  }
+
+  private void send(BlockingQueue<SignedTransaction> queue, Entry entry) {
+    try (entry) {
+      while (true) {
+        List<SignedTransaction> due = new ArrayList<>(List.of(queue.take()));
+        queue.drainTo(due, entry.most() - 1);
+        entry.send(due).forEach(this::refused);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (IOException e) {
+      synchronized (this) {
+        failure = Optional.of(e);
+      }
+    }
+  }
+
+  private synchronized void refused(SignedTransaction signed) {
+    Outstanding one = outstanding.get(signed.signature());
+    if (one == null) {
+      return;
+    }
+    refused++;
+    if (loop == Loop.OPEN) {
+      outstanding.remove(signed.signature());
+      senders.takeBack(one.transfer());
+    } else {
+      later.schedule(() -> queue(one.transfer()), AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Gossip is not answered, so a transfer that no block takes was dropped. */
+  private synchronized void findLost() {
+    long now = clock.nanos();
+    for (Outstanding one : outstanding.values()) {
+      if (now - one.begun() > LOST_NANOS) {
+        refused++;
+        queue(one.transfer());
+      }
+    }
+  }
+
+  /** A durable block. */
+  synchronized void included(Block block) {
+    long now = clock.nanos();
+    for (SignedTransaction signed : block.transactions()) {
+      Outstanding one = outstanding.remove(signed.signature());
+      if (one != null) {
+        done++;
+        doneBytes += signed.canonical().length();
+        latencies.add(now - one.begun());
+        senders.done(one.transfer());
+        if (loop == Loop.CLOSED) {
+          begin();
+        }
+      }
+    }
+  }
+
+  synchronized Progress take() throws IOException {
+    if (failure.isPresent()) {
+      throw new IOException(
+          "a node cannot be reached: " + failure.get().getMessage(), failure.get());
+    }
+    Progress progress =
+        new Progress(
+            done, doneBytes, refused, unsent, latencies.percentile(50), latencies.percentile(99));
+    done = 0;
+    doneBytes = 0;
+    refused = 0;
+    unsent = 0;
+    latencies.clear();
+    return progress;
+  }
+
+  @Override
+  public synchronized void close() {
+    outstanding.clear();
+    later.shutdownNow();
+    threads.forEach(Thread::interrupt);
+  }
+}

@@ -1,0 +1,77 @@
+package org.alphadelta.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.openjdk.jmh.generators.core.BenchmarkGenerator;
+import org.openjdk.jmh.generators.core.FileSystemDestination;
+import org.openjdk.jmh.generators.reflection.RFGeneratorSource;
+
+/**
+ * Generates JMH's harness for {@link TimedPart} in a temporary folder and runs it, so that the
+ * build needs no annotation processor and no jar holds generated code (ADR 85).
+ */
+final class Jmh {
+  private static final int ITERATIONS = 5;
+
+  private Jmh() {}
+
+  /** JMH's results, one for each part, in nanoseconds a call. */
+  static JsonNode run(int millis, int forks) throws IOException {
+    try (TemporaryFolder temporary = TemporaryFolder.create()) {
+      Path folder = temporary.path();
+      String classPath = folder + File.pathSeparator + System.getProperty("java.class.path", "");
+      List<String> compile = new ArrayList<>(List.of("-proc:none", "-cp", classPath));
+      compile.addAll(generate(folder));
+      tool("javac", compile);
+      String time = Math.ceilDiv(millis, ITERATIONS) + "ms";
+      String iterations = String.valueOf(ITERATIONS);
+      Path results = folder.resolve("results.json");
+      List<String> run =
+          new ArrayList<>(
+              List.of("-XX:+UseSerialGC", "-Xmx512m", "-Djmh.ignoreLock=true", "-cp", classPath));
+      run.addAll(List.of("org.openjdk.jmh.Main", "-bm", "avgt", "-tu", "ns", "-foe", "true"));
+      run.addAll(List.of("-wi", iterations, "-w", time, "-i", iterations, "-r", time));
+      run.addAll(List.of("-f", String.valueOf(forks), "-rf", "json", "-rff", results.toString()));
+      Stream.of(MicroPart.values())
+          .forEach(part -> run.addAll(List.of("-p", "part=" + part.name())));
+      tool("java", run);
+      return new JsonMapper().readTree(results.toFile());
+    }
+  }
+
+  /** Writes the harness; returns its source files. */
+  private static List<String> generate(Path folder) throws IOException {
+    RFGeneratorSource source = new RFGeneratorSource();
+    source.processClasses(TimedPart.class);
+    FileSystemDestination destination = new FileSystemDestination(folder.toFile(), folder.toFile());
+    BenchmarkGenerator generator = new BenchmarkGenerator();
+    generator.generate(source, destination);
+    generator.complete(source, destination);
+    if (destination.hasErrors()) {
+      throw new IllegalStateException("JMH refuses the benchmark: " + destination.getErrors());
+    }
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.map(Path::toString).filter(name -> name.endsWith(".java")).toList();
+    }
+  }
+
+  /** Runs a program of this JDK; what it says matters only if it fails. */
+  private static void tool(String name, List<String> arguments) throws IOException {
+    List<String> command = new ArrayList<>(arguments);
+    command.addFirst(Path.of(System.getProperty("java.home", ""), "bin", name).toString());
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    Runtime.getRuntime().addShutdownHook(new Thread(process::destroy, "stop-jmh"));
+    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.onExit().join().exitValue() != 0) {
+      throw new IOException(name + " failed: " + said);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package org.alphadelta.bench;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import javax.net.ssl.SSLSocket;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.store.LevelEngine;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.WriteOptions;
+
+/**
+ * What one thread of this machine can do in a second, of each part of the floor. Each runs for
+ * {@code time} to be compiled, and as long again to be counted.
+ */
+record PartLimits(Duration time) {
+  private static final Bytes MESSAGE = Bytes.of(new byte[FloorBench.TRANSACTION_BYTES]);
+  private static final int HASHED_BYTES = 10_000;
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  ObjectNode measure() throws IOException {
+    KeyPair key = Senders.accounts(1).getFirst();
+    Signature signature = key.sign(MESSAGE);
+    SignatureVerifier verifier = Ed25519.verifier();
+    Bytes hashed = Bytes.of(new byte[HASHED_BYTES]);
+    ObjectNode json = new JsonMapper().createObjectNode();
+    json.put("signatures_made", rate(1, () -> key.sign(MESSAGE)));
+    json.put(
+        "signatures_checked", rate(1, () -> verifier.verify(key.publicKey(), MESSAGE, signature)));
+    json.put("megabytes_hashed", rate(HASHED_BYTES / 1e6, () -> Sha256.plain(hashed)));
+    try (TemporaryFolder folder = TemporaryFolder.create();
+        FileChannel file =
+            FileChannel.open(
+                folder.path().resolve("log"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        DB db = LevelEngine.current().open(folder.path().resolve("db"))) {
+      json.put(
+          "synced_writes",
+          rate(
+              1,
+              () -> {
+                file.write(ByteBuffer.wrap(MESSAGE.toArray()));
+                file.force(false);
+              }));
+      json.put(
+          "synced_leveldb_puts",
+          rate(1, () -> db.put(new byte[1], MESSAGE.toArray(), new WriteOptions().sync(true))));
+    }
+    return json.put("tls_round_trips", roundTrips(NodeTls.of(key)));
+  }
+
+  private BigDecimal roundTrips(NodeTls tls) throws IOException {
+    InetAddress here = InetAddress.getLoopbackAddress();
+    try (ServerSocket server = new ServerSocket(0, 1, here);
+        Socket near = new Socket(here, server.getLocalPort());
+        Socket far = server.accept()) {
+      near.setTcpNoDelay(true);
+      far.setTcpNoDelay(true);
+      Thread.ofPlatform().daemon().start(() -> echo(tls, far));
+      SSLSocket client = tls.clientSocket(near);
+      DataInputStream in = new DataInputStream(client.getInputStream());
+      byte[] message = MESSAGE.toArray();
+      return rate(
+          1,
+          () -> {
+            client.getOutputStream().write(message);
+            in.readFully(message);
+          });
+    }
+  }
+
+  private static void echo(NodeTls tls, Socket plain) {
+    try (SSLSocket socket = tls.serverSocket(plain)) {
+      socket.getInputStream().transferTo(socket.getOutputStream());
+    } catch (IOException hungUp) {
+      // The measurement is over, or fails at the other end.
+    }
+  }
+
+  private BigDecimal rate(double unitsPerStep, Step step) throws IOException {
+    stepsPerSecond(step);
+    return Rounded.to(2, unitsPerStep * stepsPerSecond(step));
+  }
+
+  private double stepsPerSecond(Step step) throws IOException {
+    MonotonicClock clock = MonotonicClock.system();
+    long begun = clock.nanos();
+    long steps = 0;
+    do {
+      step.run();
+      steps++;
+    } while (clock.nanos() - begun < time.toNanos());
+    return steps * 1e9 / (clock.nanos() - begun);
+  }
+}
