@@ -28,9 +28,13 @@ public final class Main {
 
   /** Runs one command and returns its exit code. */
   public static int run(Shell shell, String... args) {
-    CliContext context = context(shell);
+
     // To read the options of all commands takes longer than to run most of them.
     String name = args.length == 0 ? "" : args[0];
+    if (name.equals("version")) {
+      return Commands.version(shell, build()).execute(args);
+    }
+    CliContext context = context(shell);
     Optional<CommandLine> named =
         name.equals("start")
             ? Optional.of(node(context, new FileDisk()))
@@ -38,11 +42,15 @@ public final class Main {
     return named.orElseGet(() -> commands(context, List.of())).execute(args);
   }
 
+  private static BuildInfo build() {
+    return BuildInfo.ofJar(List.of(new BuildInfo.Module("upgrades", Upgrades.present())));
+  }
+
   /** The context of this build's commands. */
   public static CliContext context(Shell shell) {
     return new CliContext(
         shell,
-        BuildInfo.ofJar(List.of(new BuildInfo.Module("upgrades", Upgrades.present()))),
+        build(),
         Upgrades.settings(),
         NodeEvents.codecs().and(Upgrades.codecs()),
         Upgrades.rules(),

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Address;
 import org.alphadelta.core.Bech32m;
 import org.alphadelta.core.ChainKind;
@@ -43,6 +44,12 @@ public final class Commands {
         .map(command -> of(context, List.of(command.get())));
   }
 
+  /** {@code adn version} alone, which needs no context: that loads every codec. */
+  public static CommandLine version(Shell shell, BuildInfo build) {
+    return configured(
+        new CommandLine(new Root()).addSubcommand(new VersionCommand(shell, build)), shell);
+  }
+
   /** A tree of these commands alone. */
   public static CommandLine of(CliContext context, List<Object> commands) {
     CommandLine root = new CommandLine(new Root());
@@ -54,7 +61,7 @@ public final class Commands {
     Map<String, Supplier<Object>> all = new LinkedHashMap<>();
     all.put("init", () -> new InitCommand(context));
     all.put("status", () -> new StatusCommand(context));
-    all.put("version", () -> new VersionCommand(context));
+    all.put("version", () -> new VersionCommand(context.shell(), context.build()));
     all.put("config", () -> ConfigCommand.tree(context));
     all.put("keys", () -> KeysCommand.tree(context));
     all.put("genesis", () -> GenesisCommandGroup.tree(context));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Optional;
@@ -13,20 +14,23 @@ import org.alphadelta.core.Bytes;
 
 /** Reads and writes JSON for people and scripts; nothing is ever hashed as JSON. */
 final class JsonText {
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
+  /** Loaded by the first reader: building it is a sixth of a short command. */
+  private static final class Parser {
+    private static final JsonMapper MAPPER =
+        JsonMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+  }
 
   private JsonText() {}
 
   static ObjectNode object() {
-    return MAPPER.createObjectNode();
+    return JsonNodeFactory.instance.objectNode();
   }
 
   static ArrayNode array(Iterable<String> texts) {
-    ArrayNode array = MAPPER.createArrayNode();
+    ArrayNode array = JsonNodeFactory.instance.arrayNode();
     texts.forEach(array::add);
     return array;
   }
@@ -34,7 +38,7 @@ final class JsonText {
   /** Parses a document; empty when the bytes are not JSON. */
   static Optional<JsonNode> read(Bytes bytes) {
     try {
-      JsonNode node = MAPPER.readTree(bytes.toArray());
+      JsonNode node = Parser.MAPPER.readTree(bytes.toArray());
       return Optional.ofNullable(node).filter(n -> !n.isMissingNode());
     } catch (JsonProcessingException e) {
       return Optional.empty();

@@ -21,9 +21,9 @@ final class VersionCommand extends AdnCommand {
       description = "Also networks, JDK and which modules are present or absent.")
   private boolean verbose;
 
-  VersionCommand(CliContext context) {
-    super(context.shell());
-    this.build = context.build();
+  VersionCommand(Shell shell, BuildInfo build) {
+    super(shell);
+    this.build = build;
   }
 
   @Override
