@@ -10,9 +10,11 @@ import java.io.StringWriter;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A real validator takes transfers by either way, and every figure is there. */
 @NotInMainnetBuild
+@Isolated
 class AgreementBenchIT {
   @Test
   void measuresAValidatorBesideItsFloor() throws IOException {

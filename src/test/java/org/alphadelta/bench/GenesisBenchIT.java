@@ -12,7 +12,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** More accounts than a genesis has room for, so that the joiner fetches them. */
+/** Accounts that the genesis only names, so that the joiner fetches them. */
 @NotInMainnetBuild
 @Isolated
 class GenesisBenchIT {
@@ -22,12 +22,12 @@ class GenesisBenchIT {
     int exitCode =
         BenchMain.commandLine()
             .setOut(new PrintWriter(out, true))
-            .execute("genesis", "--accounts", "200001", "--validators", "1", "-o", "json");
+            .execute("genesis", "--accounts", "20000", "--validators", "1", "-o", "json");
     assertThat(exitCode).isZero();
     JsonNode one = new JsonMapper().readTree(out.toString()).path("genesis").path(0);
     for (String figure : List.of("first_start_s", "join_s", "join_cpu_s", "restart_s")) {
       assertThat(one.path(figure).asDouble()).as(figure).isPositive();
     }
-    assertThat(one.path("fetched_mb").asDouble()).isGreaterThan(10);
+    assertThat(one.path("fetched_mb").asDouble()).isGreaterThan(1);
   }
 }

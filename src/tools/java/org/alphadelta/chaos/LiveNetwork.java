@@ -21,7 +21,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.testnet.Launch;
 import org.alphadelta.testnet.Ports;
 
@@ -32,6 +31,7 @@ import org.alphadelta.testnet.Ports;
 public final class LiveNetwork implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+  private static final int MOST_NAMED_ACCOUNTS = 5_000;
   private static final long CREDITS = 1_000_000_000_000L;
   private static final String NETWORK = NetworkId.DEVNET.label();
 
@@ -89,7 +89,7 @@ public final class LiveNetwork implements AutoCloseable {
       create.addAll(List.of("--governor", member.address()));
       create.addAll(List.of("--account", member.address() + "=" + CREDITS));
     }
-    if (members.size() + accounts.size() > GenesisParameters.MAX_ACCOUNTS) {
+    if (accounts.size() > MOST_NAMED_ACCOUNTS) {
       create.addAll(List.of("--accounts", write(accounts, directory).toString()));
     } else {
       accounts.forEach(account -> create.addAll(List.of("--account", line(account))));
@@ -115,7 +115,7 @@ public final class LiveNetwork implements AutoCloseable {
     return new LiveNetwork(directory, List.copyOf(members), pair);
   }
 
-  /** A file for accounts that a genesis has no room for. */
+  /** A file for accounts that are too many for a command line. */
   private static Path write(List<PublicKey> accounts, Path directory) throws IOException {
     Iterable<String> lines = accounts.stream().map(LiveNetwork::line)::iterator;
     return Files.write(directory.resolve("accounts"), lines);
