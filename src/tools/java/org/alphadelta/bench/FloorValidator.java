@@ -21,6 +21,7 @@ import org.alphadelta.store.FileDisk;
  */
 final class FloorValidator {
   private static final long POLL_MILLIS = 100;
+  private static final long PATIENCE_SECONDS = 120;
 
   private final FloorRound round;
   private final BlockingQueue<FloorMessage> inbox;
@@ -89,10 +90,15 @@ final class FloorValidator {
     return ProcessorTime.of(List.of(ProcessHandle.current().pid()));
   }
 
+  /** For so long, and for one block at least: many validators on few processors begin slowly. */
   private void agree(int seconds) throws InterruptedException {
     MonotonicClock clock = MonotonicClock.system();
     long begun = clock.nanos();
-    while (clock.nanos() - begun < TimeUnit.SECONDS.toNanos(seconds)) {
+    long height = round.height();
+    while (clock.nanos() - begun < TimeUnit.SECONDS.toNanos(seconds) || round.height() == height) {
+      if (clock.nanos() - begun > TimeUnit.SECONDS.toNanos(seconds + PATIENCE_SECONDS)) {
+        throw new IllegalStateException("the floor made no block");
+      }
       FloorMessage next = inbox.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
       if (next != null) {
         round.on(next);
