@@ -28,7 +28,6 @@ public final class Main {
 
   /** Runs one command and returns its exit code. */
   public static int run(Shell shell, String... args) {
-
     // To read the options of all commands takes longer than to run most of them.
     String name = args.length == 0 ? "" : args[0];
     if (name.equals("version")) {

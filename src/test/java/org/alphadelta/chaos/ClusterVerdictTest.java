@@ -14,13 +14,13 @@ class ClusterVerdictTest {
   void countsEachKindOfFaultAndTheTimesOfTakeOvers() {
     ClusterVerdict verdict =
         new ClusterVerdict(
-            11, List.of(MachineFault.values()), 0, 0, List.of(9L, 3L, 4L, 5L), 7, true, List.of());
+            18, List.of(MachineFault.values()), 0, 0, List.of(9L, 3L, 4L, 5L), 7, true, List.of());
 
     assertThat(verdict.ok()).isTrue();
     assertThat(verdict.json())
         .hasToString(
-            "{\"rounds\":11,\"kills\":1,\"pauses\":1,\"partitions\":2,\"database_restarts\":1,"
-                + "\"database_restores\":1,\"failovers\":1,\"double_signatures\":0,"
+            "{\"rounds\":18,\"kills\":1,\"pauses\":1,\"partitions\":3,\"database_restarts\":1,"
+                + "\"database_restores\":2,\"failovers\":2,\"double_signatures\":0,"
                 + "\"lost_blocks\":0,\"takeovers\":4,\"takeover_ms\":{\"p50\":4,\"max\":9},"
                 + "\"missed_heights\":7,\"resumed\":true}");
   }
