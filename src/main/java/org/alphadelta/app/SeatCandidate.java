@@ -135,7 +135,9 @@ final class SeatCandidate {
     SharedHome shared = share(seat);
     try {
       shared.copyHere();
-      for (int look = 1; !shared.hasBlocks(SharedHome::storedHeight, true); look++) {
+      for (int look = 1;
+          !shared.hasGenesis(validator) || !shared.hasBlocks(SharedHome::storedHeight, true);
+          look++) {
         seat.check();
         Thread.sleep(CATCH_UP);
         if (look % LOOKS_FOR_PEERS == 0) {

@@ -120,7 +120,7 @@ public final class Database {
   public Look look(HomeLayout home) throws SQLException {
     try (Connection connection = watch()) {
       return new SeatWatch(machine(), new FileDisk(), home, MonotonicClock.system(), line -> {})
-          .look(new MachineSession(connection, machine()))
+          .look(new MachineSession(connection, machine(), ""))
           .look();
     }
   }
@@ -166,7 +166,7 @@ public final class Database {
     try (Connection connection = watch();
         PreparedStatement ask =
             connection.prepareStatement("UPDATE machine SET follows = ? WHERE name = ?")) {
-      MachineSession session = new MachineSession(connection, machine);
+      MachineSession session = new MachineSession(connection, machine, "");
       session.listen();
       ask.setLong(1, epoch);
       ask.setString(2, machine);

@@ -21,8 +21,10 @@ import org.postgresql.PGConnection;
 /**
  * The session in which a machine looks at the seat and tells that it runs. It writes nothing of the
  * validator's.
+ *
+ * @param process random for a node, empty for a command
  */
-record MachineSession(Connection open, String name) implements SeatView {
+record MachineSession(Connection open, String name, String process) implements SeatView {
   private static final String SEEN =
       """
       INSERT INTO machine (name, process, node_key, host, port, joined, heights, trouble, began_at, seen_at)
@@ -46,9 +48,8 @@ record MachineSession(Connection open, String name) implements SeatView {
         AND twin.seen_at > clock_timestamp() - interval '3 s'
       """;
 
-  /** What a running machine tells of itself; {@code process} is random. */
+  /** What a running machine tells of itself. */
   record Heartbeat(
-      String process,
       PublicKey nodeKey,
       Optional<MachinePort.Listed> listed,
       Map<ChainId, Long> heights,
@@ -67,8 +68,8 @@ record MachineSession(Connection open, String name) implements SeatView {
   }
 
   @Override
-  public void tell(long doubt, List<String> signed, List<String> machines) throws SQLException {
-    Recollection.tell(open, doubt, name, signed, machines);
+  public boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException {
+    return Recollection.tell(this, doubt, signed, machines);
   }
 
   @Override
@@ -83,7 +84,7 @@ record MachineSession(Connection open, String name) implements SeatView {
     Optional<ListenAddress> address = beat.listed().map(MachinePort.Listed::address);
     try (PreparedStatement seen = open.prepareStatement(SEEN)) {
       seen.setString(1, name);
-      seen.setString(2, beat.process());
+      seen.setString(2, process);
       seen.setString(3, beat.nodeKey().hex());
       seen.setString(4, address.map(ListenAddress::host).orElse(""));
       seen.setInt(5, address.map(ListenAddress::port).orElse(0));
@@ -95,7 +96,7 @@ record MachineSession(Connection open, String name) implements SeatView {
   }
 
   /** Lets the next process of this machine have its name at once. */
-  void leave(String process) throws SQLException {
+  void leave() throws SQLException {
     try (PreparedStatement update =
         open.prepareStatement("UPDATE machine SET process = '', port = 0 WHERE process = ?")) {
       update.setString(1, process);

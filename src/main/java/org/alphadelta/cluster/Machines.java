@@ -129,7 +129,7 @@ public final class Machines implements MachinePort, AutoCloseable {
     try {
       while (true) {
         try (Connection open = database.watch()) {
-          lookOn(new MachineSession(open, name));
+          lookOn(new MachineSession(open, name, process));
         } catch (SQLException e) {
           unreachable(String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason"));
         }
@@ -164,7 +164,7 @@ public final class Machines implements MachinePort, AutoCloseable {
       found(seen.call().filter(any -> own && !contradicted), Optional.empty());
       session.awaitChange(LOOK_EVERY);
     }
-    session.leave(process);
+    session.leave();
   }
 
   private synchronized void found(
@@ -216,7 +216,7 @@ public final class Machines implements MachinePort, AutoCloseable {
   /** Whether this machine's name is its own. */
   private boolean beat(MachineSession session, String trouble) throws SQLException {
     if (session.beat(
-        new MachineSession.Heartbeat(process, identity.node(), self, heights.heights(), trouble))) {
+        new MachineSession.Heartbeat(identity.node(), self, heights.heights(), trouble))) {
       named = clock.millis();
       return true;
     }

@@ -79,18 +79,21 @@ public record Recollection(
   }
 
   /** Tells what a machine remembers, and which machines it knows of. */
-  static void tell(
-      Connection open, long doubt, String machine, List<String> signed, List<String> machines)
+  static boolean tell(
+      MachineSession session, long doubt, List<String> signed, List<String> machines)
       throws SQLException {
-    name(open, machines);
+    name(session.open(), machines);
     try (PreparedStatement told =
-        open.prepareStatement(
-            "UPDATE machine SET signed = ?, doubted = ?, told_to = pg_postmaster_start_time() WHERE"
-                + " name = ?")) {
+        session
+            .open()
+            .prepareStatement(
+                "UPDATE machine SET signed = ?, doubted = ?, told_to = pg_postmaster_start_time()"
+                    + " WHERE name = ? AND process = ?")) {
       told.setString(1, String.join("\n", signed));
       told.setLong(2, doubt);
-      told.setString(3, machine);
-      told.executeUpdate();
+      told.setString(3, session.name());
+      told.setString(4, session.process());
+      return told.executeUpdate() == 1;
     }
   }
 

@@ -57,7 +57,7 @@ final class RecoverCommand extends DatabaseCommand {
               missing.forEach(signed::put);
             });
     found.silent().forEach(json.putArray("silent")::add);
-    found.silent().forEach(machine -> lines.add(machine + ": does not run; start it"));
+    found.silent().forEach(machine -> lines.add(machine + ": does not run, or has lost its home"));
     if (complete) {
       database.complete(found.seat());
       lines.add("goes on with what these machines remember");

@@ -13,8 +13,11 @@ public interface SeatView {
    */
   void doubt(Seat seen, long epoch, String reason, List<String> machines) throws SQLException;
 
-  /** Tells what this machine has signed, and which machines it knows of, for a doubt. */
-  void tell(long doubt, List<String> signed, List<String> machines) throws SQLException;
+  /**
+   * Tells what this machine has signed, and which machines it knows of, for a doubt. False while
+   * another process has its name.
+   */
+  boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException;
 
   Recollection recollection() throws SQLException;
 }

@@ -58,6 +58,7 @@ public final class SeatWatch {
 
   private String doubt = "";
   private long doubtedAt;
+  private boolean told;
 
   public SeatWatch(
       String name, Disk disk, HomeLayout home, MonotonicClock clock, Consumer<String> say) {
@@ -114,9 +115,13 @@ public final class SeatWatch {
     // A database that forgets again may come to the same epoch again.
     String which = seat.doubt().since() + " of " + look.server();
     if (!doubt.equals(which)) {
-      database.tell(seat.doubt().since(), copies.signed(), machines());
+      told = false;
       doubt = which;
       doubtedAt = clock.millis();
+    }
+    // A home that was made anew cannot speak for the machine whose name it has.
+    if (!told && (remembered.isPresent() || !copies.signed().isEmpty())) {
+      told = database.tell(seat.doubt().since(), copies.signed(), machines());
     }
     boolean needed = database.recollection().needs(name);
     return look.free()

@@ -15,9 +15,14 @@ import org.alphadelta.consensus.SignRecord;
 import org.alphadelta.consensus.SigningStep;
 import org.alphadelta.core.ChainId;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Role;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.AtomicFile;
+import org.alphadelta.store.CertificateStore;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.FileConsensusLog;
@@ -110,7 +115,8 @@ public final class SharedHome {
    */
   public void remind() {
     uploadForgotten();
-    if (store.recollection().isWhole()) {
+    Recollection all = store.recollection();
+    if (all.isComplete() && all.isWhole()) {
       store.trust();
     } else {
       store.giveUp();
@@ -208,10 +214,41 @@ public final class SharedHome {
           Stream.of(ChainKind.values())
               .map(kind -> home.signState(known.pair().chain(kind), validator))
               .allMatch(local::exists);
-      if (!signs) {
+      if (!signs || isOnlyForbidden(known, validator)) {
         new Quarantine(local, home).take(home.pair(known.pair()));
       }
     }
+  }
+
+  /**
+   * The database has forgotten the upgrade to this pair, and the governor's attestation with it:
+   * the upgrade is carried out again.
+   */
+  private boolean isOnlyForbidden(GenesisSummary known, PublicKey validator) {
+    GenesisPairId pair = known.pair();
+    return known.committee().keys(Role.GOVERNOR).contains(validator)
+        && !local.exists(home.attestation(pair.network().number(), pair.generation(), validator))
+        && copies.record(home.signState(pair.chain(ChainKind.ALPHA), validator)).isRaised();
+  }
+
+  /**
+   * Whether this machine has the genesis to which an upgrade has led the validator, or can rebuild
+   * it.
+   */
+  public boolean hasGenesis(PublicKey validator) {
+    for (UpgradeCertificate upgrade : new CertificateStore(local, home).all()) {
+      GenesisPairId pair = UpgradeCertificates.successor(upgrade.terms());
+      Path signState = home.signState(pair.chain(ChainKind.ALPHA), validator);
+      boolean needed = local.exists(signState) && copies.record(signState).lastHeight().isEmpty();
+      if (needed
+          && !local.exists(home.genesis(pair))
+          && !Stream.of(upgrade.terms().alphaParams(), upgrade.terms().deltaParams())
+              .map(home::parameters)
+              .allMatch(local::exists)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Fills the database with the files of a home that has signed alone until now. */

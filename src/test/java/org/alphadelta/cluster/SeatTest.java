@@ -19,17 +19,29 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.bench.RecordedJournal;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.consensus.Position;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainId;
+import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.store.AtomicFile;
+import org.alphadelta.store.CertificateStore;
+import org.alphadelta.store.ChainDirectory;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.FileConsensusLog;
+import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.FileSignState;
 import org.alphadelta.testnet.Postgres;
+import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -499,9 +511,8 @@ class SeatTest extends OnPostgres {
 
   private static void stores(Connection open, String machine, Map<ChainId, Long> heights)
       throws SQLException {
-    MachineSession session = new MachineSession(open, machine);
-    session.beat(
-        new MachineSession.Heartbeat(machine, Machine.VALIDATOR, Optional.empty(), heights, ""));
+    MachineSession session = new MachineSession(open, machine, machine);
+    session.beat(new MachineSession.Heartbeat(Machine.VALIDATOR, Optional.empty(), heights, ""));
     session.forgetStoredBlocks();
   }
 
@@ -519,7 +530,11 @@ class SeatTest extends OnPostgres {
     Machine one = machine("m1");
     one.take().doubt("restored");
     try (Connection open = one.watch()) {
-      new MachineSession(open, "m1").tell(one.epoch(), List.of(), List.of());
+      assertThat(
+              new MachineSession(open, "m1", "a second start")
+                  .tell(one.epoch(), List.of(), List.of()))
+          .isFalse();
+      new MachineSession(open, "m1", "").tell(one.epoch(), List.of(), List.of());
     }
     assertThat(one.database().recollection().silent()).isEmpty();
     Look before = one.look();
@@ -538,5 +553,50 @@ class SeatTest extends OnPostgres {
     assertThat(database.lease("split", "m2", Duration.ZERO)).isFalse();
     assertThat(database.lease("split", "m1", Duration.ZERO)).isTrue();
     assertThat(database.lease("split", "m2", PATIENCE)).isTrue();
+  }
+
+  @Test
+  void aMachineThatHasLostItsHomeIsNoWitnessAndEndsNoDoubt() throws Exception {
+    Machine one = machine("m1");
+    one.take().doubt("restored");
+    one.database().look(one.home());
+    one.beside(one.take()).remind();
+    assertThat(one.database().recollection().silent()).containsExactly("m1");
+    assertThat(one.look().seat().doubt().exists()).isTrue();
+  }
+
+  @Test
+  void aPairWhoseUpgradeTheDatabaseForgotIsPlacedAgain() throws Exception {
+    Machine one = machine("m1");
+    GenesisPair followed = Pairs.pair(0, Actors.committee(4, 0), 1000, Optional.empty());
+    PublicKey governor = Actors.pair(1).publicKey();
+    new ChainDirectory(new FileDisk(), one.home(), followed.id()).ensure(followed);
+    one.beside(one.take())
+        .forbid(
+            governor,
+            Map.of(
+                followed.id().chain(ChainKind.ALPHA),
+                7L,
+                followed.id().chain(ChainKind.DELTA),
+                3L));
+    one.shares(one.take()).putFollowedAside(governor);
+    assertThat(one.home().pair(followed.id())).doesNotExist();
+  }
+
+  @Test
+  void aMachineThatMissedAnUpgradeWaitsForItsGenesis() throws Exception {
+    Machine one = machine("m1");
+    SharedHome first = one.shares(one.take());
+    UpgradeCertificate upgrade = new Samples(SEED).of(UpgradeCertificate.class);
+    GenesisPairId pair = UpgradeCertificates.successor(upgrade.terms());
+    new CertificateStore(first.disk(), one.home()).keep(upgrade);
+    assertThat(first.hasGenesis(Machine.VALIDATOR)).as("of a validator that stays").isTrue();
+    new FileSignState(first.disk(), one.home(), pair.chain(ChainKind.ALPHA), Machine.VALIDATOR)
+        .create();
+    Machine two = machine("m2");
+    SharedHome second = two.shares(two.take());
+    assertThat(second.hasGenesis(Machine.VALIDATOR)).isFalse();
+    new AtomicFile(new FileDisk(), two.home().genesis(pair)).replace(Bytes.utf8("fetched"));
+    assertThat(second.hasGenesis(Machine.VALIDATOR)).isTrue();
   }
 }

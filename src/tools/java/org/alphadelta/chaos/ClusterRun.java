@@ -87,10 +87,11 @@ final class ClusterRun {
     Nemesis nemesis = new Nemesis(cluster, findings, new Random(plan.seed()), plan.pause(), signed);
     nemesis.awaitJoined();
     for (MachineFault fault : plan.order()) {
+      Optional<LiveMachine> signing = awaitHolder(cluster);
       if (!findings.isEmpty()) {
         return;
       }
-      LiveMachine holder = cluster.holder().orElseThrow();
+      LiveMachine holder = signing.orElseThrow();
       long begin = System.nanoTime();
       Nemesis.Strike strike = nemesis.strike(fault, holder);
       long before = signed.getAsLong();
@@ -121,6 +122,14 @@ final class ClusterRun {
               + " ms");
     }
     nemesis.awaitJoined();
+  }
+
+  private Optional<LiveMachine> awaitHolder(LiveCluster cluster) {
+    List<LiveMachine> found = new ArrayList<>();
+    findings.await(
+        "holder of the seat",
+        () -> !findings.isEmpty() || cluster.holder().map(found::add).isPresent());
+    return found.stream().findFirst();
   }
 
   private static long millisSince(long nanos) {

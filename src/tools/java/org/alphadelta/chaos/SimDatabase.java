@@ -196,8 +196,9 @@ final class SimDatabase {
       }
 
       @Override
-      public void tell(long doubt, List<String> signed, List<String> known) {
+      public boolean tell(long doubt, List<String> signed, List<String> known) {
         commit(all -> all.told.put(machine, new Told(doubt, server, signed)));
+        return true;
       }
 
       @Override

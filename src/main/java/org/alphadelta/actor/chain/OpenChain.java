@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.consensus.Engine;
@@ -79,7 +80,8 @@ record OpenChain(
       ActorRef<ChainLedger.Notification> ledgers) {
 
     OpenChain alpha() {
-      return run(load(ChainKind.ALPHA, Optional.empty()));
+      Loaded loaded = load(ChainKind.ALPHA, Optional.empty());
+      return closingAtFailure(loaded.store(), () -> run(loaded));
     }
 
     /**
@@ -103,10 +105,17 @@ record OpenChain(
           above
               .map(chain -> new StoredAlphaView(chain.origin(), chain.store()))
               .orElseGet(() -> new StoredAlphaView(origin, store));
+      return closingAtFailure(
+          store,
+          () -> new Loaded(store, caughtUp(ChainHead.restore(origin, store), store, alpha), alpha));
+    }
+
+    /** A seat may be lost at any write, and the next node of this process opens the store again. */
+    private static <T> T closingAtFailure(LevelBlockStore store, Supplier<T> opening) {
       try {
-        return new Loaded(store, caughtUp(ChainHead.restore(origin, store), store, alpha), alpha);
+        return opening.get();
       } catch (RuntimeException e) {
-        store.close(); // the next node of this process opens it again
+        store.close();
         throw e;
       }
     }

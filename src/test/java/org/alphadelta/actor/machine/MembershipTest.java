@@ -48,7 +48,13 @@ class MembershipTest {
 
   /** With tables of its own, so that no database names the others. */
   private FakeMachine start(int machine, KeyPair own, MembershipSettings settings) {
-    FakeMachine started = new FakeMachine("m" + machine, new FakeMachine.Tables());
+    FakeMachine.Tables tables = new FakeMachine.Tables();
+    if (machine
+        == 3) { // It knows of a member that it cannot reach, and founds no cluster however slow its
+      // seed is.
+      tables.machines().put("m9", new MachinePort.Listed(new ListenAddress(host(9), port), true));
+    }
+    FakeMachine started = new FakeMachine("m" + machine, tables);
     running.add(
         new Membership(
             settings,
