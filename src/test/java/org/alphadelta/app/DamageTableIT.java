@@ -133,7 +133,7 @@ class DamageTableIT {
   void everyDamageIsRefusedRestoredOrHarmless() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       Path older = sole.backUpAndPropose(directory.resolve("older"));
-      sole.until(LATEST, answer -> answer.body().path("height").asLong() >= 20);
+      sole.awaitAlphaBlocks(20);
       Path admin = new HomeLayout(sole.home()).admin();
       byte[] left = Files.readAllBytes(admin);
       sole.stop();
@@ -185,9 +185,10 @@ class DamageTableIT {
   void damageInTheDataOfATableEndsTheRunningNode() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.start();
-      sole.until(LATEST, answer -> answer.body().path("height").asLong() >= 5);
+      sole.awaitAlphaBlocks(SoleValidator.TABLE_BLOCKS);
       sole.stop();
       sole.start(); // which makes a table of the log
+      sole.awaitAlphaBlocks(1);
       sole.stop();
       Path table = Kind.BLOCKS_TABLE.in(sole.home()).orElseThrow();
       Damage.ONE_BIT.to(table, 100, table); // in the first block, which a start has no use for

@@ -47,6 +47,9 @@ final class SoleValidator implements AutoCloseable {
   static final NetworkId NETWORK = NetworkId.DEVNET;
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
+  /** Enough for a table of LevelDB whose beginning and middle a start has no use for. */
+  static final int TABLE_BLOCKS = 30;
+
   private static final JsonMapper JSON = new JsonMapper();
   private static final int VOTING_PERIOD = 80;
   private static final int NOTICE = 10;
@@ -136,6 +139,7 @@ final class SoleValidator implements AutoCloseable {
   /** Runs once, copies the home as it is then, and runs again with a proposal; the copy. */
   Path backUpAndPropose(Path backup) throws IOException {
     start();
+    awaitAlphaBlocks(TABLE_BLOCKS);
     stop();
     HomeTree.copy(home(), backup);
     start();
@@ -228,11 +232,18 @@ final class SoleValidator implements AutoCloseable {
 
   /** Waits until each chain has so many more blocks; an idle Delta is slower than Alpha. */
   void awaitBlocks(int more) {
-    for (String chain : List.of("alpha", "delta")) {
-      String latest = "/network/" + chain + "/height/latest";
-      long goal = get(latest).body().path("height").asLong() + more;
-      until(latest, answer -> answer.body().path("height").asLong() >= goal);
-    }
+    awaitAlphaBlocks(more);
+    awaitBlocks("delta", more);
+  }
+
+  void awaitAlphaBlocks(int more) {
+    awaitBlocks("alpha", more);
+  }
+
+  private void awaitBlocks(String chain, int more) {
+    String latest = "/network/" + chain + "/height/latest";
+    long goal = get(latest).body().path("height").asLong() + more;
+    until(latest, answer -> answer.body().path("height").asLong() >= goal);
   }
 
   /** Posts a signed transaction to the public port. */
