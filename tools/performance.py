@@ -41,8 +41,8 @@ RUNS = {
     "start": "",
     "goals": f"{GOAL_LOADS} --then 50,rest,1024 --floor-seconds 12",
     "million": f"{GOAL_LOADS} --accounts 1000000 --floor-seconds 0",
-    "soak": "agreement --warm-up 45 --seconds 555 --java-option=-Xmx256m --accounts 10000 --floor-seconds 0"
-    " --then 1000,rest,256 --overload 3",
+    "soak": "agreement --warm-up 45 --seconds 555 --java-option=-Xmx256m --accounts 10000 --floor-seconds 0",
+    "overload": "agreement --warm-up 45 --seconds 15 --java-option=-Xmx256m --accounts 10000 --floor-seconds 0 --window 1000 --overload 3",
     "genesis": "genesis --accounts 1000,1000000",
     **{f"validators-{n}": f"{SHORT} --validators {n} --floor-seconds 8" for n in (7, 10, 16)},
     "state": "state --accounts 100,1000,10000,100000,1000000",
@@ -177,7 +177,7 @@ def goals(results: dict[str, Result]) -> str:
         return lambda: (load("million", window)[figure] / load("goals", window)[figure]) ** power
 
     def overloaded(figure: str) -> Callable[[], float]:
-        return lambda: results["soak"]["overload"][figure] / load("soak", 1000)[figure]
+        return lambda: results["overload"]["overload"][figure] / results["overload"][figure]
 
     def joiner(at: int, figure: str) -> float:
         return results["genesis"]["genesis"][at][figure]
