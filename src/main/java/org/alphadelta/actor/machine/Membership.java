@@ -2,6 +2,7 @@ package org.alphadelta.actor.machine;
 
 import akka.actor.Address;
 import akka.actor.BootstrapSetup;
+import akka.actor.ExtendedActorSystem;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.typed.Cluster;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.alphadelta.wire.ListenAddress;
 
@@ -29,6 +32,8 @@ public final class Membership implements AutoCloseable {
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
   private static final Duration LEAVING = Duration.ofSeconds(3);
+
+  private static final Duration ENDING = Duration.ofSeconds(10);
 
   /** Gossip has long brought every member's name after so many looks. */
   private static final int LOOKS_APART = 20;
@@ -89,9 +94,20 @@ public final class Membership implements AutoCloseable {
       stay(system);
     } finally {
       machine.list(new MachinePort.Listed(address(system.address()), false));
-      system.terminate();
-      system.getWhenTerminated().toCompletableFuture().get();
+      end(system);
       route.leadTo(Optional.empty());
+    }
+  }
+
+  /** Akka waits without limit for its connections to end, and keeps the port meanwhile. */
+  private void end(ActorSystem<?> system) throws InterruptedException, ExecutionException {
+    system.terminate();
+    try {
+      system.getWhenTerminated().toCompletableFuture().get(ENDING.toSeconds(), TimeUnit.SECONDS);
+    } catch (TimeoutException stuck) {
+      say.accept("could not leave the cluster of machines in order");
+      ((ExtendedActorSystem) system.classicSystem()).systemGuardian().stop();
+      Thread.sleep(LEAVING);
     }
   }
 
@@ -100,6 +116,7 @@ public final class Membership implements AutoCloseable {
     ListenAddress self = address(system.address());
     asked = List.of();
     int apart = 0;
+    boolean wasMember = false;
     for (long look = 0; !cluster.isTerminated() && apart < LOOKS_APART; look++) {
       Set<ListenAddress> members = new HashSet<>();
       cluster.state().getMembers().forEach(member -> members.add(address(member.address())));
@@ -108,7 +125,8 @@ public final class Membership implements AutoCloseable {
       if (members.isEmpty() && settings.bootstrap().isEmpty()) {
         join(cluster, rule.seeds(settings.seeds()));
       }
-      apart = members.contains(self) && rule.givesWay(members) ? apart + 1 : 0;
+      wasMember |= members.contains(self);
+      apart = wasMember && (!members.contains(self) || rule.givesWay(members)) ? apart + 1 : 0;
       if (settings.needsLease() && look % LOOKS_BETWEEN_TRIALS == 0) {
         tryLease(system);
       }
