@@ -49,7 +49,6 @@ RUNS = {
     **{f"proposals-{n}": f"state --accounts 1000 --proposals {n}" for n in (1, 10, 100, 1000)},
     "micro": "micro --millis 1000",
     "limits": "floor --warm-up 0 --seconds 1",
-    **{f"accounts-{n}": f"{SHORT} --accounts {n} --floor-seconds 0" for n in (100, 10000, 100000)},
 }
 
 Result = dict[str, Any]
@@ -318,7 +317,7 @@ def plots(results: dict[str, Result]) -> str:
     lines = {
         "tx/s of the floor, by validators": line({4: "goals"} | named("validators"), lambda run: ratio(run, "tx_per_second")),
         "tx/s, by bytes": [(str(one["bytes_per_tx"]), one["tx_per_second"]) for one in sizes],
-        "tx/s after a short warm-up, by accounts": line(named("accounts"), lambda run: run["tx_per_second"]),
+        "tx/s, by accounts": line({1000: "goals", 1000000: "million"}, lambda run: run["tx_per_second"]),
         "ms for a block of 100, by accounts": [(str(s["accounts"]), s["block_ms"]["100"]) for s in results.get("state", {}).get("states", [])],
         "ms for a block of 100, by proposals": line(named("proposals"), lambda run: run["states"][0]["block_ms"]["100"]),
         "resident MB, by minutes of load": [(str(minute), mb) for minute, mb in enumerate(resident[::2], 1)],
