@@ -28,10 +28,15 @@ record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
 
   /** Whether a cluster of these members has to give way to another one. */
   boolean givesWay(Set<ListenAddress> members) {
-    List<ListenAddress> outside = joined().filter(other -> !members.contains(other)).toList();
+    List<ListenAddress> outside =
+        joined().filter(other -> !other.equals(self) && !members.contains(other)).toList();
     return outside.size() == members.size()
         ? joined().min(ORDER).filter(outside::contains).isPresent()
         : outside.size() > members.size();
+  }
+
+  boolean othersRun() {
+    return listed.stream().anyMatch(other -> !other.address().equals(self));
   }
 
   private Stream<ListenAddress> joined() {

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.machine;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -11,6 +12,7 @@ import akka.cluster.typed.SingletonActor;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
@@ -20,6 +22,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.wire.ListenAddress;
 
 /**
  * Speaks for one machine in its cluster: reports to the coordinator, and takes the commands that an
@@ -52,24 +55,27 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
 
   private final MachinePort machine;
   private final HolderRoute route;
+  private final Standing standing;
   private final ActorRef<SeatCoordinator.Report> coordinator;
   private String coordinating = "";
 
-  static Behavior<Command> create(MachinePort machine, HolderRoute route) {
+  static Behavior<Command> create(MachinePort machine, HolderRoute route, Standing standing) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   timers.startTimerWithFixedDelay(new ReportDue(), REPORT_EVERY);
-                  return new MachineAgent(context, machine, route);
+                  return new MachineAgent(context, machine, route, standing);
                 }));
   }
 
-  private MachineAgent(ActorContext<Command> context, MachinePort machine, HolderRoute route) {
+  private MachineAgent(
+      ActorContext<Command> context, MachinePort machine, HolderRoute route, Standing standing) {
     super(context);
     context.setLoggerName(MachineAgent.class);
     this.machine = machine;
     this.route = route;
+    this.standing = standing;
     this.coordinator =
         ClusterSingleton.get(context.getSystem())
             .init(
@@ -98,6 +104,7 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
       coordinating = roster.coordinator();
       getContext().getLog().info("the machines are coordinated by {}", coordinating);
     }
+    standing.heard(roster.reports().stream().map(this::address).collect(Collectors.toSet()));
     machine.compare(roster.reports().stream().map(SeatCoordinator.Report::view).toList());
     route.leadTo(
         roster.reports().stream()
@@ -107,5 +114,10 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
                 report ->
                     new HolderRoute.Holder(
                         report.replyTo(), getContext().getSystem().scheduler())));
+  }
+
+  private ListenAddress address(SeatCoordinator.Report report) {
+    Address of = report.replyTo().path().address();
+    return Membership.address(of.hasLocalScope() ? getContext().getSystem().address() : of);
   }
 }

@@ -6,7 +6,7 @@ import org.alphadelta.wire.ListenAddress;
 
 /** Port to this machine and to the validator's database. Safe for many threads. */
 public interface MachinePort {
-  /** A running machine, where it listens for the others, and whether it is in a cluster. */
+  /** A running machine, where it listens for the others, and whether a coordinator answers it. */
   record Listed(ListenAddress address, boolean joined) {}
 
   MachineView view();

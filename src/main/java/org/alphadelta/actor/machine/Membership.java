@@ -6,17 +6,15 @@ import akka.actor.ExtendedActorSystem;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Down;
 import akka.cluster.typed.JoinSeedNodes;
 import akka.coordination.lease.javadsl.Lease;
 import akka.coordination.lease.javadsl.LeaseProvider;
 import akka.management.cluster.bootstrap.ClusterBootstrap;
 import akka.management.javadsl.AkkaManagement;
-import akka.remote.RemoteTransportException;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,9 +32,6 @@ public final class Membership implements AutoCloseable {
   private static final Duration LEAVING = Duration.ofSeconds(3);
 
   private static final Duration ENDING = Duration.ofSeconds(10);
-
-  /** Gossip has long brought every member's name after so many looks. */
-  private static final int LOOKS_APART = 20;
 
   /** A lease that is first asked for at a split is found broken at that split. */
   private static final int LOOKS_BETWEEN_TRIALS = 120;
@@ -69,8 +64,8 @@ public final class Membership implements AutoCloseable {
       while (true) {
         try {
           live();
-          say.accept("was put out of the cluster of machines, and joins it again");
-        } catch (RemoteTransportException | ExecutionException e) {
+          say.accept("is out of the cluster of machines, and joins it again");
+        } catch (RuntimeException | ExecutionException e) {
           say.accept("cannot join the other machines: " + e.getMessage());
           Thread.sleep(AFTER_FAILURE);
         }
@@ -81,9 +76,10 @@ public final class Membership implements AutoCloseable {
   }
 
   private void live() throws InterruptedException, ExecutionException {
+    Standing standing = new Standing();
     ActorSystem<MachineAgent.Command> system =
         ActorSystem.create(
-            MachineAgent.create(machine, route),
+            MachineAgent.create(machine, route, standing),
             SYSTEM,
             setup.and(BootstrapSetup.create(settings.akka())));
     try {
@@ -91,46 +87,60 @@ public final class Membership implements AutoCloseable {
         AkkaManagement.get(system).start().toCompletableFuture().get();
       }
       settings.bootstrap().ifPresent(any -> ClusterBootstrap.get(system).start());
-      stay(system);
+      stay(system, standing);
     } finally {
       machine.list(new MachinePort.Listed(address(system.address()), false));
-      end(system);
+      end(system, ENDING);
       route.leadTo(Optional.empty());
     }
   }
 
-  /** Akka waits without limit for its connections to end, and keeps the port meanwhile. */
-  private void end(ActorSystem<?> system) throws InterruptedException, ExecutionException {
+  /**
+   * Ends a system, by force after some time: Akka waits without limit for its connections to end,
+   * and keeps the port meanwhile.
+   */
+  static void end(ActorSystem<?> system, Duration patience)
+      throws InterruptedException, ExecutionException {
     system.terminate();
-    try {
-      system.getWhenTerminated().toCompletableFuture().get(ENDING.toSeconds(), TimeUnit.SECONDS);
-    } catch (TimeoutException stuck) {
-      say.accept("could not leave the cluster of machines in order");
+    if (!ends(system, patience)) {
       ((ExtendedActorSystem) system.classicSystem()).systemGuardian().stop();
-      Thread.sleep(LEAVING);
+      ends(system, patience);
     }
   }
 
-  private void stay(ActorSystem<?> system) throws InterruptedException, ExecutionException {
+  private static boolean ends(ActorSystem<?> system, Duration patience)
+      throws InterruptedException, ExecutionException {
+    try {
+      system
+          .getWhenTerminated()
+          .toCompletableFuture()
+          .get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException stuck) {
+      return false;
+    }
+  }
+
+  private void stay(ActorSystem<?> system, Standing standing)
+      throws InterruptedException, ExecutionException {
     Cluster cluster = Cluster.get(system);
     ListenAddress self = address(system.address());
     asked = List.of();
-    int apart = 0;
-    boolean wasMember = false;
-    for (long look = 0; !cluster.isTerminated() && apart < LOOKS_APART; look++) {
-      Set<ListenAddress> members = new HashSet<>();
-      cluster.state().getMembers().forEach(member -> members.add(address(member.address())));
-      machine.list(new MachinePort.Listed(self, members.contains(self)));
+    for (long look = 0; !cluster.isTerminated() && !standing.isLost(); look++) {
+      machine.list(new MachinePort.Listed(self, standing.isJoined()));
       JoinRule rule = new JoinRule(self, machine.listed());
-      if (members.isEmpty() && settings.bootstrap().isEmpty()) {
+      if (cluster.state().members().isEmpty() && settings.bootstrap().isEmpty()) {
         join(cluster, rule.seeds(settings.seeds()));
       }
-      wasMember |= members.contains(self);
-      apart = wasMember && (!members.contains(self) || rule.givesWay(members)) ? apart + 1 : 0;
+      standing.look(rule);
       if (settings.needsLease() && look % LOOKS_BETWEEN_TRIALS == 0) {
         tryLease(system);
       }
       Thread.sleep(LOOK_EVERY);
+    }
+    if (!cluster.isTerminated()) {
+      // To leave in order needs the consent of members that may not know this one any more.
+      cluster.manager().tell(new Down(system.address()));
     }
   }
 
@@ -163,7 +173,7 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private static ListenAddress address(Address member) {
+  static ListenAddress address(Address member) {
     return new ListenAddress(
         member.getHost().orElseThrow().replaceAll("[\\[\\]]", ""), member.getPort().orElseThrow());
   }

@@ -3,7 +3,13 @@ package org.alphadelta.actor.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import akka.actor.ExtendedActorSystem;
+import akka.actor.SystemGuardian;
 import akka.actor.setup.ActorSystemSetup;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -146,5 +152,22 @@ class MembershipTest {
       }
     } catch (IOException closed) { // The test has ended.
     }
+  }
+
+  @Test
+  void aSystemWhoseTransportNeverEndsIsEndedByForce() throws Exception {
+    ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "stuck");
+    ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
+    // As remoting does; it answers when its connections have ended.
+    classic
+        .systemGuardian()
+        .tell(
+            SystemGuardian.RegisterTerminationHook$.MODULE$,
+            Adapter.toClassic(
+                system.systemActorOf(Behaviors.ignore(), "transport", Props.empty())));
+
+    Membership.end(system, Duration.ofMillis(500));
+
+    assertThat(system.getWhenTerminated()).succeedsWithin(PATIENCE);
   }
 }
