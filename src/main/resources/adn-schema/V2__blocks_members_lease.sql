@@ -18,6 +18,13 @@ ALTER TABLE machine
   -- Why it must not sign.
   ADD trouble text NOT NULL DEFAULT '';
 
+-- A sign-state is mostly zeros, and the default method takes longer for them than the rest of its write.
+DO $$
+BEGIN
+  ALTER TABLE file ALTER last SET COMPRESSION lz4;
+EXCEPTION WHEN feature_not_supported THEN NULL;
+END $$;
+
 -- Final blocks with their certificates, until every machine stores them.
 CREATE TABLE decided (
   chain   text NOT NULL,

@@ -242,11 +242,7 @@ final class ClusteredNode {
       onStop(() -> leave.accept("told to stop"));
       seat.lost().thenAccept(why -> turn.over("the seat is lost"));
       Optional<Node.Stop> end = turn.run(recovered, () -> watch(seat, leave));
-      if (end.filter(why -> why.exitCode() != ExitCodes.DONE).isPresent()) {
-        // What looks wrong to a holder may be its successor's: the signatures of its own key above
-        // all.
-        seat.check();
-      }
+      end.ifPresent(why -> requireHeld(seat, why));
       seat.giveUp();
       say("has given up the seat");
       change =
@@ -261,6 +257,17 @@ final class ClusteredNode {
       return Optional.empty();
     } finally {
       seat.lost().thenAccept(why -> lost(seat.seat().epoch(), why));
+    }
+  }
+
+  /** A node that fails because its epoch is over does not end the process. */
+  private static void requireHeld(HeldSeat seat, Node.Stop why) {
+    if (why.exitCode() != ExitCodes.DONE) {
+      // What looks wrong to a holder may be its successor's: signatures of its own key above all.
+      seat.check();
+    }
+    if (why.exitCode() == ExitCodes.UNREACHABLE) {
+      throw seat.lose("a write of the journal has failed");
     }
   }
 

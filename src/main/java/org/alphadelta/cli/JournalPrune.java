@@ -57,6 +57,7 @@ final class JournalPrune extends AdnCommand {
   protected int run() throws IOException {
     Home existing = home.existing();
     HomeLayout layout = HomeFiles.layout(existing);
+    SharedRecords.requireNone(layout);
     Optional<PublicKey> key = KeyFile.publicKey(existing.nodeKey());
     Checkpoint known =
         CheckpointFile.of(

@@ -32,6 +32,14 @@ public interface SharedRecords {
     }
   }
 
+  /** For commands that change a home's own records: exit code 2 where those are mere copies. */
+  static void requireNone(HomeLayout home) {
+    if (Files.exists(home.follower().records())) {
+      throw CommandFailure.usage(
+          home.home().toString(), "one machine of several", "the only one of its validator");
+    }
+  }
+
   /** Looks at copies that are deleted afterwards. */
   interface Looking<T> {
     T at(HomeLayout copies) throws IOException;

@@ -210,10 +210,7 @@ final class SignerCommand extends Group {
       Home existing = home.existing();
       HomeLayout layout = HomeFiles.layout(existing);
       Position raised = position();
-      if (new FileDisk().exists(layout.follower().records())) {
-        throw CommandFailure.usage(
-            layout.home().toString(), "one machine of several", "the only one of its validator");
-      }
+      SharedRecords.requireNone(layout);
       try (HomeLock lock = HomeFiles.lock(existing)) {
         SignRecord before = record(layout);
         if (raised.compareTo(before.watermark()) <= 0) {

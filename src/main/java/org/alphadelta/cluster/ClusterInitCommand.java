@@ -121,18 +121,23 @@ final class ClusterInitCommand extends AdnCommand {
     boolean first;
     Migration migration;
     try (HomeLock lock = HomeFiles.lock(existing)) {
-      copyAuthority(existing);
-      Database database = new Database(ClusterSettings.of(config));
+      Optional<Bytes> certificate = readAuthority();
+      Path kept = ClusterSettings.authority(existing);
+      ClusterSettings.membership(config.settings());
+      Database database = new Database(ClusterSettings.of(config, authority.orElse(kept)));
       first = isFirst(database, validator);
       migration = new Migration(existing, database, validator);
       if (first) {
-        migration.requireSignStates();
+        migration.requireWhole();
       }
       ClusterKey.ensure(config, database, context.shell().random());
+      certificate.ifPresent(new AtomicFile(new FileDisk(), kept)::replace);
       EditedConfig.write(existing, text -> EditedConfig.with(text, chosen()));
     }
     if (first) {
       migration.there();
+    } else {
+      migration.mark();
     }
     print(
         List.of(
@@ -183,14 +188,14 @@ final class ClusterInitCommand extends AdnCommand {
     return chosen;
   }
 
-  private void copyAuthority(Home existing) throws IOException {
-    if (authority.isPresent()) {
-      if (!Files.isReadable(authority.get())) {
-        throw CommandFailure.usage(
-            authority.get().toString(), "no readable file", "a certificate in PEM");
-      }
-      new AtomicFile(new FileDisk(), ClusterSettings.authority(existing))
-          .replace(Bytes.of(Files.readAllBytes(authority.get())));
-    }
+  private Optional<Bytes> readAuthority() {
+    return authority.map(
+        file -> {
+          try {
+            return Bytes.of(Files.readAllBytes(file));
+          } catch (IOException e) {
+            throw CommandFailure.usage(file.toString(), "no readable file", "a certificate in PEM");
+          }
+        });
   }
 }

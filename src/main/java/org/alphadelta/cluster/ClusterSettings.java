@@ -35,6 +35,10 @@ public record ClusterSettings(
 
   /** Exit code 2 when a key is missing. */
   public static ClusterSettings of(NodeConfig config) {
+    return of(config, authority(config.home()));
+  }
+
+  static ClusterSettings of(NodeConfig config, Path authority) {
     Settings settings = config.settings();
     String machine = settings.get(ClusterKeys.MACHINE);
     if (machine.isEmpty()) {
@@ -45,7 +49,7 @@ public record ClusterSettings(
           ClusterKeys.DATABASE_SERVERS.key(), "nothing", "the validator's PostgreSQL");
     }
     Path home = config.home().root();
-    Path authority = authority(config.home());
+
     if (settings.get(ClusterKeys.DATABASE_TLS) && !Files.isReadable(authority)) {
       throw CommandFailure.usage(
           authority.toString(),
@@ -69,9 +73,9 @@ public record ClusterSettings(
   }
 
   /** How this machine finds the others; exit code 2 when the keys contradict each other. */
-  public static MembershipSettings membership(Settings settings) throws UnknownHostException {
+  public static MembershipSettings membership(Settings settings) {
     String host = settings.get(ClusterKeys.HOST);
-    InetAddress address = InetAddress.getByName(host);
+    InetAddress address = resolved(host);
     int management = settings.get(ClusterKeys.MANAGEMENT_PORT);
     if (address.isAnyLocalAddress()) {
       throw CommandFailure.usage(
@@ -107,6 +111,15 @@ public record ClusterSettings(
         settings.get(ClusterKeys.SEEDS),
         management == 0 ? Optional.empty() : Optional.of(new ListenAddress(host, management)),
         discovery);
+  }
+
+  private static InetAddress resolved(String host) {
+    try {
+      return InetAddress.getByName(host);
+    } catch (UnknownHostException e) {
+      throw CommandFailure.usage(
+          ClusterKeys.HOST.key(), host + ", an unknown host", "an address of this machine");
+    }
   }
 
   /** Loopback, RFC 1918, or RFC 4193. */

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.config.ClusterKeys;
+import org.alphadelta.config.NodeConfig;
 import picocli.CommandLine.Command;
 
 /** Shows who signs, and which machines run, as the database sees them. */
@@ -24,11 +26,15 @@ final class ClusterStatusCommand extends DatabaseCommand {
   }
 
   @Override
-  int run(Database database) throws SQLException {
-    return show(database.overview());
+  int run(Database database, NodeConfig config) throws SQLException {
+    Overview overview = database.overview();
+    int unseen =
+        Math.max(0, config.settings().get(ClusterKeys.MACHINES) - overview.machines().size());
+    print(lines(overview, unseen), json(overview).put("never_seen", unseen));
+    return overview.complete() && unseen == 0 ? ExitCodes.DONE : ExitCodes.NO;
   }
 
-  private int show(Overview overview) {
+  private static ObjectNode json(Overview overview) {
     Seat seat = overview.seat();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("holder", seat.holder().isEmpty() ? null : seat.holder());
@@ -37,7 +43,22 @@ final class ClusterStatusCommand extends DatabaseCommand {
     json.put("doubt", seat.doubt().exists() ? seat.doubt().reason() : null);
     overview.settings().forEach(json.putObject("database")::put);
     ArrayNode machines = json.putArray("machines");
-    json.put("halted", seat.halted().isEmpty() ? null : seat.halted());
+    for (Overview.Machine machine : overview.machines()) {
+      machines
+          .addObject()
+          .put("name", machine.name())
+          .put("runs", machine.runs())
+          .put("signs", overview.signs(machine))
+          .put("joined", machine.joined())
+          .put("lag", machine.lag())
+          .put("trouble", machine.trouble().isEmpty() ? null : machine.trouble())
+          .put("seen_seconds_ago", machine.secondsAgo());
+    }
+    return json.put("halted", seat.halted().isEmpty() ? null : seat.halted());
+  }
+
+  private static List<String> lines(Overview overview, int unseen) {
+    Seat seat = overview.seat();
     List<String> lines = new ArrayList<>();
     lines.add("epoch    " + seat.epoch() + ", since " + overview.since());
     if (seat.doubt().exists()) {
@@ -47,23 +68,17 @@ final class ClusterStatusCommand extends DatabaseCommand {
       lines.add("halted   " + seat.halted());
     }
     for (Overview.Machine machine : overview.machines()) {
-      boolean signs = machine.runs() && machine.name().equals(seat.holder());
-      machines
-          .addObject()
-          .put("name", machine.name())
-          .put("runs", machine.runs())
-          .put("signs", signs)
-          .put("joined", machine.joined())
-          .put("lag", machine.lag())
-          .put("trouble", machine.trouble().isEmpty() ? null : machine.trouble())
-          .put("seen_seconds_ago", machine.secondsAgo());
-      lines.add(String.format(Locale.ROOT, "%-8s %s", machine.name(), sentence(machine, signs)));
+      lines.add(
+          String.format(
+              Locale.ROOT, "%-8s %s", machine.name(), sentence(machine, overview.signs(machine))));
+    }
+    if (unseen > 0) {
+      lines.add("missing  " + unseen + " of " + ClusterKeys.MACHINES.key() + ", never seen");
     }
     overview
         .settings()
         .forEach((name, value) -> lines.add("database " + name + " = '" + value + "'"));
-    print(lines, json);
-    return overview.complete() ? ExitCodes.DONE : ExitCodes.NO;
+    return lines;
   }
 
   private static String sentence(Overview.Machine machine, boolean signs) {

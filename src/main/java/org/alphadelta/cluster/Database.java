@@ -11,20 +11,16 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 
 /** The seat of a validator in its PostgreSQL: who has it, and who takes it. */
 public final class Database {
   private static final int TOKEN_BYTES = 16;
-
-  /** Classes and codes of SQLSTATE: wrong password or role, no password, no such database. */
-  private static final String REFUSED = "28";
-
-  private static final String NO_PASSWORD = "08004";
-  private static final String NO_DATABASE = "3D000";
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -34,6 +30,19 @@ public final class Database {
   public Database(ClusterSettings settings) {
     this.settings = settings;
     this.sessions = new Sessions(settings);
+  }
+
+  /** The database that a home names, for a command; exit code 2 when it holds another validator. */
+  static Database ofValidator(NodeConfig config) {
+    Database database = new Database(ClusterSettings.of(config));
+    try (Connection connection = database.watch()) {
+      Seat seen = seat(connection);
+      KeyFile.publicKey(config.home().validatorKey())
+          .ifPresent(own -> database.requireNoOther(seen, own.hex()));
+      return database;
+    } catch (SQLException e) {
+      throw database.failure(e);
+    }
   }
 
   Sessions sessions() {
@@ -64,11 +73,7 @@ public final class Database {
 
   /** Why a command cannot use the database: exit code 2 when it is refused, else 5. */
   CommandFailure failure(SQLException e) {
-    String state = String.valueOf(e.getSQLState());
-    return state.startsWith(REFUSED) || state.equals(NO_PASSWORD) || state.equals(NO_DATABASE)
-        ? CommandFailure.usage(
-            "database " + settings.database(), "'" + e.getMessage() + "'", "access for a node")
-        : new CommandFailure(ExitCodes.UNREACHABLE, "the database: " + e.getMessage());
+    return DatabaseFailures.of(settings.database(), e);
   }
 
   /** A session that writes nothing of the validator's. */
@@ -158,26 +163,6 @@ public final class Database {
     }
   }
 
-  /**
-   * Asks the holder to end in order and leave the seat to a machine; returns the seat as soon as it
-   * has changed, or after some time.
-   */
-  Seat askFor(long epoch, String machine, Duration patience) throws SQLException {
-    try (Connection connection = watch();
-        PreparedStatement ask =
-            connection.prepareStatement("UPDATE machine SET follows = ? WHERE name = ?")) {
-      MachineSession session = new MachineSession(connection, machine, "");
-      session.listen();
-      ask.setLong(1, epoch);
-      ask.setString(2, machine);
-      ask.executeUpdate();
-      if (seat(connection).epoch() == epoch) {
-        session.awaitChange(patience);
-      }
-      return seat(connection);
-    }
-  }
-
   /** Whether the database has this validator; false when it has none, exit code 2 for another. */
   boolean hasValidator(PublicKey validator) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
@@ -245,7 +230,11 @@ public final class Database {
           "no validator",
           "the one that 'adn cluster migrate' brings there");
     }
-    if (!seen.validator().equals(validator)) {
+    requireNoOther(seen, validator);
+  }
+
+  private void requireNoOther(Seat seen, String validator) {
+    if (!seen.validator().isEmpty() && !seen.validator().equals(validator)) {
       throw CommandFailure.usage(
           "database " + settings.database(), "validator " + seen.validator(), validator);
     }

@@ -6,6 +6,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.NodeConfig;
 import picocli.CommandLine.Mixin;
 
 /** A command that asks the database that a home names. */
@@ -21,15 +22,15 @@ abstract class DatabaseCommand extends AdnCommand {
 
   @Override
   protected final int run() throws ConfigException {
-    Database database =
-        new Database(ClusterSettings.of(HomeFiles.config(home.existing(), context)));
+    NodeConfig config = HomeFiles.config(home.existing(), context);
+    Database database = Database.ofValidator(config);
     try {
-      return run(database);
+      return run(database, config);
     } catch (SQLException e) {
       throw database.failure(e);
     }
   }
 
   /** Returns the exit code. */
-  abstract int run(Database database) throws SQLException;
+  abstract int run(Database database, NodeConfig config) throws SQLException;
 }

@@ -33,7 +33,7 @@ public final class DatabaseRecords implements SharedRecords {
   }
 
   private static HeldSeat reader(NodeConfig config) {
-    Database database = new Database(ClusterSettings.of(config));
+    Database database = Database.ofValidator(config);
     try {
       return database.reader();
     } catch (SQLException e) {

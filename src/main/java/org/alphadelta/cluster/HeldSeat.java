@@ -53,11 +53,16 @@ public final class HeldSeat implements AutoCloseable {
       }
       return result;
     } catch (SQLException e) {
-      String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-      close();
-      lost.complete(reason);
-      throw new SeatLost(reason);
+      throw lose(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Ends this epoch because a session of it has failed; returns what to throw. */
+  public SeatLost lose(String why) {
+    String reason = why.lines().findFirst().orElse("");
+    close();
+    lost.complete(reason);
+    return new SeatLost(reason);
   }
 
   /**
@@ -109,9 +114,7 @@ public final class HeldSeat implements AutoCloseable {
           Database.doubt(session, seat, seat.epoch(), reason);
           return true;
         });
-    close();
-    lost.complete(reason);
-    return new SeatLost(reason);
+    return lose(reason);
   }
 
   /** Gives the seat up after everything that was signed is in the database again. */

@@ -138,8 +138,19 @@ record MachineSession(Connection open, String name, String process) implements S
     execute("LISTEN seat");
   }
 
-  void awaitChange(Duration atMost) throws SQLException {
-    open.unwrap(PGConnection.class).getNotifications((int) atMost.toMillis());
+  /** False when the time has passed without one. */
+  boolean awaitChange(Duration atMost) throws SQLException {
+    return open.unwrap(PGConnection.class).getNotifications((int) atMost.toMillis()).length > 0;
+  }
+
+  /** Asks the holder of an epoch to end in order and leave the seat to this machine. */
+  void askForSeat(long epoch) throws SQLException {
+    try (PreparedStatement ask =
+        open.prepareStatement("UPDATE machine SET follows = ? WHERE name = ?")) {
+      ask.setLong(1, epoch);
+      ask.setString(2, name);
+      ask.executeUpdate();
+    }
   }
 
   private void execute(String sql) throws SQLException {

@@ -49,6 +49,17 @@ public final class Migration {
     }
   }
 
+  /** Refuses that, and a damaged home. The caller holds its lock. */
+  void requireWhole() {
+    requireSignStates();
+    StartCheck.run(disk, home);
+  }
+
+  /** From now on this home starts as one machine of several only. */
+  void mark() {
+    disk.mkdirs(home.follower().records());
+  }
+
   /** Durable on return; after a failure the database is empty, or has all of it. */
   void there() {
     requireSignStates();
@@ -59,8 +70,7 @@ public final class Migration {
           .orElseGet(() -> AnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical()))
           .close();
       database.requireEmpty();
-      // From here on this home starts as one machine of several only.
-      disk.mkdirs(home.follower().records());
+      mark();
       database.fill(
           validator,
           seat -> {

@@ -1,11 +1,14 @@
 package org.alphadelta.cluster;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.config.NodeConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,20 +31,49 @@ final class MoveCommand extends DatabaseCommand {
   }
 
   @Override
-  int run(Database database) throws SQLException {
+  int run(Database database, NodeConfig config) throws SQLException {
     Overview now = database.overview();
+    if (now.seat().doubt().exists()) {
+      throw CommandFailure.no(
+          "database",
+          "one that may have forgotten signatures",
+          "the end of that; see 'adn cluster recover'");
+    }
     if (now.machines().stream().noneMatch(m -> m.name().equals(machine) && m.runs())) {
       throw CommandFailure.no("machine", machine + ", which does not run", "one that runs");
     }
     if (!now.seat().holder().equals(machine)) {
-      long epoch = now.seat().epoch();
-      if (database.askFor(epoch, machine, PATIENCE).epoch() == epoch) {
-        database.offer(epoch, machine);
-      }
+      move(database, now.seat().epoch());
     }
     print(
-        machine + " is to sign from now on",
-        JsonNodeFactory.instance.objectNode().put("machine", machine));
+        machine + " holds the seat", JsonNodeFactory.instance.objectNode().put("machine", machine));
     return ExitCodes.DONE;
+  }
+
+  private void move(Database database, long epoch) throws SQLException {
+    try (Connection open = database.watch()) {
+      MachineSession session = new MachineSession(open, machine, "");
+      session.listen();
+      session.askForSeat(epoch);
+      if (await(session, seat -> seat.epoch() != epoch).epoch() == epoch) {
+        database.offer(epoch, machine);
+      }
+      String holder = await(session, seat -> !seat.holder().isEmpty()).holder();
+      if (!holder.equals(machine)) {
+        throw CommandFailure.no(
+            "holder of the seat",
+            holder.isEmpty() ? "none" : holder,
+            machine + ", whose log says why it did not take it");
+      }
+    }
+  }
+
+  /** The seat as soon as it is as wanted, or when it does not change any more. */
+  private static Seat await(MachineSession session, Predicate<Seat> wanted) throws SQLException {
+    Seat seat = Database.seat(session.open());
+    while (!wanted.test(seat) && session.awaitChange(PATIENCE)) {
+      seat = Database.seat(session.open());
+    }
+    return seat;
   }
 }

@@ -24,7 +24,9 @@ record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, St
       SELECT name, CASE WHEN isfinite(seen_at) THEN extract(epoch FROM clock_timestamp() - seen_at) ELSE -1 END,
         process <> '', joined, trouble,
         (SELECT greatest(0, max(value::bigint - coalesce((own.heights ->> key)::bigint, 0)))
-          FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights))
+          FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights)
+         -- A machine that came later needs nothing of a chain that has ended.
+         WHERE own.heights -> key IS NOT NULL OR EXISTS (SELECT FROM decided WHERE chain = key))
       FROM machine own ORDER BY name
       """;
 
@@ -70,6 +72,10 @@ record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, St
   boolean complete() {
     return !seat.doubt().exists()
         && machines.stream().allMatch(machine -> machine.joined() && machine.trouble().isEmpty())
-        && machines.stream().anyMatch(machine -> machine.name().equals(seat.holder()));
+        && machines.stream().anyMatch(this::signs);
+  }
+
+  boolean signs(Machine machine) {
+    return machine.runs() && machine.name().equals(seat.holder());
   }
 }

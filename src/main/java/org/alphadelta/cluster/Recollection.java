@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What the machines of a validator remember to have signed, while its database may have forgotten
@@ -67,15 +68,21 @@ public record Recollection(
   Map<String, Map<String, String>> missing() {
     Map<String, String> known = Witness.newest(List.of(database));
     Map<String, Map<String, String>> missing = new LinkedHashMap<>();
-    told.forEach(
-        (machine, signed) -> {
-          Map<String, String> newer = new TreeMap<>(Witness.newest(List.of(signed)));
-          newer
-              .entrySet()
-              .removeIf(e -> known.getOrDefault(e.getKey(), "").compareTo(e.getValue()) >= 0);
-          missing.put(machine, newer);
-        });
+    told.forEach((machine, signed) -> missing.put(machine, later(signed, known)));
     return missing;
+  }
+
+  /** Of some signatures, those that only a silent machine can have made; by sign-state. */
+  Map<String, String> unaccounted(List<String> seen) {
+    Map<String, String> known =
+        Witness.newest(Stream.concat(Stream.of(database), told.values().stream()).toList());
+    return later(seen, known);
+  }
+
+  private static Map<String, String> later(List<String> signed, Map<String, String> known) {
+    Map<String, String> later = new TreeMap<>(Witness.newest(List.of(signed)));
+    later.entrySet().removeIf(e -> known.getOrDefault(e.getKey(), "").compareTo(e.getValue()) >= 0);
+    return later;
   }
 
   /** Tells what a machine remembers, and which machines it knows of. */

@@ -5,8 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.store.FileDisk;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -35,7 +39,7 @@ final class RecoverCommand extends DatabaseCommand {
   }
 
   @Override
-  int run(Database database) throws SQLException {
+  int run(Database database, NodeConfig config) throws SQLException {
     Recollection found = database.recollection();
     Seat.Doubt doubt = found.seat().doubt();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
@@ -45,19 +49,17 @@ final class RecoverCommand extends DatabaseCommand {
       return ExitCodes.DONE;
     }
     List<String> lines = new ArrayList<>(List.of("doubt    " + doubt.reason()));
-    ObjectNode remembers = json.putObject("remembers");
-    found
-        .missing()
-        .forEach(
-            (machine, missing) -> {
-              lines.add(
-                  machine
-                      + (missing.isEmpty() ? ": nothing that the database lacks" : ": " + missing));
-              ObjectNode signed = remembers.putObject(machine);
-              missing.forEach(signed::put);
-            });
-    found.silent().forEach(json.putArray("silent")::add);
-    found.silent().forEach(machine -> lines.add(machine + ": does not run, or has lost its home"));
+    machines(found, lines, json);
+    Map<String, String> unaccounted =
+        found.unaccounted(Witness.seen(new FileDisk(), HomeFiles.layout(config.home())));
+    unaccounted.forEach(json.putObject("unaccounted")::put);
+    unaccounted.forEach(
+        (file, position) ->
+            lines.add(
+                "a missing machine has signed at "
+                    + PositionText.parse(position)
+                    + ", and perhaps later, in "
+                    + file));
     if (complete) {
       database.complete(found.seat());
       lines.add("goes on with what these machines remember");
@@ -70,5 +72,23 @@ final class RecoverCommand extends DatabaseCommand {
     }
     print(lines, json);
     return complete ? ExitCodes.DONE : ExitCodes.NO;
+  }
+
+  private static void machines(Recollection found, List<String> lines, ObjectNode json) {
+    ObjectNode remembers = json.putObject("remembers");
+    found
+        .missing()
+        .forEach(
+            (machine, missing) -> {
+              lines.add(
+                  machine
+                      + (missing.isEmpty()
+                          ? ": has signed nothing that the database lacks"
+                          : ": " + missing));
+              ObjectNode signed = remembers.putObject(machine);
+              missing.forEach(signed::put);
+            });
+    found.silent().forEach(json.putArray("silent")::add);
+    found.silent().forEach(machine -> lines.add(machine + ": does not run, or has lost its home"));
   }
 }

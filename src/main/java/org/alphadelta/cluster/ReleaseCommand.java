@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.sql.SQLException;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.config.NodeConfig;
 import picocli.CommandLine.Command;
 
 /** Takes the right to sign from its holder, for whichever machine asks first. */
@@ -19,7 +20,7 @@ final class ReleaseCommand extends DatabaseCommand {
   }
 
   @Override
-  int run(Database database) throws SQLException {
+  int run(Database database, NodeConfig config) throws SQLException {
     Seat seat = database.overview().seat();
     database.offer(seat.epoch(), ANY);
     print(

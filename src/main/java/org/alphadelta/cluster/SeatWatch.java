@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.core.Decoded;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.store.AtomicFile;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.StoreDamage;
 
 /**
  * Decides what one machine is to do about the seat, and notices a database that has forgotten
@@ -20,8 +18,6 @@ import org.alphadelta.store.StoreDamage;
 public final class SeatWatch {
   /** What was seen is made durable at least so often. */
   private static final Duration REMEMBER_EVERY = Duration.ofSeconds(1);
-
-  private static final int LIMIT = 1 << 20;
 
   /** What this machine is to do about the seat. */
   public sealed interface Call {
@@ -64,19 +60,10 @@ public final class SeatWatch {
       String name, Disk disk, HomeLayout home, MonotonicClock clock, Consumer<String> say) {
     this.name = name;
     this.copies = new LocalCopies(disk, home);
-    this.memory = new AtomicFile(disk, home.follower().records().resolve("database.seen"));
+    this.memory = Witness.file(disk, home);
     this.clock = clock;
     this.say = say;
-    this.remembered =
-        memory
-            .read(LIMIT)
-            .map(
-                bytes ->
-                    switch (Witness.CODEC.decode(bytes)) {
-                      case Decoded.Ok<Witness> ok -> ok.value();
-                      case Decoded.Malformed<Witness> malformed ->
-                          throw new StoreDamage(memory.path(), 0, malformed.rejection().sentence());
-                    });
+    this.remembered = Witness.read(memory);
   }
 
   /** Looks once; has the database doubted when it has less than this machine has seen or signed. */

@@ -9,6 +9,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.wire.ListenAddress;
@@ -19,6 +21,21 @@ import org.postgresql.PGConnection;
  * an address may have become another one.
  */
 record Sessions(ClusterSettings settings) {
+  private static final String UNSAFE =
+      """
+      SELECT name, current_setting(name) FROM unnest(ARRAY['fsync', 'synchronous_commit']) AS name
+      WHERE current_setting(name) NOT IN ('on', 'remote_apply')
+      """;
+
+  /**
+   * The driver would print what it also throws. Held here, because an unused logger forgets its
+   * level.
+   */
+  private static final Logger DRIVER = Logger.getLogger("org.postgresql");
+
+  static {
+    DRIVER.setLevel(Level.OFF);
+  }
 
   /** By its name a holder's successor finds a session, to end it. */
   static String name(long epoch) {
@@ -30,6 +47,7 @@ record Sessions(ClusterSettings settings) {
     Connection connection = DriverManager.getConnection(url(), properties(seat));
     try {
       requireDirect(connection);
+      requireDurable(connection);
       requireSchema(connection);
       return connection;
     } catch (SQLException | RuntimeException e) {
@@ -68,7 +86,7 @@ record Sessions(ClusterSettings settings) {
     all.setProperty("ApplicationName", seat.map(s -> name(s.epoch())).orElse("adn"));
     all.setProperty(
         "options",
-        "-c synchronous_commit=on -c lock_timeout=2s -c idle_in_transaction_session_timeout=1s"
+        "-c lock_timeout=2s -c idle_in_transaction_session_timeout=1s"
             + " -c tcp_keepalives_idle=2 -c tcp_keepalives_interval=1 -c tcp_keepalives_count=3"
             + seat.map(s -> " -c adn.seat=" + s.claim()).orElse(""));
     return all;
@@ -98,11 +116,24 @@ record Sessions(ClusterSettings settings) {
     }
   }
 
+  /** The fence asks the same at each write; this tells the operator at once. */
+  private void requireDurable(Connection connection) throws SQLException {
+    try (Statement query = connection.createStatement();
+        ResultSet row = query.executeQuery(UNSAFE)) {
+      if (row.next()) {
+        throw CommandFailure.usage(
+            "database " + settings.database(),
+            row.getString(1) + " " + row.getString(2),
+            row.getString(1) + " on");
+      }
+    }
+  }
+
   private void requireSchema(Connection connection) throws SQLException {
     try (Statement query = connection.createStatement();
         ResultSet row =
             query.executeQuery(
-                "SELECT max(version::integer), current_setting('fsync'), pg_has_role((SELECT"
+                "SELECT max(version::integer), pg_has_role((SELECT"
                     + " nspowner FROM pg_namespace WHERE nspname = 'adn'), 'MEMBER') FROM"
                     + " flyway_schema_history WHERE success")) {
       int found = row.next() ? row.getInt(1) : 0;
@@ -112,10 +143,7 @@ record Sessions(ClusterSettings settings) {
             "version " + found,
             "version " + Schema.VERSION);
       }
-      if (!row.getString(2).equals("on")) {
-        throw CommandFailure.usage("database " + settings.database(), "fsync off", "fsync on");
-      }
-      if (row.getBoolean(3)) {
+      if (row.getBoolean(2)) {
         throw CommandFailure.usage(
             "role " + settings.user(),
             "one that may change the schema",

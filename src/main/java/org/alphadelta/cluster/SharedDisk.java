@@ -3,9 +3,7 @@ package org.alphadelta.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import org.alphadelta.consensus.Position;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.AtomicFile;
 import org.alphadelta.store.Disk;
@@ -46,16 +44,7 @@ public final class SharedDisk implements Disk {
     if (!path.toString().endsWith(SIGN_STATE)) {
       return Optional.empty();
     }
-    return Optional.of(text(FileSignState.read(path, file).watermark()));
-  }
-
-  static String text(Position position) {
-    return String.format(
-        Locale.ROOT,
-        "%019d.%010d.%d",
-        position.height(),
-        position.round(),
-        position.step().number());
+    return Optional.of(PositionText.of(FileSignState.read(path, file).watermark()));
   }
 
   @Override

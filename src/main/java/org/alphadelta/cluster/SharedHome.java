@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -105,7 +106,7 @@ public final class SharedHome {
     String known =
         Optional.ofNullable(entries.get(copies.name(signState)))
             .flatMap(SharedStore.Entry::position)
-            .orElse(SharedDisk.text(Position.NONE));
+            .orElse(PositionText.of(Position.NONE));
     return copies.position(signState).orElseThrow().compareTo(known) > 0;
   }
 
@@ -113,10 +114,13 @@ public final class SharedHome {
    * Brings back what the database forgot and this machine remembers, locks included; then signing
    * goes on, unless another machine remembers more.
    */
-  public void remind() {
+  public void remind() throws IOException {
     uploadForgotten();
     Recollection all = store.recollection();
     if (all.isComplete() && all.isWhole()) {
+      if (!all.silent().isEmpty()) {
+        forbidSeen();
+      }
       store.trust();
     } else {
       store.giveUp();
@@ -144,17 +148,42 @@ public final class SharedHome {
     Map<ChainId, Long> all = new LinkedHashMap<>(heights);
     copies.signStates().forEach(copy -> all.putIfAbsent(copies.record(copy).chain(), FOR_EVER));
     for (Map.Entry<ChainId, Long> last : all.entrySet()) {
-      Position end = new Position(last.getValue(), Integer.MAX_VALUE, SigningStep.PRECOMMIT);
-      FileSignState state = new FileSignState(disk, home, last.getKey(), validator);
-      try {
-        state.ensure();
-        state.change(
-            record -> end.compareTo(record.watermark()) > 0 ? record.raisedTo(end) : record);
-      } finally {
-        state.close();
-      }
+      raise(last.getKey(), validator, endOf(last.getValue()));
     }
     store.trust();
+  }
+
+  /**
+   * An operator's word that a lost machine has signed nothing later does not outweigh what this one
+   * has seen: in the database, and in its blocks.
+   */
+  private void forbidSeen() throws IOException {
+    Map<String, String> seen = Witness.newest(List.of(Witness.seen(local, home)));
+    for (Path copy : copies.signStates()) {
+      SignRecord record = copies.record(copy);
+      raise(
+          record.chain(),
+          record.key(),
+          PositionText.parse(seen.getOrDefault(copies.name(copy), PositionText.of(Position.NONE))));
+      long stored = copies.log(record.chain()).map(SharedHome::storedHeight).orElse(0L);
+      if (stored > 0) {
+        raise(record.chain(), record.key(), endOf(stored));
+      }
+    }
+  }
+
+  private static Position endOf(long height) {
+    return new Position(height, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
+  }
+
+  private void raise(ChainId chain, PublicKey validator, Position end) throws IOException {
+    FileSignState state = new FileSignState(disk, home, chain, validator);
+    try {
+      state.ensure();
+      state.change(record -> end.compareTo(record.watermark()) > 0 ? record.raisedTo(end) : record);
+    } finally {
+      state.close();
+    }
   }
 
   /**

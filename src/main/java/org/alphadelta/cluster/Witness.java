@@ -9,8 +9,13 @@ import java.util.stream.Collectors;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Canonical;
 import org.alphadelta.core.Codec;
+import org.alphadelta.core.Decoded;
 import org.alphadelta.core.Field;
 import org.alphadelta.core.FieldType;
+import org.alphadelta.store.AtomicFile;
+import org.alphadelta.store.Disk;
+import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.StoreDamage;
 
 /**
  * What a machine last saw of the database. One that has less, or another history, was restored from
@@ -31,11 +36,12 @@ public record Witness(
     List<String> machines)
     implements Canonical {
   private static final int MAX = 1_000;
+  private static final int LIMIT = 1 << 20;
 
   static final Codec<Witness> CODEC =
       Codec.of(
           "witness",
-          1 << 20,
+          LIMIT,
           Field.of(1, "system", FieldType.TEXT, Witness::system),
           Field.of(2, "timeline", FieldType.TEXT, Witness::timeline),
           Field.of(3, "epoch", FieldType.UINT64, Witness::epoch),
@@ -47,6 +53,28 @@ public record Witness(
   public Witness {
     signed = List.copyOf(signed);
     machines = List.copyOf(machines);
+  }
+
+  /** Where a machine keeps it. */
+  static AtomicFile file(Disk disk, HomeLayout home) {
+    return new AtomicFile(disk, home.follower().records().resolve("database.seen"));
+  }
+
+  /** Empty before a machine's first look; damage is a {@link StoreDamage}. */
+  static Optional<Witness> read(AtomicFile file) {
+    return file.read(LIMIT)
+        .map(
+            bytes ->
+                switch (CODEC.decode(bytes)) {
+                  case Decoded.Ok<Witness> ok -> ok.value();
+                  case Decoded.Malformed<Witness> malformed ->
+                      throw new StoreDamage(file.path(), 0, malformed.rejection().sentence());
+                });
+  }
+
+  /** The last signatures that a machine has seen in the database, whichever made them. */
+  static List<String> seen(Disk disk, HomeLayout home) {
+    return read(file(disk, home)).map(Witness::signed).orElse(List.of());
   }
 
   /** What the database has forgotten since, if anything. */

@@ -7,13 +7,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator types to bring a validator onto several machines, on a real PostgreSQL. */
 @Tag("slow")
@@ -171,6 +176,34 @@ class ClusterCommandsTest extends OnPostgres {
             ExitCodes.USAGE,
             "--listen: found '10.0.0.1'"),
         new Mistake(
+            "an unknown host",
+            (test, home) -> List.of("--listen", "typo.invalid:4133"),
+            ExitCodes.USAGE,
+            "found typo.invalid, an unknown host"),
+        new Mistake(
+            "a role without rights",
+            (test, home) ->
+                List.of(
+                    "--database-user",
+                    "locked",
+                    "--password-file",
+                    Files.writeString(test.directory.resolve("right"), "known\n").toString()),
+            ExitCodes.USAGE,
+            "permission denied"),
+        new Mistake(
+            "a damaged home",
+            (test, home) -> {
+              Path signing = home.resolve("signing");
+              for (String name : new FileDisk().list(signing)) {
+                if (name.endsWith(".state")) {
+                  Files.writeString(signing.resolve(name), "cut");
+                }
+              }
+              return List.of();
+            },
+            ExitCodes.SAFETY_STOP,
+            "found 3 bytes"),
+        new Mistake(
             "another validator",
             (test, home) -> {
               init(test.found("two").home(), "m1");
@@ -219,18 +252,135 @@ class ClusterCommandsTest extends OnPostgres {
     }
   }
 
-  @Test
-  void aServerThatForgetsAtAPowerLossIsRefused() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"fsync", "synchronous_commit"})
+  void aServerThatForgetsAtAPowerLossIsRefused(String setting) throws IOException {
     Path home = found("one").home();
-    server().sql("adn", "-c", "ALTER SYSTEM SET fsync = off", "-c", "SELECT pg_reload_conf()");
+    set(setting, "off");
     try {
-      await().until(() -> server().sql("adn", "-c", "SHOW fsync").equals("off"));
       Outcome outcome = init(home, "m1");
       assertThat(outcome.exitCode()).isEqualTo(ExitCodes.USAGE);
-      assertThat(outcome.err()).hasLineCount(1).contains("found fsync off, expected fsync on");
+      assertThat(outcome.err())
+          .hasLineCount(1)
+          .contains("found " + setting + " off, expected " + setting + " on");
     } finally {
-      server().sql("adn", "-c", "ALTER SYSTEM RESET fsync", "-c", "SELECT pg_reload_conf()");
+      set(setting, "on");
     }
+  }
+
+  private static void set(String setting, String value) {
+    server()
+        .sql(
+            "adn",
+            "-c",
+            "ALTER SYSTEM SET " + setting + " = " + value,
+            "-c",
+            "SELECT pg_reload_conf()");
+    await().until(() -> server().sql("adn", "-c", "SHOW " + setting).equals(value));
+  }
+
+  private static Outcome at(Path home, String command) {
+    return type(
+        Stream.concat(Stream.of(command.split(" ", -1)), Stream.of("--home", home.toString()))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void onlyTheServerThatTheAuthorityNamesIsSpokenTo() throws IOException {
+    Path home = found("one").home();
+    Path other = certify("other");
+    Path authority = certify("server");
+    set("ssl", "on");
+    String init = "cluster init --machine m1 --database ";
+    String port = ":" + server().port() + " --authority ";
+
+    assertThat(at(home, init + "127.0.0.1" + port + authority).exitCode()).isZero();
+    for (String wrong : List.of("127.0.0.1" + port + other, "localhost" + port + authority)) {
+      Outcome refused = at(home, init + wrong);
+      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCodes.USAGE);
+      assertThat(refused.err()).hasLineCount(1).contains("expected a certificate for this host");
+      assertThat(at(home, "cluster status").out()).contains("ssl = 'on'");
+    }
+  }
+
+  /** The server makes it, because it reads no key that another user owns. */
+  private static Path certify(String name) {
+    server()
+        .sql(
+            "adn",
+            "-c",
+            "COPY (SELECT WHERE false) TO PROGRAM 'openssl req -x509 -newkey rsa:2048 -nodes -subj"
+                + " /CN=database -addext subjectAltName=IP:127.0.0.1 -keyout "
+                + name
+                + ".key -out "
+                + name
+                + ".crt'");
+    return Path.of(server().sql("adn", "-c", "SHOW data_directory"), name + ".crt");
+  }
+
+  @Test
+  void noCommandReadsOrChangesTheDatabaseOfAnotherValidator() throws IOException {
+    Path home = found("one").home();
+    init(home, "m1");
+    server().sql("adn", "-c", "UPDATE adn.seat SET epoch = 99, validator = 'another'");
+
+    for (String command :
+        List.of(
+            "cluster status",
+            "cluster seat release",
+            "cluster seat move m2",
+            "cluster recover --complete",
+            "cluster migrate --back",
+            "journal streams",
+            "signer status",
+            "start")) {
+      Outcome refused = at(home, command);
+      assertThat(refused.exitCode()).as(command).isEqualTo(ExitCodes.USAGE);
+      assertThat(refused.err()).as(command).hasLineCount(1).contains("found validator another");
+    }
+    assertThat(server().sql("adn", "-c", "SELECT epoch FROM adn.seat")).isEqualTo("99");
+  }
+
+  @Test
+  void aLaterMachineIsOneOfSeveralBeforeItHasRun() throws IOException {
+    Path home = found("one").home();
+    Path later = directory.resolve("later");
+    HomeTree.copy(home, later);
+    init(home, "m1");
+    Files.copy(
+        home.resolve("keys/cluster.key"),
+        later.resolve("keys/cluster.key"),
+        StandardCopyOption.COPY_ATTRIBUTES);
+
+    assertThat(init(later, "m2").exitCode()).isZero();
+
+    assertThat(at(later, "journal prune --checkpoint none --yes").err())
+        .contains("found one machine of several");
+  }
+
+  @Test
+  void neitherStatusNorAMoveReportsWhatHasNotHappened() throws Exception {
+    Path home = found("one").home();
+    init(home, "m1");
+    String runs =
+        "INSERT INTO adn.machine (name, process, joined, seen_at) SELECT 'm' || n, 'p', true, now()"
+            + " + '1 hour' FROM ";
+    String take = "UPDATE adn.seat SET epoch = epoch + 1, holder = 'm1'";
+    server().sql("adn", "-c", runs + "generate_series(1, 2) n", "-c", take);
+    assertThat(at(home, "cluster status").exitCode()).as("two of three").isEqualTo(ExitCodes.NO);
+    server().sql("adn", "-c", runs + "generate_series(3, 3) n");
+    assertThat(at(home, "cluster status").exitCode()).isZero();
+
+    CompletableFuture<Outcome> move =
+        CompletableFuture.supplyAsync(() -> at(home, "cluster seat move m2"));
+    await()
+        .atMost(SoleValidator.PATIENCE)
+        .until(
+            () -> server().sql("adn", "-c", "SELECT count(follows) FROM adn.machine").equals("1"));
+    server().sql("adn", "-c", take);
+
+    assertThat(move.get().exitCode()).isEqualTo(ExitCodes.NO);
+    assertThat(move.get().err()).contains("found m1, expected m2");
   }
 
   private static void refusesToStart(Path home, String line) {

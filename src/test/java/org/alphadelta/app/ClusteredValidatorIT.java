@@ -12,6 +12,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
@@ -19,6 +21,7 @@ import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.testnet.Ports;
 import org.alphadelta.testnet.SystemCommand;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -33,7 +36,13 @@ class ClusteredValidatorIT extends OnPostgres {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @TempDir private Path directory;
-  private final List<Integer> ports = Ports.free(4, 7 * (int) ProcessHandle.current().pid());
+  private final List<Integer> ports =
+      Ports.free(6, 7 * (int) ProcessHandle.current().pid()).stream().sorted().toList();
+
+  @BeforeEach
+  void empty() {
+    server().renew();
+  }
 
   @Test
   void signsOnWhateverIsLostAndLosesNoBlock() throws IOException {
@@ -65,22 +74,7 @@ class ClusteredValidatorIT extends OnPostgres {
           "/network/program/credits.alpha/mapping/account/" + sole.address(),
           account -> account.body().at("/value/next_sequence").asLong() > 0);
 
-      long height = height(sole, first);
-      String block = "/network/alpha/block/" + height;
-      JsonNode decided = sole.get(first, block).body();
-      SystemCommand.run(List.of("kill", "-STOP", String.valueOf(first.pid())));
-      try {
-        until(() -> height(sole, second) > height + 20);
-        assertThat(sole.get(second, block).body()).isEqualTo(decided);
-        until(() -> sql("SELECT count(*) FROM adn.lease WHERE name LIKE '%sbr'").equals("1"));
-      } finally {
-        SystemCommand.run(List.of("kill", "-CONT", String.valueOf(first.pid())));
-      }
-      until(
-          () ->
-              first.log().contains("has lost the seat")
-                  && (first.log() + second.log()).contains("joins it again"));
-      until(() -> reachesTheGovernor(sole));
+      wakesJustAfterItWasPutOut(sole, first, second);
 
       long later = height(sole, second);
       second.kill();
@@ -90,6 +84,79 @@ class ClusteredValidatorIT extends OnPostgres {
     }
     assertThat(sql("SELECT holder FROM adn.seat")).as("given up at the end").isEmpty();
     SoleValidator.command("journal", "verify", "--home", home.toString());
+  }
+
+  /** Too late to stay a member, and too early to be told. */
+  private static void wakesJustAfterItWasPutOut(
+      SoleValidator sole, Adn.RunningNode first, Adn.RunningNode second) {
+    long height = height(sole, first);
+    String block = "/network/alpha/block/" + height;
+    JsonNode decided = sole.get(first, block).body();
+    SystemCommand.run(List.of("kill", "-STOP", String.valueOf(first.pid())));
+    try {
+      until(
+          () -> sql("SELECT holder FROM adn.seat, adn.lease WHERE name LIKE '%sbr'").equals("m1"));
+    } finally {
+      SystemCommand.run(List.of("kill", "-CONT", String.valueOf(first.pid())));
+    }
+    until(() -> height(sole, second) > height + 20);
+    assertThat(sole.get(second, block).body()).isEqualTo(decided);
+    until(
+        () ->
+            first.log().contains("has lost the seat")
+                && (first.log() + second.log()).contains("joins it again"));
+    until(() -> reachesTheGovernor(sole));
+  }
+
+  @Test
+  void outlivesItsJournalAndABackupAndGoesBackToOneMachine() throws Exception {
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      String home = sole.home().toString();
+      join(sole.home(), 0);
+      try (Adn.RunningNode node = holding(sole)) {
+        sql("REVOKE INSERT ON adn.event_journal FROM adn");
+        SoleValidator.command("cluster", "seat", "release", "--home", home);
+        until(() -> node.log().contains("has lost the seat (a write of the journal has failed)"));
+        server().save();
+        HomeTree.copy(sole.home().resolve("signing"), directory.resolve("signing"));
+        sql("GRANT INSERT ON adn.event_journal TO adn");
+        signsOn(sole, node);
+      }
+      forgetWithAnotherMachine(sole);
+      try (Adn.RunningNode node = holding(sole)) {
+        until(() -> sql("SELECT count(*) FROM adn.machine WHERE doubted > 0").equals("1"));
+        assertThat(sole.metrics(node)).contains("adn_database_in_order 0", "adn_seat_held 0");
+        SoleValidator.command("cluster", "recover", "--complete", "--home", home);
+        signsOn(sole, node);
+        assertThat(sole.metrics(node)).contains("adn_database_in_order 1", "adn_seat_held 1");
+      }
+      SoleValidator.command("cluster", "migrate", "--back", "--home", home);
+      assertThat(Adn.run("journal", "show", "--home", home, "-o", "json").out())
+          .contains("SeatTaken");
+      signsOn(sole, sole.start());
+    }
+  }
+
+  /** As if a machine that is lost had signed since the backup: this one has the blocks alone. */
+  private void forgetWithAnotherMachine(SoleValidator sole) throws IOException {
+    server().restore();
+    sql(
+        "GRANT INSERT ON adn.event_journal TO adn; INSERT INTO adn.machine VALUES ('lost'); UPDATE"
+            + " adn.seat SET epoch = epoch + 1, holder = '', doubt = 'restored', doubted = epoch +"
+            + " 1");
+    Files.move(sole.home().resolve("signing"), directory.resolve("lost"));
+    Files.move(directory.resolve("signing"), sole.home().resolve("signing"));
+    Files.delete(new HomeLayout(sole.home()).follower().records().resolve("database.seen"));
+  }
+
+  private static void signsOn(SoleValidator sole, Adn.RunningNode node) {
+    SortedSet<Long> seen = new TreeSet<>();
+    until(
+        () -> {
+          assertThat(node.isAlive()).as(node::log).isTrue();
+          seen.add(height(sole, node));
+          return seen.size() > 4;
+        });
   }
 
   private void leavesTheSeatWithoutAGenesis(Path home) {
@@ -105,7 +172,6 @@ class ClusteredValidatorIT extends OnPostgres {
   }
 
   private Adn.RunningNode holding(SoleValidator sole) {
-
     Adn.RunningNode node = Adn.RunningNode.start(sole.home(), directory.resolve("m0.log"));
     until(() -> height(sole, node) > 0);
     return node;
@@ -131,6 +197,7 @@ class ClusteredValidatorIT extends OnPostgres {
         new HomeLayout(home).config(),
         List.of(
             "adn.rest.port = " + ports.get(2 + machine),
+            "adn.cluster.port = " + ports.get(4 + machine),
             "adn.cluster.management-port = " + ports.get(machine),
             "adn.cluster.bootstrap.contact-points = \"127.0.0.1:"
                 + ports.get(0)

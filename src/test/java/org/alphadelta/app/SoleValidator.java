@@ -288,7 +288,11 @@ final class SoleValidator implements AutoCloseable {
   }
 
   String metrics() throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(node().rest() + "/metrics")).build();
+    return metrics(node());
+  }
+
+  String metrics(Adn.RunningNode of) throws IOException, InterruptedException {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(of.rest() + "/metrics")).build();
     return http.send(request, BodyHandlers.ofString()).body();
   }
 

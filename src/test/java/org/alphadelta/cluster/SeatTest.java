@@ -19,8 +19,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
-import org.alphadelta.actor.Pairs;
-import org.alphadelta.bench.RecordedJournal;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.consensus.Position;
@@ -28,14 +26,10 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainId;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.store.AtomicFile;
 import org.alphadelta.store.CertificateStore;
-import org.alphadelta.store.ChainDirectory;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.FileConsensusLog;
 import org.alphadelta.store.FileDisk;
@@ -96,7 +90,7 @@ class SeatTest extends OnPostgres {
       long from = signer.load().orElseThrow().watermark().height();
       AtomicLong confirmed = new AtomicLong(from);
       Thread signing = Thread.ofPlatform().start(() -> signAll(signer, confirmed));
-      while (confirmed.get() < from + random.nextInt(1, 6)) {
+      while (signing.isAlive() && confirmed.get() < from + random.nextInt(1, 6)) {
         Thread.onSpinWait();
       }
       Machine next = machine("n" + round);
@@ -146,85 +140,13 @@ class SeatTest extends OnPostgres {
       CompletableFuture<Void> write =
           CompletableFuture.runAsync(
               () -> assertThatThrownBy(() -> sign(signer, 1)).hasMessageContaining("epoch"));
-      awaitWaiting();
+      awaitWaiting(other);
       // It waits without any lock, so a take-over that needs one cannot deadlock with it.
       assertThatCode(() -> other.createStatement().execute("SELECT FROM file FOR UPDATE NOWAIT"))
           .doesNotThrowAnyException();
       other.createStatement().execute("COMMIT");
       write.join();
     }
-  }
-
-  @Test
-  void nobodyTakesTheSeatOfADatabaseThatForgotASignature() throws Exception {
-    Machine one = machine("m1");
-    FileSignState signer = one.signs(one.take());
-    signer.create();
-    sign(signer, 1);
-    server().save();
-    sign(one.signs(one.take()), 2);
-    server().restore();
-    assertThatThrownBy(() -> one.signs(one.take()))
-        .isInstanceOf(SeatLost.class)
-        .hasMessageContaining("was it restored from an older copy?");
-    try (Machines two = machine("m2").looks("02")) {
-      assertThat(two.await()).isInstanceOf(SeatWatch.Doubted.class);
-    }
-  }
-
-  @Test
-  void theMachineThatSignedLastTellsTheDatabaseWhatItForgot() throws Exception {
-    Machine one = machine("m1");
-    Machine two = machine("m2");
-    one.signs(one.take()).create();
-    server().save();
-    try (Machines first = one.looks("01");
-        Machines second = two.looks("02")) {
-      sign(one.signs(one.take()), 2);
-      seen(first, one);
-      seen(second, one);
-      server().restore();
-      SeatWatch.Remind call = (SeatWatch.Remind) until(first, SeatWatch.Remind.class);
-      one.beside(one.database().take(Machine.VALIDATOR, call.look())).remind();
-      SeatWatch.Free free = (SeatWatch.Free) until(second, SeatWatch.Free.class);
-      HeldSeat seat = two.database().take(Machine.VALIDATOR, free.look());
-      assertThat(two.signs(seat).load().orElseThrow().watermark()).isEqualTo(position(2));
-    }
-  }
-
-  /** The lost machine may have signed later than any other remembers. */
-  @Test
-  void aMachineThatIsLostWithTheDatabasesMemoryNeedsTheOperatorsWord() throws Exception {
-    Machine one = machine("m1");
-    Machine two = machine("m2");
-    one.signs(one.take()).create();
-    server().save();
-    try (Machines second = two.looks("02")) {
-      try (Machines first = one.looks("01")) {
-        sign(one.signs(one.take()), 2);
-        seen(first, one);
-        seen(second, one);
-      }
-      server().restore();
-      until(second, SeatWatch.Doubted.class);
-      Recollection known = two.database().recollection();
-      assertThat(known.silent()).contains("m1");
-      two.database().complete(known.seat());
-      until(second, SeatWatch.Remind.class);
-    }
-  }
-
-  @Test
-  void whatMayHaveBeenSignedIsForbidden() throws Exception {
-    Machine one = machine("m1");
-    FileSignState signer = one.signs(one.take());
-    signer.create();
-    sign(signer, 1);
-    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
-    assertThat(one.signs(one.take()).load().orElseThrow().watermark().height()).isEqualTo(7);
-    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of());
-    assertThat(one.signs(one.take()).load().orElseThrow().watermark().height())
-        .isEqualTo(Long.MAX_VALUE - 1);
   }
 
   @Test
@@ -238,15 +160,6 @@ class SeatTest extends OnPostgres {
         assertThat(first.await()).isInstanceOf(SeatWatch.Free.class);
       }
     }
-  }
-
-  /** Waits until a machine knows the newest epoch. */
-  private static void seen(Machines looking, Machine any) {
-    await().atMost(PATIENCE).until(() -> looking.status().epoch() == any.epoch());
-  }
-
-  private static SeatWatch.Call until(Machines looking, Class<? extends SeatWatch.Call> wanted) {
-    return await().atMost(PATIENCE).until(looking::await, wanted::isInstance);
   }
 
   @Test
@@ -357,39 +270,17 @@ class SeatTest extends OnPostgres {
     assertThat(two.home().chains()).doesNotExist();
   }
 
-  @Test
-  void aMachinesSnapshotCountsWhileTheDatabaseHasItsRecord() throws Exception {
-    Machine machine = machine("m1");
-    Path mine = machine.home().snapshots();
-    try (HeldSeat seat = machine.take()) {
-      RecordedJournal journal =
-          new RecordedJournal(SharedJournal.settings(machine.database(), Optional.of(seat.seat())));
-      journal.recoverAndRecord(mine, 0);
-      journal.recoverAndRecord(machine("m2").home().snapshots(), 1);
-      assertThat(journal.recoverAndRecord(mine, 2))
-          .as("one cause, and what the other machine wrote")
-          .isEqualTo(1 + 100);
-    }
-    server().renew();
-    Machine restored = machine("m3");
-    restored.fill();
-    try (HeldSeat seat = restored.take()) {
-      assertThat(
-              new RecordedJournal(
-                      SharedJournal.settings(restored.database(), Optional.of(seat.seat())))
-                  .recoverAndRecord(mine, 0))
-          .isZero();
-    }
-  }
-
-  private static void awaitWaiting() {
+  /** Asks quickly, because nobody waits for a lock for long. */
+  private static void awaitWaiting(Connection watching) {
     await()
         .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(10))
         .until(
             () ->
-                server()
-                    .sql("adn", "-c", "SELECT count(*) FROM pg_locks WHERE NOT granted")
-                    .equals("1"));
+                watching
+                    .createStatement()
+                    .executeQuery("SELECT FROM pg_locks WHERE NOT granted")
+                    .next());
   }
 
   @Test
@@ -404,8 +295,10 @@ class SeatTest extends OnPostgres {
                 .createStatement()
                 .execute(BEGIN + "SET application_name = slow; UPDATE file SET position = 'late'"));
     FutureTask<HeldSeat> taking = new FutureTask<>(machine("m2")::take);
-    Thread.startVirtualThread(taking);
-    awaitWaiting();
+    try (Connection watching = one.watch()) {
+      Thread.startVirtualThread(taking);
+      awaitWaiting(watching);
+    }
     seat.run(session -> session.createStatement().execute("COMMIT"));
     assertThat(new PostgresStore(taking.get()).entries().values())
         .extracting(SharedStore.Entry::position)
@@ -507,6 +400,13 @@ class SeatTest extends OnPostgres {
     assertThat(one.database().overview().machines())
         .extracting(Overview.Machine::lag)
         .containsExactly(0L, 2L);
+    try (Connection open = one.watch()) {
+      stores(open, "m2", Map.of(Machine.CHAIN, 5L));
+      stores(open, "m3", Map.of());
+    }
+    assertThat(one.database().overview().machines())
+        .as("of a chain that ended before m3 came")
+        .allMatch(machine -> machine.lag() == 0);
   }
 
   private static void stores(Connection open, String machine, Map<ChainId, Long> heights)
@@ -514,35 +414,6 @@ class SeatTest extends OnPostgres {
     MachineSession session = new MachineSession(open, machine, machine);
     session.beat(new MachineSession.Heartbeat(Machine.VALIDATOR, Optional.empty(), heights, ""));
     session.forgetStoredBlocks();
-  }
-
-  /** The holder may have signed there after an upgrade that the database has forgotten. */
-  @Test
-  void aChainOfWhichTheDatabaseNeverHeardIsForbiddenToo() throws Exception {
-    Machine one = machine("m1");
-    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
-    Machine two = machine("m2");
-    assertThat(two.signs(two.take()).load().orElseThrow().watermark().height()).isEqualTo(7);
-  }
-
-  @Test
-  void whatAMachineToldOrSawAtAnotherServerDoesNotCount() throws Exception {
-    Machine one = machine("m1");
-    one.take().doubt("restored");
-    try (Connection open = one.watch()) {
-      assertThat(
-              new MachineSession(open, "m1", "a second start")
-                  .tell(one.epoch(), List.of(), List.of()))
-          .isFalse();
-      new MachineSession(open, "m1", "").tell(one.epoch(), List.of(), List.of());
-    }
-    assertThat(one.database().recollection().silent()).isEmpty();
-    Look before = one.look();
-    server().kill();
-    server().begin();
-    assertThatThrownBy(() -> one.database().take(Machine.VALIDATOR, before))
-        .hasMessageContaining("another server");
-    assertThat(one.database().recollection().silent()).containsExactly("m1");
   }
 
   @Test
@@ -553,34 +424,6 @@ class SeatTest extends OnPostgres {
     assertThat(database.lease("split", "m2", Duration.ZERO)).isFalse();
     assertThat(database.lease("split", "m1", Duration.ZERO)).isTrue();
     assertThat(database.lease("split", "m2", PATIENCE)).isTrue();
-  }
-
-  @Test
-  void aMachineThatHasLostItsHomeIsNoWitnessAndEndsNoDoubt() throws Exception {
-    Machine one = machine("m1");
-    one.take().doubt("restored");
-    one.database().look(one.home());
-    one.beside(one.take()).remind();
-    assertThat(one.database().recollection().silent()).containsExactly("m1");
-    assertThat(one.look().seat().doubt().exists()).isTrue();
-  }
-
-  @Test
-  void aPairWhoseUpgradeTheDatabaseForgotIsPlacedAgain() throws Exception {
-    Machine one = machine("m1");
-    GenesisPair followed = Pairs.pair(0, Actors.committee(4, 0), 1000, Optional.empty());
-    PublicKey governor = Actors.pair(1).publicKey();
-    new ChainDirectory(new FileDisk(), one.home(), followed.id()).ensure(followed);
-    one.beside(one.take())
-        .forbid(
-            governor,
-            Map.of(
-                followed.id().chain(ChainKind.ALPHA),
-                7L,
-                followed.id().chain(ChainKind.DELTA),
-                3L));
-    one.shares(one.take()).putFollowedAside(governor);
-    assertThat(one.home().pair(followed.id())).doesNotExist();
   }
 
   @Test

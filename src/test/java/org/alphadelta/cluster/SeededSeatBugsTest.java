@@ -127,7 +127,7 @@ class SeededSeatBugsTest extends OnPostgres {
         arguments(
             "retry in the same epoch",
             SEAT + "afterOneFailureNothingIsTriedInThatEpoch",
-            new SourceEdit(HeldSeat.class, "close(); lost.complete(reason); throw", "throw")),
+            new SourceEdit(HeldSeat.class, "close(); lost.complete(reason); return", "return")),
         arguments(
             "read before the take-over's commit",
             SEAT + "whoTakesTheSeatSeesAWriteThatItHadToWaitFor",

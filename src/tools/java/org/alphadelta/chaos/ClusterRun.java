@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.Ed25519;
@@ -78,7 +79,9 @@ final class ClusterRun {
         Math.max(doubles.size(), evidence),
         audit.lost().size(),
         takeovers,
-        missed(signatures.heights(ChainKind.ALPHA, validator)),
+        Stream.of(ChainKind.values())
+            .mapToLong(kind -> missed(signatures.heights(kind, validator)))
+            .sum(),
         resumed,
         findings.all());
   }

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param faults of the rounds that were run
  * @param takeovers milliseconds from each fault to the first vote of another machine
- * @param missedHeights Alpha heights that the others decided without any vote of the validator
+ * @param missedHeights of both chains, that the others decided without any vote of the validator
  * @param resumed whether every machine came back and both chains went on
  * @param problems every violation, as a sentence
  */

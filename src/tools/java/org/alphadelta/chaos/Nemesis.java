@@ -206,9 +206,10 @@ final class Nemesis {
   }
 
   private Strike move(LiveMachine holder) {
+    Strike typed = now(() -> {});
     LiveCluster.adn(
         "cluster", "seat", "move", other(holder).name(), "--home", holder.member().home());
-    return now(() -> {});
+    return typed;
   }
 
   private Strike stop(LiveMachine holder) {

@@ -202,7 +202,15 @@ final class ClusterStep {
   }
 
   private Participant move(Participant to) {
-    run.runner().demand(STEP, "cluster", "seat", "move", to.name(), "--home", to.home().toString());
+    // A busy machine may miss the seconds for which the seat is kept for it.
+    watch.untilTrue(
+        STEP,
+        "a move of the seat to " + to,
+        round ->
+            run.runner()
+                    .type("cluster", "seat", "move", to.name(), "--home", to.home().toString())
+                    .exitCode()
+                == 0);
     return holder(List.of(to));
   }
 

@@ -7,6 +7,8 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
 import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.SingletonActor;
 import java.time.Duration;
@@ -87,8 +89,7 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case ReportDue due ->
-          coordinator.tell(new SeatCoordinator.Report(machine.view(), getContext().getSelf()));
+      case ReportDue due -> report();
       case Roster roster -> heard(roster);
       case CastVote vote ->
           route.here(node -> node.castVote(vote.proposal(), vote.ballot()), vote.replyTo());
@@ -97,6 +98,13 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
       case RetryUpgrade retry -> route.here(ValidatorPort::retryUpgrade, retry.replyTo());
     }
     return this;
+  }
+
+  /** Only a full member can replace a coordinator that is lost, so no other counts as joined. */
+  private void report() {
+    if (Cluster.get(getContext().getSystem()).selfMember().status().equals(MemberStatus.up())) {
+      coordinator.tell(new SeatCoordinator.Report(machine.view(), getContext().getSelf()));
+    }
   }
 
   private void heard(Roster roster) {

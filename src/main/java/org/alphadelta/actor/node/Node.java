@@ -95,7 +95,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       for (Throwable at = failure; at != null; at = at.getCause()) {
         if (at instanceof SQLException) {
           // A database that does not answer contradicts nothing.
-          return new Stop(FAILURE, who + ": " + at.getMessage());
+          return new Stop(UNREACHABLE, who + ": " + at.getMessage());
         }
       }
       for (Throwable at = failure; at != null; at = at.getCause()) {
@@ -112,6 +112,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private static final int SAFETY_STOP = 10;
   private static final int FAILURE = 1;
   private static final int MISCONFIGURED = 2;
+  private static final int UNREACHABLE = 5;
   private static final int HANDED_OVER = 20;
 
   /**

@@ -232,6 +232,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     connections().stream()
         .filter(connection -> connection.pair().equals(Optional.of(serve.pair())))
         .forEach(connection -> introduce(connection, fresh));
+    // At once: a validator that has changed machines misses votes until it is connected.
+    plan.due(connections.values(), now()).forEach(this::dial);
   }
 
   /** A recipient knows a connection before the first message of it can arrive. */

@@ -1,0 +1,218 @@
+package org.alphadelta.cluster;
+
+import static org.alphadelta.cluster.Machine.position;
+import static org.alphadelta.cluster.Machine.sign;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.bench.RecordedJournal;
+import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.store.ChainDirectory;
+import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.FileSignState;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real PostgreSQL that has forgotten something. */
+@Tag("slow")
+class RestoredDatabaseTest extends OnPostgres {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  @TempDir private Path directory;
+
+  private Machine machine(String name) {
+    return new Machine(directory, name, server().port());
+  }
+
+  @BeforeEach
+  void empty() throws Exception {
+    server().renew();
+    machine("m0").fill();
+  }
+
+  @Test
+  void nobodyTakesTheSeatOfADatabaseThatForgotASignature() throws Exception {
+    Machine one = machine("m1");
+    FileSignState signer = one.signs(one.take());
+    signer.create();
+    sign(signer, 1);
+    server().save();
+    sign(one.signs(one.take()), 2);
+    server().restore();
+    assertThatThrownBy(() -> one.signs(one.take()))
+        .isInstanceOf(SeatLost.class)
+        .hasMessageContaining("was it restored from an older copy?");
+    try (Machines two = machine("m2").looks("02")) {
+      assertThat(two.await()).isInstanceOf(SeatWatch.Doubted.class);
+    }
+  }
+
+  @Test
+  void theMachineThatSignedLastTellsTheDatabaseWhatItForgot() throws Exception {
+    Machine one = machine("m1");
+    Machine two = machine("m2");
+    one.signs(one.take()).create();
+    server().save();
+    try (Machines first = one.looks("01");
+        Machines second = two.looks("02")) {
+      sign(one.signs(one.take()), 2);
+      seen(first, one);
+      seen(second, one);
+      server().restore();
+      SeatWatch.Remind call = (SeatWatch.Remind) until(first, SeatWatch.Remind.class);
+      one.beside(one.database().take(Machine.VALIDATOR, call.look())).remind();
+      SeatWatch.Free free = (SeatWatch.Free) until(second, SeatWatch.Free.class);
+      HeldSeat seat = two.database().take(Machine.VALIDATOR, free.look());
+      assertThat(two.signs(seat).load().orElseThrow().watermark()).isEqualTo(position(2));
+    }
+  }
+
+  /** The lost machine may have signed later than any other remembers. */
+  @Test
+  void aMachineThatIsLostWithTheDatabasesMemoryNeedsTheOperatorsWord() throws Exception {
+    Machine one = machine("m1");
+    Machine two = machine("m2");
+    one.signs(one.take()).create();
+    server().save();
+    try (Machines second = two.looks("02")) {
+      second.await();
+      try (Machines first = one.looks("01")) {
+        first.await();
+        sign(one.signs(one.take()), 2);
+        one.take(); // a new epoch makes what they see durable
+        seen(first, one);
+        seen(second, one);
+      }
+      server().restore();
+      until(second, SeatWatch.Doubted.class);
+      Recollection known = two.database().recollection();
+      assertThat(known.silent()).contains("m1");
+      assertThat(known.unaccounted(Witness.seen(new FileDisk(), two.home())))
+          .containsValue(PositionText.of(position(2)));
+      two.database().complete(known.seat());
+      until(second, SeatWatch.Remind.class);
+      two.beside(two.take()).remind();
+      assertThat(two.look().seat().doubt().exists()).isFalse();
+      assertThat(two.signs(two.take()).load().orElseThrow().watermark())
+          .as("what it has seen outweighs that word")
+          .isEqualTo(position(2));
+    }
+  }
+
+  @Test
+  void whatMayHaveBeenSignedIsForbidden() throws Exception {
+    Machine one = machine("m1");
+    FileSignState signer = one.signs(one.take());
+    signer.create();
+    sign(signer, 1);
+    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
+    assertThat(one.signs(one.take()).load().orElseThrow().watermark().height()).isEqualTo(7);
+    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of());
+    assertThat(one.signs(one.take()).load().orElseThrow().watermark().height())
+        .isEqualTo(Long.MAX_VALUE - 1);
+  }
+
+  /** The holder may have signed there after an upgrade that the database has forgotten. */
+  @Test
+  void aChainOfWhichTheDatabaseNeverHeardIsForbiddenToo() throws Exception {
+    Machine one = machine("m1");
+    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
+    Machine two = machine("m2");
+    assertThat(two.signs(two.take()).load().orElseThrow().watermark().height()).isEqualTo(7);
+  }
+
+  @Test
+  void whatAMachineToldOrSawAtAnotherServerDoesNotCount() throws Exception {
+    Machine one = machine("m1");
+    one.take().doubt("restored");
+    try (Connection open = one.watch()) {
+      assertThat(
+              new MachineSession(open, "m1", "a second start")
+                  .tell(one.epoch(), List.of(), List.of()))
+          .isFalse();
+      new MachineSession(open, "m1", "").tell(one.epoch(), List.of(), List.of());
+    }
+    assertThat(one.database().recollection().silent()).isEmpty();
+    Look before = one.look();
+    server().kill();
+    server().begin();
+    assertThatThrownBy(() -> one.database().take(Machine.VALIDATOR, before))
+        .hasMessageContaining("another server");
+    assertThat(one.database().recollection().silent()).containsExactly("m1");
+  }
+
+  @Test
+  void aMachineThatHasLostItsHomeIsNoWitnessAndEndsNoDoubt() throws Exception {
+    Machine one = machine("m1");
+    one.take().doubt("restored");
+    one.database().look(one.home());
+    one.beside(one.take()).remind();
+    assertThat(one.database().recollection().silent()).containsExactly("m1");
+    assertThat(one.look().seat().doubt().exists()).isTrue();
+  }
+
+  @Test
+  void aPairWhoseUpgradeTheDatabaseForgotIsPlacedAgain() throws Exception {
+    Machine one = machine("m1");
+    GenesisPair followed = Pairs.pair(0, Actors.committee(4, 0), 1000, Optional.empty());
+    PublicKey governor = Actors.pair(1).publicKey();
+    new ChainDirectory(new FileDisk(), one.home(), followed.id()).ensure(followed);
+    one.beside(one.take())
+        .forbid(
+            governor,
+            Map.of(
+                followed.id().chain(ChainKind.ALPHA),
+                7L,
+                followed.id().chain(ChainKind.DELTA),
+                3L));
+    one.shares(one.take()).putFollowedAside(governor);
+    assertThat(one.home().pair(followed.id())).doesNotExist();
+  }
+
+  @Test
+  void aMachinesSnapshotCountsWhileTheDatabaseHasItsRecord() throws Exception {
+    Machine machine = machine("m1");
+    Path mine = machine.home().snapshots();
+    try (HeldSeat seat = machine.take()) {
+      RecordedJournal journal =
+          new RecordedJournal(SharedJournal.settings(machine.database(), Optional.of(seat.seat())));
+      journal.recoverAndRecord(mine, 0);
+      journal.recoverAndRecord(machine("m2").home().snapshots(), 1);
+      assertThat(journal.recoverAndRecord(mine, 2))
+          .as("one cause, and what the other machine wrote")
+          .isEqualTo(1 + 100);
+    }
+    server().renew();
+    Machine restored = machine("m3");
+    restored.fill();
+    try (HeldSeat seat = restored.take()) {
+      assertThat(
+              new RecordedJournal(
+                      SharedJournal.settings(restored.database(), Optional.of(seat.seat())))
+                  .recoverAndRecord(mine, 0))
+          .isZero();
+    }
+  }
+
+  /** Waits until a machine knows the newest epoch. */
+  private static void seen(Machines looking, Machine any) {
+    await().atMost(PATIENCE).until(() -> looking.status().epoch() == any.epoch());
+  }
+
+  private static SeatWatch.Call until(Machines looking, Class<? extends SeatWatch.Call> wanted) {
+    return await().atMost(PATIENCE).until(looking::await, wanted::isInstance);
+  }
+}
