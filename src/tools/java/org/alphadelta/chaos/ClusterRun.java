@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.PublicKey;
@@ -22,6 +23,7 @@ final class ClusterRun {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final long TRANSFER_PAUSE_MILLIS = 100;
   private static final long BLOCKS_AFTERWARDS = 5;
+  private static final long HEIGHTS_NAMED = 10;
 
   private final ClusterPlan plan;
   private final Consumer<String> talk;
@@ -80,7 +82,7 @@ final class ClusterRun {
         audit.lost().size(),
         takeovers,
         Stream.of(ChainKind.values())
-            .mapToLong(kind -> missed(signatures.heights(kind, validator)))
+            .mapToLong(kind -> missed(kind, signatures.heights(kind, validator)))
             .sum(),
         resumed,
         findings.all());
@@ -187,7 +189,21 @@ final class ClusterRun {
   }
 
   /** Of the heights between the first and the last one at which the validator has signed. */
-  private static long missed(SortedSet<Long> signed) {
-    return signed.isEmpty() ? 0 : signed.last() - signed.first() + 1 - signed.size();
+  private long missed(ChainKind kind, SortedSet<Long> signed) {
+    List<Long> missed =
+        signed.isEmpty()
+            ? List.of()
+            : LongStream.range(signed.first(), signed.last())
+                .boxed()
+                .filter(height -> !signed.contains(height))
+                .toList();
+    if (!missed.isEmpty()) {
+      talk.accept(
+          "first heights of "
+              + kind
+              + " without its vote: "
+              + missed.stream().limit(HEIGHTS_NAMED).toList());
+    }
+    return missed.size();
   }
 }
