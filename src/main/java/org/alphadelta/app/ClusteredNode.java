@@ -153,12 +153,22 @@ final class ClusteredNode {
   }
 
   private int run() throws IOException {
-    JournalRehearsal.start(database);
+    Thread.ofPlatform().daemon().name("rehearsal").start(this::rehearse);
     try (membership;
         machines) {
       return takeTurns();
     } finally {
       ended.complete(true);
+    }
+  }
+
+  private void rehearse() {
+    JournalRehearsal.run(database);
+    try {
+      AgreementRehearsal.run(
+          home.follower().records().resolve("rehearsal"), context.shell().random());
+    } catch (IOException e) {
+      say("will be slow at its first vote: " + e.getMessage());
     }
   }
 

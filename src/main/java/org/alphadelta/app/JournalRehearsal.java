@@ -20,11 +20,7 @@ import org.alphadelta.cluster.SharedJournal;
 final class JournalRehearsal {
   private JournalRehearsal() {}
 
-  static void start(Database database) {
-    Thread.ofPlatform().daemon().name("rehearsal").start(() -> read(database));
-  }
-
-  private static void read(Database database) {
+  static void run(Database database) {
     Map<String, Object> values =
         new LinkedHashMap<>(SharedJournal.settings(database, Optional.empty()));
     values.put("akka.persistence.journal.auto-start-journals", List.of("jdbc-journal"));

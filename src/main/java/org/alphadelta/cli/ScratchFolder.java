@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** A folder for what a command prepares, on the disk where it will be; deleted with its content. */
-record ScratchFolder(Path path) implements AutoCloseable {
+public record ScratchFolder(Path path) implements AutoCloseable {
   static ScratchFolder beside(Path directory) throws IOException {
     Path parent = Objects.requireNonNullElse(directory.toAbsolutePath().getParent(), directory);
     Files.createDirectories(parent);
