@@ -7,6 +7,8 @@ import java.util.function.BooleanSupplier;
 
 /** What a run found wrong, as sentences. Safe for many threads. */
 final class ClusterFindings {
+  private static final Duration SELDOM = Duration.ofMillis(500);
+
   private final Duration patience;
   private final List<String> all = new ArrayList<>();
 
@@ -29,7 +31,15 @@ final class ClusterFindings {
 
   /** Waits; {@code what} completes "found no ...". */
   boolean await(String what, BooleanSupplier condition) {
-    boolean became = Waiting.until(patience, condition);
+    return found(what, Waiting.until(patience, condition));
+  }
+
+  /** For a question that takes the processors from the nodes that are measured. */
+  boolean awaitSeldom(String what, BooleanSupplier condition) {
+    return found(what, Waiting.until(patience, SELDOM, condition));
+  }
+
+  private boolean found(String what, boolean became) {
     if (!became) {
       add("found no " + what + " in " + patience.toSeconds() + " s");
     }

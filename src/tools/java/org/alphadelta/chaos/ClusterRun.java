@@ -10,7 +10,6 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.Ed25519;
@@ -75,15 +74,15 @@ final class ClusterRun {
     audit.lost().forEach(findings::add);
     List<String> doubles = signatures.count().doubles();
     doubles.forEach(findings::add);
+    // A validator on one machine, too, misses a block that the others decide before it has voted.
+    cluster.others().forEach(other -> missed(signatures, other));
     return new ClusterVerdict(
         plan.rounds(),
         done,
         Math.max(doubles.size(), evidence),
         audit.lost().size(),
         takeovers,
-        Stream.of(ChainKind.values())
-            .mapToLong(kind -> missed(kind, signatures.heights(kind, validator)))
-            .sum(),
+        missed(signatures, network.members().getFirst()),
         resumed,
         findings.all());
   }
@@ -142,7 +141,7 @@ final class ClusterRun {
   }
 
   private void complete(LiveCluster cluster, Recorder recorder) {
-    findings.await(
+    findings.awaitSeldom(
         "return of every node",
         () ->
             ended(cluster)
@@ -188,22 +187,24 @@ final class ClusterRun {
     return most;
   }
 
-  /** Of the heights between the first and the last one at which the validator has signed. */
-  private long missed(ChainKind kind, SortedSet<Long> signed) {
-    List<Long> missed =
-        signed.isEmpty()
-            ? List.of()
-            : LongStream.range(signed.first(), signed.last())
-                .boxed()
-                .filter(height -> !signed.contains(height))
-                .toList();
-    if (!missed.isEmpty()) {
-      talk.accept(
-          "first heights of "
-              + kind
-              + " without its vote: "
-              + missed.stream().limit(HEIGHTS_NAMED).toList());
+  /** Tells and counts the heights without a vote between a validator's first and last one. */
+  private long missed(SignatureRegistry signatures, LiveMember validator) {
+    List<String> missed = new ArrayList<>();
+    for (ChainKind kind : ChainKind.values()) {
+      SortedSet<Long> signed = signatures.heights(kind, validator.key());
+      if (!signed.isEmpty()) {
+        LongStream.range(signed.first(), signed.last())
+            .filter(height -> !signed.contains(height))
+            .forEach(height -> missed.add(kind + " " + height));
+      }
     }
+    talk.accept(
+        "heights without a vote of "
+            + validator.name()
+            + ": "
+            + missed.size()
+            + " "
+            + missed.stream().limit(HEIGHTS_NAMED).toList());
     return missed.size();
   }
 }
