@@ -23,7 +23,7 @@ public final class GenesisRebuild {
 
   /**
    * Empty when a file or the accounts that it names are missing, when one is no parameter file, or
-   * when the two do not fit each other.
+   * when no chains could start from the two.
    */
   public Optional<GenesisPair> rebuild(Hash source, ProposalTerms terms) {
     Optional<GenesisParameters> alpha = parameters(terms.alphaParams());
@@ -32,7 +32,8 @@ public final class GenesisRebuild {
       return Optional.empty();
     }
     try {
-      return Optional.of(GenesisGenerator.pair(alpha.get(), delta.get(), Optional.of(source)));
+      return Optional.of(GenesisGenerator.pair(alpha.get(), delta.get(), Optional.of(source)))
+          .filter(pair -> GenesisGenerator.check(pair).isEmpty());
     } catch (IllegalArgumentException wrongKind) {
       return Optional.empty();
     }

@@ -37,11 +37,16 @@ public final class StateFiles {
     return directory;
   }
 
-  /** Whether these accounts are here as a whole, and were checked for this network and number. */
+  /**
+   * Whether these accounts are here as a whole, and were checked for this network and number. Reads
+   * every chunk.
+   */
   public boolean has(NetworkId network, AccountsRoot accounts) {
     return checkedFile(accounts.root())
         .read(Codec.SMALL_BYTES)
         .filter(checkedAs(network, accounts)::equals)
+        .flatMap(checked -> outline(accounts.root()))
+        .filter(all -> missing(all).isEmpty() && unreadable(all).isEmpty())
         .isPresent();
   }
 
@@ -101,6 +106,13 @@ public final class StateFiles {
     Set<String> here = new HashSet<>(disk.list(directory));
     return outline.parts().stream()
         .filter(part -> part.entries() > 0 && !here.contains(part.hash().hex()))
+        .toList();
+  }
+
+  /** The parts whose chunks are missing, or not as they were written. Reads every chunk. */
+  public List<StatePart> unreadable(StateOutline outline) {
+    return outline.parts().stream()
+        .filter(part -> part.entries() > 0 && encodedChunk(part.hash()).isEmpty())
         .toList();
   }
 

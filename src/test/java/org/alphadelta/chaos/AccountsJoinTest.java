@@ -217,4 +217,22 @@ class AccountsJoinTest {
           .contains("state-wrong-chunk");
     }
   }
+
+  @Test
+  void aChunkThatWasDamagedAfterItsCheckIsFetchedAgain() throws IOException {
+    GenesisPair pair = pair(NetworkId.TESTNET);
+    StateOutline outline = served().outline(accounts(pair).root()).orElseThrow();
+    outline.parts().forEach(part -> joined().write(part, served().chunk(part).orElseThrow()));
+    joined().write(outline);
+    joined().checked(NetworkId.TESTNET, accounts(pair));
+    Files.writeString(
+        joined().directory().resolve(outline.parts().getFirst().hash().hex()), "damaged");
+    peer(pair, honest());
+
+    try (SocketJoiner joiner = joiner(pair)) {
+      joiner.awaits(GenesisFetcher.Verified.class, PATIENCE);
+    }
+
+    assertThat(joined().unreadable(outline)).isEmpty();
+  }
 }

@@ -4,13 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import org.alphadelta.Records;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.NetworkId;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.HeapShortage;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.StateDivision;
+import org.alphadelta.ledger.StateNode.Leaf;
+import org.alphadelta.ledger.StateOutline;
 import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.GenesisRebuild;
+import org.alphadelta.store.StateFiles;
 import org.alphadelta.swap.Preflight.Answer;
 import org.alphadelta.swap.Preflight.Check;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,5 +146,59 @@ class PreflightTest {
         new Preflight(environment, 1, bytes)
             .genesisChecks(WORLD.sourceId(), WORLD.proposal.terms()),
         "heap");
+  }
+
+  private ProposalTerms pinned(GenesisParameters alpha) {
+    WORLD.pin(environment, alpha);
+    return WORLD.terms(
+        GenesisGenerator.pair(
+            alpha, WORLD.target.delta().parameters(), Optional.of(WORLD.sourceId().alpha())),
+        SwapWorld.MIN_ALPHA_BLOCKS);
+  }
+
+  /** What a preflight says, after making sure that a Yes is possible only where that is OK. */
+  private Answer agreed(ProposalTerms terms) throws Exception {
+    Answer answer =
+        answer(
+            new Preflight(environment, 1, HEAP).genesisChecks(WORLD.sourceId(), terms), "genesis");
+    assertThat(
+            new GenesisRebuild(environment.disk(), environment.home())
+                .rebuild(WORLD.sourceId().alpha(), terms)
+                .isPresent())
+        .as("rebuilt for a Yes")
+        .isEqualTo(answer == Answer.OK);
+    return answer;
+  }
+
+  @Test
+  void aGenesisWithTheRightHashThatCannotStartGetsNoYes() throws Exception {
+    GenesisParameters alpha = WORLD.target.alpha().parameters();
+    assertThat(
+            agreed(pinned(Records.with(alpha, "chain", Records.with(alpha.chain(), "notice", 6L)))))
+        .isEqualTo(Answer.FAILS);
+  }
+
+  @Test
+  void accountsThatAreLostAfterAGoodPreflightAreMissedAtTheNext() throws Exception {
+    StateFiles files = new StateFiles(environment.disk(), environment.home().state());
+    StateOutline outline =
+        StateDivision.divide(
+            List.of(Leaf.of(Bytes.utf8("owner"), new Account(5, 0).canonical())).iterator(),
+            files::write);
+    files.write(outline);
+    AccountsRoot accounts = new AccountsRoot(outline.root(), 1);
+    files.checked(NetworkId.TESTNET, accounts);
+    ProposalTerms terms = pinned(WORLD.target.alpha().parameters().with(accounts));
+
+    for (String name : environment.disk().list(files.directory())) {
+      assertThat(agreed(terms)).isEqualTo(Answer.OK);
+      Path file = files.directory().resolve(name);
+      byte[] whole = Files.readAllBytes(file);
+      Files.write(file, Arrays.copyOf(whole, whole.length - 1));
+      assertThat(agreed(terms)).as(name).isEqualTo(Answer.NOT_YET);
+      Files.delete(file);
+      assertThat(agreed(terms)).as(name).isEqualTo(Answer.NOT_YET);
+      Files.write(file, whole);
+    }
   }
 }

@@ -93,7 +93,11 @@ record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong hea
         checks.add(heap(files, source, ready.pair()));
       }
       case RebuiltPair.Obstructed(Obstacle obstacle) ->
-          checks.add(new Check("genesis", Answer.FAILS, obstacle.sentence()));
+          checks.add(
+              new Check(
+                  "genesis",
+                  obstacle.missingFile().isPresent() ? Answer.NOT_YET : Answer.FAILS,
+                  obstacle.sentence()));
     }
     return checks;
   }

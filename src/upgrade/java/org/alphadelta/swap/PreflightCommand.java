@@ -7,10 +7,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
@@ -26,6 +29,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
@@ -60,7 +64,8 @@ final class PreflightCommand extends AdnCommand {
       arity = "0..1",
       paramLabel = "ID",
       description =
-          "Proposal id, 64 hexadecimal digits (default: the newest in this node's journal).")
+          "Proposal id, 64 hexadecimal digits (default: the newest open one in this node's"
+              + " journal).")
   private Optional<Hash> id = Optional.empty();
 
   @Option(
@@ -141,17 +146,23 @@ final class PreflightCommand extends AdnCommand {
     return checks;
   }
 
-  /** The proposal in this node's own journal; without an id the newest one there. */
+  /** The proposal in this node's own journal; without an id the newest open one, or the newest. */
   private Optional<Proposal> proposal(SwapJournal journal) {
-    Optional<Proposal> found = Optional.empty();
+    List<Proposal> found = new ArrayList<>();
+    Set<Hash> ended = new HashSet<>();
     for (JournalRecord record : journal.records(Streams.GOVERNOR)) {
-      if (context.codecs().read(record) instanceof EventReading.Known known
-          && known.event() instanceof GovernorEvent.ProposalRecorded recorded
-          && recorded.proposal().id().equals(id.orElse(recorded.proposal().id()))) {
-        found = Optional.of(recorded.proposal());
+      if (context.codecs().read(record) instanceof EventReading.Known known) {
+        if (known.event() instanceof GovernorEvent.ProposalRecorded recorded) {
+          found.addFirst(recorded.proposal());
+        } else if (known.event() instanceof GovernorEvent.StatusRecorded status
+            && status.status() != ProposalStatus.OPEN) {
+          ended.add(status.proposal());
+        }
       }
     }
-    return found;
+    return found.stream()
+        .filter(proposal -> id.orElse(proposal.id()).equals(proposal.id()))
+        .min(Comparator.comparing(proposal -> ended.contains(proposal.id())));
   }
 
   private int tell(Optional<Hash> proposal, List<Check> checks) {
