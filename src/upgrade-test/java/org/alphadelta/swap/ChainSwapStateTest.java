@@ -146,13 +146,13 @@ class ChainSwapStateTest {
   void anObstacleIsLiftedByTheStepThatSucceeds() {
     ChainSwapState state = at(WORLD, "activated");
     state = decided(state, question(WORLD, "check obstructed"));
-    assertThat(state.newest().orElseThrow().label()).isEqualTo("blocked");
+    assertThat(state.shown().orElseThrow().label()).isEqualTo("blocked");
     assertThat(state.due()).isPresent();
 
     state = decided(state, question(WORLD, "check"));
 
-    assertThat(state.newest().orElseThrow().obstacle()).isEmpty();
-    assertThat(state.newest().orElseThrow().step()).isEqualTo(UpgradeStep.ALPHA_GENESIS_VERIFIED);
+    assertThat(state.shown().orElseThrow().obstacle()).isEmpty();
+    assertThat(state.shown().orElseThrow().step()).isEqualTo(UpgradeStep.ALPHA_GENESIS_VERIFIED);
   }
 
   @Test
@@ -273,8 +273,8 @@ class ChainSwapStateTest {
   void aClosedSourceDoesNotHideTheNewestStep() {
     ChainSwapState state = decided(at(WORLD, "alpha-stable"), question(WORLD, "close source"));
 
-    assertThat(state.newest().orElseThrow().label()).isEqualTo("alpha-stable");
-    assertThat(state.newest().orElseThrow().sourceClosed()).isTrue();
+    assertThat(state.shown().orElseThrow().label()).isEqualTo("alpha-stable");
+    assertThat(state.shown().orElseThrow().sourceClosed()).isTrue();
   }
 
   private static Rejection rejection(SwapDecision decision) {
@@ -362,5 +362,23 @@ class ChainSwapStateTest {
       case "close source" -> new SwapCommand.CloseSource(world.sourceId(), 41, HEAD);
       default -> throw new IllegalArgumentException(asked);
     };
+  }
+
+  @Test
+  void noOtherProposalHidesOneThatIsBlockedOrPrepared() {
+    Hash one = SwapWorld.hash("one");
+    Hash other = SwapWorld.hash("other");
+    ChainSwapEvent prepared = new Preflighted(other, WORLD.sourceId(), WORLD.targetId(), 50);
+    ChainSwapState state =
+        ChainSwapState.EMPTY
+            .after(new Blocked(one, WORLD.sourceId(), WORLD.targetId(), 40, OBSTACLE))
+            .after(prepared);
+    assertThat(state.shown().map(Upgrade::proposal)).contains(one);
+
+    state =
+        state
+            .after(new Preflighted(one, WORLD.sourceId(), WORLD.targetId(), 40))
+            .after(new ChainSwapEvent.Dropped(one));
+    assertThat(state.shown().map(Upgrade::proposal)).contains(other);
   }
 }

@@ -134,7 +134,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       }
       case Activate activate -> SwapWork.answer(state, activate).ifPresent(node::tell);
       case Prepare prepare -> {}
-      case Supported supported -> node.tell(SwapWork.newest(state));
+      case Supported supported -> node.tell(SwapWork.shown(state));
       case ChainAdvanced advanced -> {}
       case DeltaClosed closed -> {}
       case ClockCompared compared -> {}

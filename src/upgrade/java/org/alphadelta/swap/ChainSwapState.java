@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeProtocol.Occasion;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.core.GenesisPairId;
@@ -49,9 +50,18 @@ public final class ChainSwapState {
     return Optional.ofNullable(upgrades.get(proposal));
   }
 
-  /** The upgrade that advanced or was blocked last. */
-  public Optional<Upgrade> newest() {
-    return newest.flatMap(this::upgrade);
+  /** The upgrade to show: one that is blocked and still needed, else the one that advanced last. */
+  public Optional<Upgrade> shown() {
+    return Stream.concat(line().stream(), pending())
+        .filter(u -> u.obstacle().isPresent())
+        .findFirst()
+        .or(() -> newest.flatMap(this::upgrade))
+        .or(() -> pending().findFirst())
+        .or(() -> line().reversed().stream().findFirst());
+  }
+
+  private Stream<Upgrade> pending() {
+    return prepared().stream().filter(u -> leaving(u.source()).isEmpty());
   }
 
   /** The activated upgrades, in the order of activation. */
@@ -195,16 +205,11 @@ public final class ChainSwapState {
     return new ChainSwapState(put(upgrades, upgrade), line, Optional.of(upgrade.proposal()));
   }
 
-  /** The newest one of the others was activated, if there is one. */
   private ChainSwapState without(Hash proposal) {
     SortedMap<Hash, Upgrade> fewer = new TreeMap<>(upgrades);
     fewer.remove(proposal);
     return new ChainSwapState(
-        Collections.unmodifiableSortedMap(fewer),
-        line,
-        newest
-            .filter(fewer::containsKey)
-            .or(() -> line.isEmpty() ? Optional.empty() : Optional.of(line.getLast())));
+        Collections.unmodifiableSortedMap(fewer), line, newest.filter(fewer::containsKey));
   }
 
   private static SortedMap<Hash, Upgrade> put(SortedMap<Hash, Upgrade> map, Upgrade upgrade) {

@@ -106,7 +106,7 @@ final class SwapWork {
         orders.add(handOver(upgrade));
       }
     }
-    orders.add(newest(state));
+    orders.add(shown(state));
     return orders;
   }
 
@@ -126,7 +126,7 @@ final class SwapWork {
       }
     }
     state.unfinished().forEach(u -> orders.addAll(lacking(u)));
-    orders.add(newest(state));
+    orders.add(shown(state));
     return orders;
   }
 
@@ -136,8 +136,8 @@ final class SwapWork {
   }
 
   /** What the node shows. */
-  static Notification newest(ChainSwapState state) {
-    return state.newest().map(SwapWork::progress).orElseGet(NoUpgrade::new);
+  static Notification shown(ChainSwapState state) {
+    return state.shown().map(SwapWork::progress).orElseGet(NoUpgrade::new);
   }
 
   /** Everything that was prepared and may still be needed, to be checked again. */
@@ -196,7 +196,7 @@ final class SwapWork {
     List<Notification> orders = new ArrayList<>();
     for (ChainSwapEvent event : events) {
       if (event instanceof Dropped) {
-        orders.add(newest(state));
+        orders.add(shown(state));
         continue;
       }
       Upgrade upgrade = state.upgrade(event.proposal()).orElseThrow();
@@ -215,7 +215,7 @@ final class SwapWork {
         case Resumed e -> {}
         case Dropped e -> {}
       }
-      orders.add(progress(upgrade));
+      orders.add(shown(state));
     }
     return orders;
   }

@@ -153,7 +153,7 @@ final class UpgradeQueryCommands {
     }
     ObjectNode json = JSON.createObjectNode();
     ArrayNode upgrades = json.putArray("upgrades");
-    Optional<Upgrade> newest = state.newest();
+    Optional<Upgrade> newest = state.shown();
     newest.ifPresent(u -> upgrades.add(json(u)));
     return json;
   }
