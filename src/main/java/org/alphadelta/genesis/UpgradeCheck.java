@@ -113,6 +113,7 @@ final class UpgradeCheck {
   }
 
   private Optional<Rejection> checkVotes() {
+    verifier.expect(certificate.yesVotes(), SignedTransaction::verify);
     for (SignedTransaction signed : certificate.yesVotes()) {
       Transaction vote = signed.transaction();
       Optional<Rejection> wrong =

@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
+import org.alphadelta.consensus.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
@@ -22,6 +24,7 @@ import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.PairSnapshot;
 import org.alphadelta.ledger.StateDivision;
+import org.alphadelta.ledger.StatePart;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.StateTree;
 import org.alphadelta.ledger.StoredAlphaView;
@@ -234,5 +237,51 @@ class SnapshotJoinTest {
     try (LevelBlockStore store = store(ChainKind.ALPHA)) {
       assertThat(begin(store, ChainKind.ALPHA).height()).isZero();
     }
+  }
+
+  @Test
+  void aDamagedChunkOfAnEarlierDownloadIsFetchedAgain() throws IOException {
+    more(5);
+    PairSnapshot snapshot = snapshot();
+    peer(snapshot);
+    StatePart part =
+        served()
+            .trees()
+            .outline(snapshot.alpha().trees().getFirst())
+            .orElseThrow()
+            .parts()
+            .getFirst();
+    Files.writeString(
+        Files.createDirectories(home().state()).resolve(part.hash().hex()), "damaged");
+
+    join();
+
+    try (LevelBlockStore store = store(ChainKind.ALPHA)) {
+      assertThat(begin(store, ChainKind.ALPHA)).isEqualTo(chains.alpha);
+    }
+  }
+
+  @Test
+  void signaturesTreesAndAnchorOfASnapshotEachHaveToHold() {
+    more(2);
+    PairSnapshot earlier = snapshot();
+    more(1);
+    PairSnapshot right = snapshot();
+    CertifiedBlock block = right.alpha().block();
+    CommitCertificate forged =
+        Records.with(
+            block.certificate(), "signatures", earlier.alpha().block().certificate().signatures());
+
+    assertThat(
+            List.of(
+                right,
+                new PairSnapshot(
+                    new StateSnapshot(
+                        new CertifiedBlock(block.block(), forged), right.alpha().trees()),
+                    right.delta()),
+                new PairSnapshot(new StateSnapshot(block, earlier.alpha().trees()), right.delta()),
+                new PairSnapshot(right.alpha(), earlier.delta())))
+        .filteredOn(one -> one.check(PAIR.id(), PAIR.committee(), TestChains.VERIFIER).isEmpty())
+        .containsExactly(right);
   }
 }

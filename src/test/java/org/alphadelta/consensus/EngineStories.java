@@ -215,6 +215,17 @@ class EngineStories {
     assertThat(stage.verified).isEmpty();
   }
 
+  @Test
+  void rule17_afterAQuorumOnlyAVoteForAnotherValueIsVerified() {
+    EngineStage stage = new EngineStage(7, 6).ready();
+    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2, 3, 4);
+    stage.verified.clear();
+    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 5);
+    assertThat(stage.verified).isEmpty();
+    stage.hearsVotes(VoteType.PREVOTE, 0, Optional.empty(), 0);
+    assertThat(stage.verified).containsExactly(stage.keys.get(0));
+  }
+
   /** Votes of 0 and 1 are held; each certificate differs from what they prove in one thing. */
   @Test
   void rule17_aHeldVoteVouchesForNoOtherKeyBytesOrSignature() {

@@ -128,4 +128,17 @@ class RetentionTest {
       }
     }
   }
+
+  @Test
+  void theLastBlockOfDeltaUnderTheOldCommitteeIsKept() {
+    ChainHead head = chains.delta;
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("delta"), SHORT)) {
+      store.initialize(head.origin());
+      for (int i = 0; i < 10; i++) {
+        store.append(chains.deltaBlock(), chains.delta.committee(), chains.delta.state());
+      }
+      assertThat(kept(store))
+          .containsExactly(chains.delta.split().orElseThrow(), 6L, 7L, 8L, 9L, 10L);
+    }
+  }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.RarelySaid;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Decoded;
@@ -61,6 +62,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final ActorRef<ChainLedger.Taken> taken;
   private final BlockSync<PeerConnection> sync;
   private final MemberHeights heights;
+  private final RarelySaid lacking;
   private ChainHead head;
   private long announcedMillis;
 
@@ -92,6 +94,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.clock = environment.monotonic();
     this.head = head;
     this.announcedMillis = clock.millis();
+    this.lacking = new RarelySaid(clock);
     this.ledger = ledger;
     this.evidence = evidence;
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
@@ -168,11 +171,28 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
             .tell(new Peer.Close(GoodbyeReason.MALFORMED, malformed.rejection().sentence()));
       }
       case Decoded.Ok<List<CertifiedBlock>> ok -> {
+        if (ok.value().isEmpty()) {
+          lacks(connection);
+        }
         sync.answered(connection, ok.value(), head, clock.millis());
         give();
       }
     }
     ask();
+  }
+
+  /** A peer that is ahead and has no block to send has deleted it, or began after it. */
+  private void lacks(PeerConnection peer) {
+    if (peer.peerClass() != PeerClass.STRANGER && lacking.isDue()) {
+      getContext()
+          .getLog()
+          .warn(
+              "{} does not keep block {} of {}; if no peer does, see 'Too far behind' in"
+                  + " docs/run-a-validator.md",
+              peer.address(),
+              head.nextHeight(),
+              head.chain());
+    }
   }
 
   private void ask() {

@@ -121,12 +121,21 @@ final class SnapshotSearch {
   }
 
   private boolean isComplete() {
-    boolean complete =
-        !downloads.isEmpty() && downloads.stream().allMatch(one -> one.complete().isPresent());
+    if (!hasAll()) {
+      return false;
+    }
+    // Of an earlier download only the names were looked at.
+    downloads.forEach(
+        one -> files.trees().unreadable(one.complete().orElseThrow()).forEach(one::lost));
+    boolean complete = hasAll();
     if (complete) {
       files.beginWith(pair.id(), best.orElseThrow().snapshot());
     }
     return complete;
+  }
+
+  private boolean hasAll() {
+    return !downloads.isEmpty() && downloads.stream().allMatch(one -> one.complete().isPresent());
   }
 
   /** A part of a tree of the snapshot; returns why the peer is not to be asked again, if so. */

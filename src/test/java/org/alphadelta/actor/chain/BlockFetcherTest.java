@@ -2,6 +2,7 @@ package org.alphadelta.actor.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
@@ -37,11 +38,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A follower at the genesis, with its real ledger and store, among peers that are at height 4; the
  * test moves its clock.
  */
+@Isolated("reads the log of the process")
 class BlockFetcherTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
 
@@ -185,5 +188,14 @@ class BlockFetcherTest {
     member.says(answer(block(3), block(4)));
 
     reaches(4);
+  }
+
+  @Test
+  void theOperatorLearnsThatAMemberHasDeletedTheBlockThatIsNeeded() {
+    Caller peer = peer("member", PeerClass.MEMBER, 4);
+    peer.hears(BlocksRequest.class);
+
+    LoggingTestKit.warn("does not keep block 1 of")
+        .expect(life.kit.system(), () -> peer.says(answer()));
   }
 }
