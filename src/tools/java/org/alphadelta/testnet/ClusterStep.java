@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.ChainKind;
 
@@ -188,8 +189,22 @@ final class ClusterStep {
             round.reached(machines, generation, 1, 1)
                 && setup.database().joined() == machines.size());
     JsonNode status =
-        run.runner()
-            .demand(STEP, "cluster", "status", "--home", machines.getFirst().home().toString());
+        watch
+            .until(
+                STEP,
+                "exit code 0 of 'adn cluster status'",
+                round ->
+                    Optional.of(
+                            run.runner()
+                                .type(
+                                    "cluster",
+                                    "status",
+                                    "-o",
+                                    "json",
+                                    "--home",
+                                    machines.getFirst().home().toString()))
+                        .filter(asked -> asked.exitCode() == 0))
+            .json();
     run.runLog()
         .check(
             Check.of(

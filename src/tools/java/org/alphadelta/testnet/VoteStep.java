@@ -218,10 +218,23 @@ final class VoteStep {
                 count(Ballot.YES, Role.GOVERNOR),
                 count(Ballot.NO, Role.GOVERNOR),
                 count(Ballot.YES, Role.PUBLIC)));
+    ballots(voted);
+  }
+
+  /** Asks another node than the one that gave the tally; it may be a block behind. */
+  private void ballots(Voted voted) {
     Map<String, String> found = new LinkedHashMap<>();
     Map<String, String> wanted = new LinkedHashMap<>();
     Participant other = network.of(network.validators().proposer());
     NetworkId source = network.first().generation().network();
+    watch.untilTrue(
+        STEP,
+        "all votes at " + other,
+        round ->
+            other
+                .ask("/v1/proposals/" + voted.proposal() + "/tally")
+                .filter(tally -> said(tally) >= founders.size())
+                .isPresent());
     for (Participant voter : founders) {
       wanted.put(voter.name(), voter.vote().orElseThrow().label());
       other
