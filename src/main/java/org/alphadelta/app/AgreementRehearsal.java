@@ -45,8 +45,6 @@ final class AgreementRehearsal {
   static final int HEIGHTS = 8;
   private static final int VALIDATORS = 4;
   private static final Bytes BODY = Bytes.utf8("rehearsal");
-  private static final ChainId CHAIN =
-      new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(BODY));
 
   private record Player(PeerIdentity identity, Engine engine) {}
 
@@ -57,13 +55,16 @@ final class AgreementRehearsal {
   private final List<Runnable> closing = new ArrayList<>();
   private final Queue<Delivery> underWay = new ArrayDeque<>();
   private final SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
+  private final ChainId chain;
   private long decided;
 
-  private AgreementRehearsal() {}
+  private AgreementRehearsal(NetworkId network) {
+    this.chain = new ChainId(network, 0, ChainKind.ALPHA, Sha256.plain(BODY));
+  }
 
   /** In a folder that it deletes afterwards; returns the last height that was decided. */
-  static long run(Path folder, SecureRandom random) throws IOException {
-    AgreementRehearsal rehearsal = new AgreementRehearsal();
+  static long run(NetworkId network, Path folder, SecureRandom random) throws IOException {
+    AgreementRehearsal rehearsal = new AgreementRehearsal(network);
     try (ScratchFolder scratch = new ScratchFolder(Files.createDirectories(folder))) {
       for (int i = 0; i < VALIDATORS; i++) {
         rehearsal.add(scratch.path(), KeyPair.generate(random));
@@ -77,7 +78,7 @@ final class AgreementRehearsal {
   private void add(Path folder, KeyPair key) throws IOException {
     String name = key.publicKey().hex();
     FileSignState state =
-        new FileSignState(new FileDisk(), new HomeLayout(folder), CHAIN, key.publicKey());
+        new FileSignState(new FileDisk(), new HomeLayout(folder), chain, key.publicKey());
     closing.add(state::close);
     state.create();
     FileConsensusLog log = FileConsensusLog.open(new FileDisk(), folder.resolve(name));
@@ -87,7 +88,7 @@ final class AgreementRehearsal {
         new Player(
             new PeerIdentity(name, Optional.of(key.publicKey())),
             new Engine(
-                new EngineConfig(CHAIN, Timeouts.STANDARD, Proposers.ROTATING),
+                new EngineConfig(chain, Timeouts.STANDARD, Proposers.ROTATING),
                 new Engine.Storage(log, state),
                 verifier,
                 (value, body) -> true,

@@ -166,7 +166,7 @@ final class ClusteredNode {
     JournalRehearsal.run(database);
     try {
       AgreementRehearsal.run(
-          home.follower().records().resolve("rehearsal"), context.shell().random());
+          pins.network(), home.follower().records().resolve("rehearsal"), context.shell().random());
     } catch (IOException e) {
       say("will be slow at its first vote: " + e.getMessage());
     }

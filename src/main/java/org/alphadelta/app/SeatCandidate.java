@@ -80,6 +80,7 @@ final class SeatCandidate {
    * @param beganMillis before the node that follows had any connection
    */
   @Nullable Taken take(MemberHeights heights, long beganMillis) throws InterruptedException {
+    String said = "";
     while (true) {
       try {
         switch (machines.await()) {
@@ -104,7 +105,11 @@ final class SeatCandidate {
           }
         }
       } catch (SQLException | SeatLost | DiskFailure | IOException e) {
-        say.accept("could not take the seat: " + e.getMessage());
+        String line = "could not take the seat: " + e.getMessage();
+        if (!line.equals(said)) {
+          say.accept(line);
+        }
+        said = line;
       }
     }
   }

@@ -15,11 +15,17 @@ final class DatabaseFailures {
    */
   private static final List<String> REFUSALS = List.of("28", "08004", "3D000", "42501");
 
+  /** SQLSTATE of a server that may forget what it has confirmed. */
+  static final String UNSAFE = "AD003";
+
   private DatabaseFailures() {}
 
   /** One line; exit code 2 when waiting does not help, else 5. */
   static CommandFailure of(String database, SQLException failure) {
     String said = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+    if (UNSAFE.equals(failure.getSQLState())) {
+      return new CommandFailure(ExitCodes.USAGE, "database " + database + ": " + said);
+    }
     return expected(failure, said)
         .map(expected -> CommandFailure.usage("database " + database, "'" + said + "'", expected))
         .orElseGet(() -> new CommandFailure(ExitCodes.UNREACHABLE, "the database: " + said));

@@ -116,15 +116,17 @@ record Sessions(ClusterSettings settings) {
     }
   }
 
-  /** The fence asks the same at each write; this tells the operator at once. */
+  /**
+   * The fence asks the same at each write; this tells the operator at once. A machine that runs
+   * waits until it is set back.
+   */
   private void requireDurable(Connection connection) throws SQLException {
     try (Statement query = connection.createStatement();
         ResultSet row = query.executeQuery(UNSAFE)) {
       if (row.next()) {
-        throw CommandFailure.usage(
-            "database " + settings.database(),
-            row.getString(1) + " " + row.getString(2),
-            row.getString(1) + " on");
+        throw new SQLException(
+            row.getString(1) + ": found " + row.getString(2) + ", expected on",
+            DatabaseFailures.UNSAFE);
       }
     }
   }

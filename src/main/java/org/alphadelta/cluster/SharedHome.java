@@ -165,7 +165,11 @@ public final class SharedHome {
           record.chain(),
           record.key(),
           PositionText.parse(seen.getOrDefault(copies.name(copy), PositionText.of(Position.NONE))));
-      long stored = copies.log(record.chain()).map(SharedHome::storedHeight).orElse(0L);
+      long stored =
+          copies
+              .log(record.chain())
+              .map(log -> StoredBlocks.height(log.resolveSibling("blocks")))
+              .orElse(0L);
       if (stored > 0) {
         raise(record.chain(), record.key(), endOf(stored));
       }

@@ -16,7 +16,7 @@ class AgreementRehearsalTest {
     Path folder = Files.createDirectory(directory.resolve("rehearsal"));
     Files.writeString(folder.resolve("left"), "by a kill");
 
-    assertThat(AgreementRehearsal.run(folder, new SecureRandom()))
+    assertThat(AgreementRehearsal.run(SoleValidator.NETWORK, folder, new SecureRandom()))
         .isEqualTo(AgreementRehearsal.HEIGHTS);
     assertThat(directory).isEmptyDirectory();
   }

@@ -260,9 +260,7 @@ class ClusterCommandsTest extends OnPostgres {
     try {
       Outcome outcome = init(home, "m1");
       assertThat(outcome.exitCode()).isEqualTo(ExitCodes.USAGE);
-      assertThat(outcome.err())
-          .hasLineCount(1)
-          .contains("found " + setting + " off, expected " + setting + " on");
+      assertThat(outcome.err()).hasLineCount(1).contains(setting + ": found off, expected on");
     } finally {
       set(setting, "on");
     }

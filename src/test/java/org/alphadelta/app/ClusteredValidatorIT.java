@@ -34,6 +34,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class ClusteredValidatorIT extends OnPostgres {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final String MENDED =
+      "GRANT INSERT ON adn.event_journal TO adn; ALTER DATABASE adn RESET synchronous_commit";
 
   @TempDir private Path directory;
   private final List<Integer> ports =
@@ -117,18 +119,21 @@ class ClusteredValidatorIT extends OnPostgres {
         sql("REVOKE INSERT ON adn.event_journal FROM adn");
         SoleValidator.command("cluster", "seat", "release", "--home", home);
         until(() -> node.log().contains("has lost the seat (a write of the journal has failed)"));
+        // While no machine can take the seat, nothing changes under the copies.
+        sql("ALTER DATABASE adn SET synchronous_commit = off");
+        until(() -> node.log().contains("could not take the seat: synchronous_commit: found off"));
         server().save();
         HomeTree.copy(sole.home().resolve("signing"), directory.resolve("signing"));
-        sql("GRANT INSERT ON adn.event_journal TO adn");
+        sql(MENDED);
         signsOn(sole, node);
       }
       forgetWithAnotherMachine(sole);
       try (Adn.RunningNode node = holding(sole)) {
         until(() -> sql("SELECT count(*) FROM adn.machine WHERE doubted > 0").equals("1"));
-        assertThat(sole.metrics(node)).contains("adn_database_in_order 0", "adn_seat_held 0");
+        shows(sole, node, "adn_database_in_order 0", "adn_seat_held 0");
         SoleValidator.command("cluster", "recover", "--complete", "--home", home);
         signsOn(sole, node);
-        assertThat(sole.metrics(node)).contains("adn_database_in_order 1", "adn_seat_held 1");
+        shows(sole, node, "adn_database_in_order 1", "adn_seat_held 1");
       }
       SoleValidator.command("cluster", "migrate", "--back", "--home", home);
       assertThat(Adn.run("journal", "show", "--home", home, "-o", "json").out())
@@ -140,13 +145,18 @@ class ClusteredValidatorIT extends OnPostgres {
   /** As if a machine that is lost had signed since the backup: this one has the blocks alone. */
   private void forgetWithAnotherMachine(SoleValidator sole) throws IOException {
     server().restore();
+    sql(MENDED);
     sql(
-        "GRANT INSERT ON adn.event_journal TO adn; INSERT INTO adn.machine VALUES ('lost'); UPDATE"
+        "INSERT INTO adn.machine VALUES ('lost'); UPDATE"
             + " adn.seat SET epoch = epoch + 1, holder = '', doubt = 'restored', doubted = epoch +"
             + " 1");
     Files.move(sole.home().resolve("signing"), directory.resolve("lost"));
     Files.move(directory.resolve("signing"), sole.home().resolve("signing"));
     Files.delete(new HomeLayout(sole.home()).follower().records().resolve("database.seen"));
+  }
+
+  private static void shows(SoleValidator sole, Adn.RunningNode node, String... metrics) {
+    until(() -> Stream.of(metrics).allMatch(sole.metrics(node)::contains));
   }
 
   private static void signsOn(SoleValidator sole, Adn.RunningNode node) {
@@ -232,7 +242,8 @@ class ClusteredValidatorIT extends OnPostgres {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(250))
-        .ignoreException(UncheckedIOException.class)
+        .ignoreExceptionsMatching(
+            e -> e instanceof UncheckedIOException || e instanceof IOException)
         .until(condition);
   }
 
