@@ -24,14 +24,12 @@ import org.alphadelta.testnet.SystemCommand;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The only validator of a network on two machines with a real PostgreSQL. They are not each other's
  * peers, so every block that one has decided reaches the other through the database or not at all.
  */
 @NotInMainnetBuild
-@Isolated
 class ClusteredValidatorIT extends OnPostgres {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String MENDED =
