@@ -2,6 +2,7 @@ package org.alphadelta.chaos;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.testnet.Ports;
 import org.alphadelta.testnet.Postgres;
@@ -154,18 +156,25 @@ final class Nemesis {
   /** The resolver puts the holder out of the cluster; it signs on, and is taken in again. */
   private Strike cutMachines(LiveMachine holder) {
     awaitJoined();
+    long before = timesPutOut(holder);
     cluster
         .machines()
         .forEach(machine -> machine.fromMachines().cutFrom(holder.fromMachines().host()));
     holder.fromMachines().cut();
-    findings.await(
-        "machine outside of the cluster",
-        () -> cluster.database().joined() < cluster.machines().size());
+    findings.await("machine outside of the cluster", () -> timesPutOut(holder) > before);
     return now(
         () -> {
           cluster.machines().forEach(machine -> machine.fromMachines().heal());
           awaitJoined();
         });
+  }
+
+  private long timesPutOut(LiveMachine machine) {
+    try (Stream<String> lines = Files.lines(cluster.network().log(machine.member()))) {
+      return lines.filter(line -> line.contains("is out of the cluster of machines")).count();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   void awaitJoined() {

@@ -90,6 +90,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       ActorRef<ChainLedger.Command> ledger,
       ActorRef<Consensus.EvidenceFound> evidence) {
     super(context);
+    context.setLoggerName(BlockFetcher.class);
     this.verifier = environment.node().verifier();
     this.clock = environment.monotonic();
     this.head = head;
