@@ -24,6 +24,7 @@ import org.alphadelta.testnet.Memory;
 record LoadedNetwork(LiveNetwork network, Senders senders) {
   static final long BLOCK_INTERVAL_MILLIS = 100;
   private static final int MOST_CONNECTIONS = 16;
+  private static final int MOST_DIALS = 10;
 
   /** Nearly all that a port gives to one address. */
   private static final int OVERLOAD_CONNECTIONS = 60;
@@ -143,9 +144,20 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     return all;
   }
 
+  /** A node on crowded processors may let a stranger's handshake run out of time. */
   private WireClient dial(LiveMember member) throws IOException {
     KeyPair own = KeyPair.generate(new SecureRandom());
-    return WireClient.dial(member.p2pPort(), network.pair(), own, Optional.empty());
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return WireClient.dial(member.p2pPort(), network.pair(), own, Optional.empty());
+      } catch (IOException e) {
+        if (attempt == MOST_DIALS) {
+          throw new IOException(
+              member.name() + " took no connection in " + attempt + " attempts: " + e.getMessage(),
+              e);
+        }
+      }
+    }
   }
 
   private void follow(BlockWatch watch, Clients clients, int seconds) throws IOException {
