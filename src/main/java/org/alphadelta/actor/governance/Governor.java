@@ -4,7 +4,9 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.javadsl.Effect;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +64,12 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   /** The local store has this parameter file, verified against its content id. */
   public record ParametersStored(Cid cid, long size) implements Command {}
 
+  /** The parameter files of a waiting Yes are pinned, or it has waited long enough. */
+  private record YesDue() implements Command {}
+
+  /** A Yes that came before its parameter files, and what it is told if it cannot wait on. */
+  private record EarlyYes(Cast cast, Rejection unpinned) {}
+
   /** Notifications of the governor to its node. */
   public sealed interface Notification extends LocalMessage {}
 
@@ -83,6 +91,9 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private final BoundedMap<Hash, Observe> chains = new BoundedMap<>(MAX_CHAINS);
 
   private final SentTransactions sent = new SentTransactions();
+  private final TimerScheduler<Command> timers;
+  private final ActorRef<Command> selfRef;
+  private Optional<EarlyYes> early = Optional.empty();
 
   /** Parameter files requested since the process began; a forgotten one is requested again. */
   private final BoundedMap<Cid, Boolean> requested = new BoundedMap<>(MAX_REQUESTED);
@@ -92,17 +103,29 @@ public final class Governor extends GovernorJournal<Governor.Command> {
 
   private static final int MAX_REQUESTED = 1_024;
 
+  /**
+   * The chain shows a proposal before its files are pinned, even those that this machine has. A Yes
+   * waits so long for them, less than the admin port waits for its answer.
+   */
+  static final Duration YES_WAITS = Duration.ofSeconds(3);
+
   public static Behavior<Command> create(
       NodeEnvironment environment, Journaling journaling, Links links) {
-    return Behaviors.setup(context -> new Governor(context, environment, journaling, links));
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> new Governor(context, timers, environment, journaling, links)));
   }
 
   private Governor(
       ActorContext<Command> context,
+      TimerScheduler<Command> timers,
       NodeEnvironment environment,
       Journaling journaling,
       Links links) {
     super(context, journaling);
+    this.timers = timers;
+    this.selfRef = context.getSelf();
     this.links = links;
     this.parameters =
         context.messageAdapter(
@@ -124,7 +147,16 @@ public final class Governor extends GovernorJournal<Governor.Command> {
       Journaled<GovernorEvent, GovernorState> journal, Command command) {
     return switch (command) {
       case Observe observe -> observe(journal, observe);
-      case Cast cast -> cast(journal, cast);
+      case Cast cast -> {
+        // A Yes is final, so it must not take effect after a later word of the operator.
+        takeEarly().ifPresent(yes -> refuse(yes.cast(), yes.unpinned()));
+        yield cast(journal, cast, refused -> waitOrRefuse(cast, refused));
+      }
+      case YesDue due ->
+          takeEarly()
+              .map(EarlyYes::cast)
+              .map(yes -> cast(journal, yes, refused -> refuse(yes, refused)))
+              .orElseGet(() -> Effect().none());
       case ParametersStored stored -> stored(journal, stored);
     };
   }
@@ -148,7 +180,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   }
 
   private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> cast(
-      Journaled<GovernorEvent, GovernorState> journal, Cast cast) {
+      Journaled<GovernorEvent, GovernorState> journal, Cast cast, Consumer<Rejection> whenRefused) {
     Optional<Signer> self = environment.validator();
     Optional<Observe> chain = chainOf(cast.proposal());
     if (self.isEmpty() || chain.isEmpty()) {
@@ -180,8 +212,24 @@ public final class Governor extends GovernorJournal<Governor.Command> {
           if (refused.code().equals(GovernanceRejections.GENESIS_NOT_REBUILT)) {
             fetchBoth(snapshot, cast.proposal());
           }
-          cast.replyTo().tell(refusal(refused));
+          whenRefused.accept(refused);
         });
+  }
+
+  private void waitOrRefuse(Cast cast, Rejection refused) {
+    if (refused.code().equals(GovernanceRejections.PARAMETERS_NOT_PINNED)) {
+      early = Optional.of(new EarlyYes(cast, refused));
+      timers.startSingleTimer(new YesDue(), YES_WAITS);
+    } else {
+      refuse(cast, refused);
+    }
+  }
+
+  private Optional<EarlyYes> takeEarly() {
+    Optional<EarlyYes> taken = early;
+    early = Optional.empty();
+    timers.cancel(new YesDue());
+    return taken;
   }
 
   /** Reads both parameter files again, because a Yes is final. */
@@ -219,7 +267,12 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     return decided(
         journal,
         new GovernorCommand.PinParameters(asking.get().chain(), stored.cid(), stored.size()),
-        after -> chains.values().forEach(chain -> proceed(after, chain)),
+        after -> {
+          chains.values().forEach(chain -> proceed(after, chain));
+          if (early.flatMap(yes -> after.rebuilt(yes.cast().proposal())).isPresent()) {
+            selfRef.tell(new YesDue());
+          }
+        },
         refused -> {});
   }
 
@@ -345,7 +398,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     return terms.alphaParams().equals(cid) || terms.deltaParams().equals(cid);
   }
 
-  private static CommandResult refusal(Rejection rejection) {
-    return new CommandResult.Refused(rejection.code(), rejection.found(), rejection.expected());
+  private static void refuse(Cast cast, Rejection rejection) {
+    cast.replyTo().tell(new CommandResult.Refused(rejection));
   }
 }

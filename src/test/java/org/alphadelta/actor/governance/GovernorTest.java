@@ -193,7 +193,11 @@ class GovernorTest extends RestartedActorTest {
     assertThat(List.of(fetched(), fetched()))
         .containsExactlyInAnyOrder(
             TARGET.alpha().parameters().cid(), TARGET.delta().parameters().cid());
-    assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo("parameters-not-pinned");
+    governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
+    observe();
+    fetched(); // so the Yes was heard, and waits
+    life.time.timePasses(Governor.YES_WAITS);
+    assertThat(((CommandResult.Refused) order()).code()).isEqualTo("parameters-not-pinned");
     store(TARGET);
     governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
     assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
@@ -207,6 +211,27 @@ class GovernorTest extends RestartedActorTest {
                 TARGET.delta().hash(),
                 true),
             new GovernorEvent.VoteCast(SOURCE.alpha().hash(), proposal, Ballot.YES));
+  }
+
+  @Test
+  void aYesThatComesJustBeforeItsParameterFilesIsCast() {
+    observe();
+    governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
+    store(TARGET);
+    assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
+  }
+
+  @Test
+  void aYesThatWaitsIsNeverCastAfterALaterNo() {
+    observe();
+    governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
+    governor.tell(new Governor.Cast(proposal, Ballot.NO, operator()));
+    store(TARGET);
+    assertThat(order()).isInstanceOf(CommandResult.Refused.class);
+    assertThat(order())
+        .isEqualTo(
+            new Submission(new Payload.CastVote(proposal, Ballot.NO), Optional.of(operator())));
+    assertThat(orders()).noneMatch(Submission.class::isInstance);
   }
 
   @Test
