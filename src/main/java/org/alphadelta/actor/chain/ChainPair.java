@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -104,6 +105,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   public record Unsafe(GenesisPairId pair, String reason) implements Notification {}
 
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final int MOST_EARLY_LOOKS = 64;
 
   private final GenesisPair pair;
   private final ChainEnvironment environment;
@@ -112,6 +114,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final Map<ChainKind, OpenChain> chains = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, ChainLedger.View> views = new EnumMap<>(ChainKind.class);
   private final Set<ChainKind> marked = EnumSet.noneOf(ChainKind.class);
+  private final List<Look> earlyLooks = new ArrayList<>();
   private final PairWatch watch;
   private final PairReports reports;
   private final ActorRef<SnapshotWriter.Command> snapshots;
@@ -190,7 +193,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
               .ifPresentOrElse(
                   chain -> chain.broadcast(transaction, replyTo),
                   () -> replyTo.tell(notOpen(transaction.transaction().chain().kind())));
-      case Look look -> look.replyTo().tell(view(look.kind()).map(view -> view));
+      case Look look -> show(look);
       case Certify(Hash proposal, List<SignedAttestation> attestations, var replyTo) ->
           replyTo.tell(
               view(ChainKind.ALPHA)
@@ -210,6 +213,17 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       }
     }
     return this;
+  }
+
+  /** A ledger that was started is about to report; an empty answer would say that there is none. */
+  private void show(Look look) {
+    if (chains.containsKey(look.kind())
+        && view(look.kind()).isEmpty()
+        && earlyLooks.size() < MOST_EARLY_LOOKS) {
+      earlyLooks.add(look);
+    } else {
+      look.replyTo().tell(view(look.kind()).map(view -> view));
+    }
   }
 
   private void loadDelta() {
@@ -278,6 +292,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void advanced(ChainLedger.Advanced advanced) {
     views.put(advanced.kind(), advanced.view());
+    earlyLooks.forEach(getContext().getSelf()::tell);
+    earlyLooks.clear();
     chain(advanced.kind()).advanced(advanced);
     snapshots.tell(new SnapshotWriter.Advanced(advanced.kind(), advanced.view()));
     agree(advanced.kind());

@@ -221,4 +221,11 @@ class ValidatorPairTest {
   private static PeerMessage frame(ChainKind kind, ConsensusMessage message) {
     return new PeerMessage.ConsensusFrame(kind, message);
   }
+
+  @Test
+  void aChainThatIsAskedForWhileItOpensIsShown() {
+    TestProbe<Optional<LedgerView>> asker = kit.createTestProbe();
+    pair.tell(new ChainPair.Look(ChainKind.ALPHA, asker.getRef()));
+    assertThat(asker.receiveMessage(Life.PATIENCE)).isPresent();
+  }
 }
