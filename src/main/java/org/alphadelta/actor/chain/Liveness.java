@@ -32,7 +32,16 @@ public record Liveness(long idleMillis, boolean late, int committee, List<Missin
 
   /** Whether blocks are overdue, or too few members are there to make one. */
   public boolean stalled() {
-    return late || committee > 0 && !Quorum.agreement(inSight(), committee);
+    return late || lacksQuorum();
+  }
+
+  private boolean lacksQuorum() {
+    return committee > 0 && !Quorum.agreement(inSight(), committee);
+  }
+
+  /** Whether a standstill has begun since then, or has turned out to be for want of a quorum. */
+  boolean isWorseThan(Liveness before) {
+    return (stalled() && !before.stalled()) || (lacksQuorum() && !before.lacksQuorum());
   }
 
   /** The warning to operators, in status and log. */

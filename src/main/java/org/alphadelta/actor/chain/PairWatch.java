@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 
 /**
  * Round and liveness of both chains of a pair, as of the last look. Logs one line when a chain
- * stands still, and one when it goes on.
+ * stands still, one if the loss of its quorum shows only later, and one when it goes on.
  */
 final class PairWatch {
   private final GenesisPairId pair;
@@ -67,11 +67,11 @@ final class PairWatch {
                     awaited,
                     Math.max(0, standing.round()),
                     heard));
-    boolean stalled = liveness(kind).stalled();
+    Liveness before = liveness(kind);
     liveness.put(kind, now);
-    if (now.stalled() && !stalled) {
+    if (now.isWorseThan(before)) {
       log.warn("{}", now.warning(pair, kind, view.height()));
-    } else if (stalled && !now.stalled()) {
+    } else if (before.stalled() && !now.stalled()) {
       // A log that shows the standstill must show its end too.
       log.warn("{} g{} goes on at height {}", kind, pair.generation(), view.height());
     }

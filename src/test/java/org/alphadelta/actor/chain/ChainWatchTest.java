@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.consensus.Timeouts;
 import org.alphadelta.core.Committee;
@@ -94,5 +95,17 @@ class ChainWatchTest {
       speaking = new LinkedHashSet<>(TWO.keys().subList(0, heard));
     }
     return watch.take(new ChainWatch.Look(millis, height, committee, round, speaking));
+  }
+
+  @Test
+  void aQuorumThatIsMissedOnlyAfterTheBlocksIsNewsOnce() {
+    Liveness.Missing third = new Liveness.Missing(Actors.v(3), Optional.empty());
+    Liveness.Missing fourth = new Liveness.Missing(Actors.v(4), Optional.empty());
+    Liveness late = new Liveness(7_000, true, 4, List.of(third));
+    Liveness lost = new Liveness(8_000, true, 4, List.of(third, fourth));
+    assertThat(late.isWorseThan(Liveness.IDLE)).isTrue();
+    assertThat(lost.isWorseThan(late)).isTrue();
+    assertThat(lost.isWorseThan(lost)).isFalse();
+    assertThat(late.isWorseThan(lost)).isFalse();
   }
 }
