@@ -11,6 +11,9 @@ import java.util.function.Consumer;
  * stays.
  */
 final class FloodRun {
+  /** A short burst has so few blocks that one of them decides; a doubt is settled on more. */
+  private static final int SECONDS_IN_DOUBT = 12;
+
   private final FloodPlan plan;
   private final int measurements;
   private final Consumer<String> talk;
@@ -33,7 +36,8 @@ final class FloodRun {
       while (!left.isEmpty()) {
         try (FloodTrial trial = FloodTrial.start(plan, network, ++networks, talk)) {
           while (!left.isEmpty() && trial.isSound()) {
-            FloodVerdict verdict = told(trial.flood(left.getFirst()));
+            int seconds = failed == 0 ? plan.seconds() : Math.max(plan.seconds(), SECONDS_IN_DOUBT);
+            FloodVerdict verdict = told(trial.flood(left.getFirst(), seconds));
             if (!verdict.ok() && ++failed < measurements) {
               break;
             }

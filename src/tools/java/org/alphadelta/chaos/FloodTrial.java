@@ -29,7 +29,6 @@ final class FloodTrial implements AutoCloseable {
   /** Evidence that is kept per offender and chain, times two chains. */
   private static final long MOST_EVIDENCE = 32;
 
-  private final FloodPlan plan;
   private final FloodArena arena;
   private final FloodMeter meter;
   private final Consumer<String> talk;
@@ -37,8 +36,8 @@ final class FloodTrial implements AutoCloseable {
   private double reference;
   private boolean sound = true;
 
-  private FloodTrial(FloodPlan plan, FloodArena arena, boolean whole, Consumer<String> talk) {
-    this.plan = plan;
+  private FloodTrial(FloodArena arena, boolean whole, Consumer<String> talk) {
+
     this.arena = arena;
     this.meter = new FloodMeter(arena, whole ? arena.fourth() : arena.victims().getFirst());
     this.talk = talk;
@@ -50,7 +49,7 @@ final class FloodTrial implements AutoCloseable {
       throws IOException {
     FloodArena arena = FloodArena.found(plan, plan.directory().resolve("network" + number));
     boolean whole = kind == FloodKind.Network.WHOLE;
-    FloodTrial trial = new FloodTrial(plan, arena, whole, talk);
+    FloodTrial trial = new FloodTrial(arena, whole, talk);
     Runtime.getRuntime().addShutdownHook(trial.last);
     arena.network().archiveClasses();
     arena.victims().forEach(arena.network()::start);
@@ -70,7 +69,8 @@ final class FloodTrial implements AutoCloseable {
     return sound;
   }
 
-  FloodVerdict flood(FloodKind kind) throws IOException {
+  /** {@code seconds}: for how long its bursts are measured. */
+  FloodVerdict flood(FloodKind kind, int seconds) throws IOException {
     FloodEffort effort = new FloodEffort();
     List<String> problems = new ArrayList<>();
     meter.forgetPeaks();
@@ -87,9 +87,9 @@ final class FloodTrial implements AutoCloseable {
     Paces paces = new Paces(0, 0, 0);
     double flooded = (System.nanoTime() - begin) / 1e9;
     if (meter.ended().isEmpty()) {
-      paces = paces(kind, effort);
+      paces = paces(kind, seconds, effort);
       handled += paces.handled();
-      flooded += plan.seconds();
+      flooded += seconds;
     }
     double after = after(paces.before());
     inspect(kind, paces.before(), after, problems);
@@ -110,9 +110,9 @@ final class FloodTrial implements AutoCloseable {
 
   private record Paces(double before, double during, long handled) {}
 
-  private Paces paces(FloodKind kind, FloodEffort effort) throws IOException {
-    int bursts = Math.max(1, plan.seconds() / LEAST_BURST_SECONDS);
-    Duration burst = Duration.ofSeconds(plan.seconds()).dividedBy(bursts);
+  private Paces paces(FloodKind kind, int seconds, FloodEffort effort) throws IOException {
+    int bursts = Math.max(1, seconds / LEAST_BURST_SECONDS);
+    Duration burst = Duration.ofSeconds(seconds).dividedBy(bursts);
     double before = 0;
     double during = 0;
     long handled = 0;
