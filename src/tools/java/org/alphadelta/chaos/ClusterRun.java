@@ -37,7 +37,7 @@ final class ClusterRun {
   }
 
   ClusterVerdict run() throws IOException {
-    try (LiveCluster cluster = LiveCluster.found(plan.directory(), plan.blockIntervalMillis())) {
+    try (LiveCluster cluster = LiveCluster.found(plan)) {
       Thread last = new Thread(cluster::close, "stop-cluster");
       Runtime.getRuntime().addShutdownHook(last);
       ClusterVerdict verdict = run(cluster);

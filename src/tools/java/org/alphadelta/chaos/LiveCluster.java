@@ -15,7 +15,6 @@ import org.alphadelta.core.ChainKind;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.testnet.Ports;
 import org.alphadelta.testnet.Postgres;
-import org.alphadelta.testnet.SystemCommand;
 
 /**
  * A network of four real validators, the first of which runs on three machines with a PostgreSQL.
@@ -41,12 +40,13 @@ final class LiveCluster implements AutoCloseable {
   }
 
   /** Creates all homes and fills the database, without starting a node. */
-  static LiveCluster found(Path directory, long blockIntervalMillis) throws IOException {
+  static LiveCluster found(ClusterPlan plan) throws IOException {
     LiveCluster cluster =
         new LiveCluster(
-            LiveNetwork.found(directory, VALIDATORS, blockIntervalMillis), Postgres.start());
+            LiveNetwork.found(plan.directory(), VALIDATORS, plan.blockIntervalMillis()),
+            Postgres.start());
     try {
-      cluster.setUp();
+      cluster.setUp(plan.faults());
       return cluster;
     } catch (IOException | RuntimeException e) {
       cluster.close();
@@ -54,7 +54,7 @@ final class LiveCluster implements AutoCloseable {
     }
   }
 
-  private void setUp() throws IOException {
+  private void setUp(List<MachineFault> faults) throws IOException {
     for (LiveMember other : others()) {
       connect(other, others().stream().filter(o -> !o.equals(other)).map(LiveMember::p2pPort));
     }
@@ -85,8 +85,10 @@ final class LiveCluster implements AutoCloseable {
               toDatabase,
               toPeers,
               fromMachines,
-              SettableClock.at(network.directory().resolve(name + ".clock")),
-              SystemCommand.isRoot()
+              faults.contains(MachineFault.CLOCK)
+                  ? SettableClock.at(network.directory().resolve(name + ".clock"))
+                  : Optional.empty(),
+              faults.contains(MachineFault.FULL_DISK)
                   ? Optional.of(SmallDisk.under(member.home()))
                   : Optional.empty()));
     }
