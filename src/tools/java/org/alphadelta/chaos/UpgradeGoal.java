@@ -23,7 +23,15 @@ final class UpgradeGoal extends TrialGoal {
   /** A newcomer has no upgrade to complete; it has decided on the proposal when it has synced. */
   @Override
   boolean isReached() {
-    return last.equals(source) ? decisions() > 0 : member.hasUpgraded();
+    boolean journaled = last.equals(source) ? decisions() > 0 : member.hasUpgraded();
+    // After a restart the journal answers before the chains do.
+    return journaled
+        && proposals().isPresent()
+        && member.ask("/network/alpha/height/latest").isPresent();
+  }
+
+  private Optional<JsonNode> proposals() {
+    return member.ask("/v1/proposals?generation=" + source.generation());
   }
 
   @Override
@@ -39,12 +47,7 @@ final class UpgradeGoal extends TrialGoal {
       return Optional.of("found the pair " + pair + ", expected " + last);
     }
     int decisions = decisions();
-    int proposals =
-        member
-            .ask("/v1/proposals?generation=" + source.generation())
-            .orElseThrow()
-            .path("proposals")
-            .size();
+    int proposals = proposals().orElseThrow().path("proposals").size();
     return decisions == proposals
         ? Optional.empty()
         : Optional.of(

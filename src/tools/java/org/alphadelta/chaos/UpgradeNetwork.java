@@ -19,14 +19,14 @@ import org.alphadelta.store.HomeLayout;
  */
 final class UpgradeNetwork implements AutoCloseable {
   private static final int VALIDATORS = 4;
-  private static final int VOTING_PERIOD = 40;
+  private static final int VOTING_PERIOD = 60;
   private static final int NOTICE = 8;
 
   /** Blocks from drafting the proposal to its inclusion, at most. */
-  private static final int MARGIN = 25;
+  private static final int MARGIN = 35;
 
   /** The victim ends this many blocks before the activation, when readiness is counted. */
-  private static final int BEFORE_ACTIVATION = 3;
+  private static final int BEFORE_ACTIVATION = 8;
 
   private static final List<String> NUMBERS = ProposedUpgrade.numbers(150, VOTING_PERIOD, NOTICE);
 
@@ -60,6 +60,10 @@ final class UpgradeNetwork implements AutoCloseable {
       network
           .members()
           .forEach(member -> successor.addAll(List.of("--account", member.address() + "=1000")));
+      for (LiveMember member : network.members()) {
+        ProposedUpgrade.await(
+            "Delta at " + member.name(), () -> member.height(ChainKind.DELTA) > 0);
+      }
       ProposedUpgrade upgrade =
           ProposedUpgrade.submit(network, VOTING_PERIOD + NOTICE + MARGIN, successor);
       talk.accept("approving " + upgrade.id() + " at Alpha height " + upgrade.activation());
@@ -79,6 +83,13 @@ final class UpgradeNetwork implements AutoCloseable {
     LiveMember victim = victim();
     ProposedUpgrade.await(
         "preflight of the victim", () -> victim.upgradeStep().equals("preflighted"));
+    ProposedUpgrade.await(
+        "readiness of all",
+        () ->
+            victim
+                .ask("/v1/proposals/" + upgrade.id() + "/tally")
+                .filter(tally -> tally.path("committed").size() == VALIDATORS)
+                .isPresent());
     long last = upgrade.activation() - BEFORE_ACTIVATION;
     ProposedUpgrade.await("activation", () -> victim.height(ChainKind.ALPHA) >= last);
     network.kill(victim);

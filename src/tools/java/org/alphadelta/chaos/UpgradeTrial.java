@@ -19,6 +19,7 @@ import org.alphadelta.store.HomeLayout;
 final class UpgradeTrial {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
   private static final Duration LATE_POINTS = Duration.ofSeconds(5);
+  private static final Duration ENDING = Duration.ofSeconds(30);
 
   /** A look reads pages of the journal, which costs a node that has just started its processor. */
   private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
@@ -140,7 +141,7 @@ final class UpgradeTrial {
     require("end, blocked upgrade or goal", () -> ended() || blocked() || goal.isReached());
     if (one.endsTheNode() && !blocked()) {
       // A node may show its goal in the moment before the fault ends it.
-      Waiting.until(LATE_POINTS, this::ended);
+      Waiting.until(ENDING, () -> ended() || blocked());
     }
     boolean blocked = !ended() && blocked();
     if (blocked && goal.leavesOldChains()) {

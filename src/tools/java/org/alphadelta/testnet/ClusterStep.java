@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Hash;
 
 /**
  * Takes a validator of three machines through the upgrade, and kills two of them on the way: the
@@ -15,6 +16,7 @@ import org.alphadelta.core.ChainKind;
  */
 final class ClusterStep {
   private static final String STEP = ClusterSetup.STEP;
+
   private static final Set<String> SWAPPING =
       Set.of(
           "activated",
@@ -44,8 +46,24 @@ final class ClusterStep {
    */
   Participant start() {
     machines.subList(1, machines.size()).forEach(this::start);
-    together("cluster.together", network.first().generation());
-    return move(machines.get(1));
+    Generation first = network.first().generation();
+    together("cluster.together", first);
+    Participant signing = move(machines.get(1));
+    // The first machine starts again as a follower, and the operator's next command goes there.
+    watch.untilTrue(
+        STEP,
+        "a way from " + machines.getFirst() + " to " + signing,
+        round -> round.reached(machines, first, 1, 1) && reachesTheGovernor(machines.getFirst()));
+    return signing;
+  }
+
+  /** Only the machine that signs refuses a vote for its unknown proposal. */
+  private boolean reachesTheGovernor(Participant from) {
+    return run.runner()
+        .attempt(
+            "proposal", "vote", "00".repeat(Hash.LENGTH), "no", "--home", from.home().toString())
+        .err()
+        .contains("unknown-proposal");
   }
 
   private void start(Participant machine) {
@@ -135,13 +153,20 @@ final class ClusterStep {
 
   private void signs(String check, Participant last) {
     Generation target = network.second().generation();
-    Round now = watch.now();
-    new SignedBlocks(run, STEP, target, network.leavers().getLast(), last)
+    Participant witness = network.leavers().getLast();
+    // The machine itself may be behind, where the signatures are those of the one before it.
+    Round now =
+        run.watch(List.of(witness))
+            .until(
+                STEP,
+                "both new chains at " + witness,
+                round -> Optional.of(round).filter(r -> r.reached(List.of(witness), target, 0, 0)));
+    new SignedBlocks(run, STEP, target, witness, last)
         .check(
             run.watch(network.leavers()),
             check,
-            now.height(last.name(), target, ChainKind.ALPHA) + 1,
-            now.height(last.name(), target, ChainKind.DELTA) + 1);
+            now.height(witness.name(), target, ChainKind.ALPHA) + 1,
+            now.height(witness.name(), target, ChainKind.DELTA) + 1);
   }
 
   /** What an operator asks before an upgrade has an answer on a machine that follows. */

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 /** Options for the parameters that both genesis pairs fix; periods are in Alpha blocks. A mixin. */
 final class Numbers {
   /** Blocks that the activation height leaves between drafting a proposal and its inclusion. */
-  static final long MARGIN = 10;
+  static final long MARGIN = 16;
 
   private static final long LEAST_INTERVAL_MS = 50;
   private static final long MOST_INTERVAL_MS = 10_000;

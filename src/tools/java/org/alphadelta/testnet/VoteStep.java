@@ -56,7 +56,13 @@ final class VoteStep {
 
   private Voted propose() {
     Participant proposer = network.of(network.validators().proposer());
-    long now = watch.now().height(proposer.name(), network.first().generation(), ChainKind.ALPHA);
+    Round seen = watch.now();
+    long now =
+        founders.stream()
+            .mapToLong(
+                node -> seen.height(node.name(), network.first().generation(), ChainKind.ALPHA))
+            .max()
+            .orElseThrow();
     long activation = run.plan().numbers().activationHeight(now, founders.size());
     run.begin(
         STEP,
