@@ -140,7 +140,8 @@ final class Adn {
             await()
                 .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(50))
-                .failFast("the node ended", () -> !process.isAlive())
+                .failFast(
+                    "the node ended", () -> !process.isAlive() && !READY.matcher(log()).find())
                 .until(() -> READY.matcher(log()), Matcher::find);
         p2pPort = Integer.parseInt(ready.group(1));
         rest = ready.group(2);

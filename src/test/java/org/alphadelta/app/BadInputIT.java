@@ -50,7 +50,9 @@ class BadInputIT {
   private static final int NO = 3;
   private static final int SAFETY_STOP = 10;
   private static final int WRONG_BUILD = 11;
-  private static final long FAR = 900_000;
+
+  /** Blocks; two commands start as processes between a proposal and its withdrawal. */
+  private static final int VOTING_PERIOD = 300;
 
   @TempDir private static Path directory;
   private static Optional<SoleValidator> founded = Optional.empty();
@@ -58,7 +60,7 @@ class BadInputIT {
 
   @BeforeAll
   static void runOneNode() {
-    SoleValidator validator = SoleValidator.found(directory.resolve("network"));
+    SoleValidator validator = SoleValidator.found(directory.resolve("network"), VOTING_PERIOD);
     founded = Optional.of(validator);
     HomeTree.copy(validator.home(), directory.resolve("untouched"));
     validator.start();
@@ -392,7 +394,7 @@ class BadInputIT {
   @Test
   @Order(1)
   void refusesASecondYes() {
-    Path terms = validator().draft("far.terms", FAR);
+    Path terms = validator().draft("far.terms", SoleValidator.FAR);
     String proposal = id(validator().propose(terms));
     assertThat(validator().vote(proposal, "yes").status()).isEqualTo(202);
     validator()

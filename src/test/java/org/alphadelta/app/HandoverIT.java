@@ -59,7 +59,7 @@ class HandoverIT {
   private static final int SAFETY_STOP = 10;
   private static final int WRONG_BUILD = 11;
   private static final int OTHER_BUILD = 20;
-  private static final long ACTIVATION = 170;
+
   private static final JsonMapper JSON = new JsonMapper();
 
   @TempDir private static Path directory;
@@ -70,6 +70,7 @@ class HandoverIT {
   private static Path upgrades = Path.of("");
   private static Path mainnet = Path.of("");
   private static String proposal = "";
+  private static long activation;
   private static Optional<KeyPair> validator = Optional.empty();
 
   @BeforeAll
@@ -78,7 +79,9 @@ class HandoverIT {
     mainnet = build("mainnet");
     compileMainnet();
     handedOver = directory.resolve("v1");
-    proposal = approve(handedOver);
+    JsonNode approved = approve(handedOver);
+    proposal = approved.path("proposal_id").asText();
+    activation = approved.path("activation_height").asLong();
     validator = Optional.of(SoleValidator.of(handedOver).key());
   }
 
@@ -148,7 +151,7 @@ class HandoverIT {
             upgrades,
             List.of("start", "--archive", "--home", archive.toString()),
             directory.resolve("archive.log"))) {
-      asked.until(node, "/testnet/alpha/block/" + ACTIVATION, a -> a.status() == 200);
+      asked.until(node, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
       assertThat(asked.get(node, "/v1/proposals/" + proposal).status()).isEqualTo(200);
       aLateComerGetsTheOldChainFrom(node, archive);
     }
@@ -162,7 +165,7 @@ class HandoverIT {
     SoleValidator.pin(pinned.resolve("config"), late);
     try (Adn.RunningNode joiner = run(upgrades, late, "late")) {
       SoleValidator.of(late)
-          .until(joiner, "/testnet/alpha/block/" + ACTIVATION, a -> a.status() == 200);
+          .until(joiner, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
     }
   }
 
@@ -286,31 +289,33 @@ class HandoverIT {
   /**
    * A testnet of one governor approves mainnet and ends with exit code 20; returns the proposal.
    */
-  private static String approve(Path home) {
+  private static JsonNode approve(Path home) {
     Path next = directory.resolve("next");
     found(home, next);
-    Path terms = directory.resolve("terms");
+
     SoleValidator asked = SoleValidator.of(home);
     try (Adn.RunningNode node = run(upgrades, home, "testnet")) {
-      asked.until(node, "/network/alpha/height/latest", a -> a.body().path("height").asInt() > 2);
-      command(
-          "proposal",
-          "draft",
-          terms,
-          "--params",
-          next,
-          "--home",
-          home,
-          "--activation-height",
-          ACTIVATION);
-      command("proposal", "submit", terms, "--params", next, "--home", home);
-      JsonNode proposals =
-          asked.until(node, "/v1/proposals", a -> !a.body().path("proposals").isEmpty()).body();
-      String id = proposals.path("proposals").path(0).path("proposal_id").asText();
+      JsonNode proposed = asked.proposeSoon(node, height -> submit(home, next, height));
+      String id = proposed.path("proposal_id").asText();
       command("proposal", "vote", id, "yes", "--home", home, "--yes");
       assertThat(node.awaitEnd()).as(node.log()).isEqualTo(OTHER_BUILD);
-      return id;
+      return proposed;
     }
+  }
+
+  private static void submit(Path home, Path next, long height) {
+    Path terms = directory.resolve(height + ".terms");
+    command(
+        "proposal",
+        "draft",
+        terms,
+        "--params",
+        next,
+        "--home",
+        home,
+        "--activation-height",
+        height);
+    command("proposal", "submit", terms, "--params", next, "--home", home);
   }
 
   private static void found(Path home, Path next) {

@@ -39,7 +39,7 @@ class JournalStartIT {
       Path young = directory.resolve("young");
       HomeTree.copy(network.home(), young);
       network.start();
-      network.propose(network.draft("terms", 400));
+      network.propose(network.draft("terms", SoleValidator.FAR));
       network.stop();
       Path home = network.home();
 

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @NotInMainnetBuild
 class RestExamplesIT {
   private static final RestDocExamples EXAMPLES = RestDocExamples.read(Path.of("docs/rest.md"));
-  private static final long FAR = 900_000;
 
   @TempDir private static Path directory;
   private static final List<String> wishes = new ArrayList<>();
@@ -40,7 +39,7 @@ class RestExamplesIT {
     started = Optional.of(validator);
     validator.start();
     String transaction = transfer(); // first, while this validator's node signs nothing by itself
-    String terms = hex(validator.draft("upgrade.terms", FAR));
+    String terms = hex(validator.draft("upgrade.terms", SoleValidator.FAR));
     for (String parameters : List.of("alpha.params", "delta.params")) {
       wish(
           "/v1/admin/parameters",

@@ -38,7 +38,8 @@ class RunningJournalIT {
       // It begins with the ten newest events, so no more may come before it has looked.
       awaitStarts(followed, 1);
       EventReader reader = new EventReader(sole);
-      String proposal = sole.propose(sole.draft("terms", 400)).path("proposal_id").asText();
+      String proposal =
+          sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asText();
       sole.vote(proposal, "no");
       sole.until(
           "/v1/journal/streams/governor/events",

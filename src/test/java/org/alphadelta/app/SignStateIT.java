@@ -114,7 +114,11 @@ class SignStateIT {
   }
 
   private long height(Adn.RunningNode node) {
-    return json(ask(node, "/network/alpha/height/latest")).path("height").asLong();
+    return height(node, "alpha");
+  }
+
+  private long height(Adn.RunningNode node, String chain) {
+    return json(ask(node, "/network/" + chain + "/height/latest")).path("height").asLong();
   }
 
   private String ask(Adn.RunningNode node, String path) {
@@ -209,7 +213,10 @@ class SignStateIT {
     List<Position> before = watermarks(old);
 
     node = start(first);
+    long delta = height(other, "delta");
     long reached = reaches(node, height(other) + 10);
+    // An idle Delta is slower, and the copy must be out of date on both chains.
+    await().atMost(PATIENCE).until(() -> height(other, "delta") >= delta + 2);
     stop(node);
     Path newest = directory.resolve("newest");
     HomeTree.copy(first, newest);

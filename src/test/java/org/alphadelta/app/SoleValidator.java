@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 import org.alphadelta.cli.Typed;
@@ -50,9 +51,18 @@ final class SoleValidator implements AutoCloseable {
   /** Enough for a table of LevelDB whose beginning and middle a start has no use for. */
   static final int TABLE_BLOCKS = 30;
 
+  /** An activation height that no test reaches. */
+  static final long FAR = 900_000;
+
   private static final JsonMapper JSON = new JsonMapper();
   private static final int VOTING_PERIOD = 80;
   private static final int NOTICE = 10;
+
+  /** Blocks that a first attempt leaves between drafting a proposal and its inclusion. */
+  private static final int LEAST_MARGIN = 16;
+
+  private static final int MOST_MARGIN = 256;
+  private static final String HEIGHT = "/network/alpha/height/latest";
 
   /** Alpha blocks before Delta may start, and before anybody may propose. */
   private static final int DELTA_GATE = 2;
@@ -78,10 +88,16 @@ final class SoleValidator implements AutoCloseable {
    * yet.
    */
   static SoleValidator found(Path directory) {
+    return found(directory, VOTING_PERIOD);
+  }
+
+  /** {@code votingPeriod}: in blocks of a tenth of a second. */
+  static SoleValidator found(Path directory, int votingPeriod) {
     Path home = directory.resolve("v1");
     String address = initialize(home, NETWORK).path("validator").path("address").asText();
     SoleValidator founded = new SoleValidator(directory, home, address);
-    JsonNode first = genesis(founded.genesis(0), NETWORK, 0, address, Optional.empty());
+    JsonNode first =
+        genesis(founded.genesis(0), NETWORK, address, votingPeriod, List.of("--generation", "0"));
     genesis(
         founded.genesis(1), NETWORK, 1, address, Optional.of(first.path("alpha_hash").asText()));
     pin(founded.genesis(0), home);
@@ -106,18 +122,25 @@ final class SoleValidator implements AutoCloseable {
   /** Parameter files, pair and pins of a generation whose one governor this is. */
   static JsonNode genesis(
       Path out, NetworkId network, int generation, String governor, Optional<String> predecessor) {
+    List<String> lineage = new ArrayList<>(List.of("--generation", String.valueOf(generation)));
+    predecessor.ifPresent(hash -> lineage.addAll(List.of("--predecessor", hash)));
+    return genesis(out, network, governor, VOTING_PERIOD, lineage);
+  }
+
+  private static JsonNode genesis(
+      Path out, NetworkId network, String governor, int votingPeriod, List<String> lineage) {
     List<String> arguments =
         new ArrayList<>(
             List.of("genesis", "create", "--network", network.label(), "--out", out.toString()));
-    arguments.addAll(List.of("--generation", String.valueOf(generation)));
+    arguments.addAll(lineage);
     arguments.addAll(List.of("--governor", governor, "--account", governor + "=1000000"));
     arguments.addAll(
         List.of(
             "--block-interval-ms", "100", "--delta-min-alpha-blocks", String.valueOf(DELTA_GATE)));
-    arguments.addAll(List.of("--voting-period", String.valueOf(VOTING_PERIOD)));
+    arguments.addAll(List.of("--voting-period", String.valueOf(votingPeriod)));
     arguments.addAll(List.of("--notice", String.valueOf(NOTICE), "--freeze", "2"));
     arguments.addAll(List.of("--horizon", "1000000", "--resubmission-pause", "0"));
-    predecessor.ifPresent(hash -> arguments.addAll(List.of("--predecessor", hash)));
+
     return command(arguments.toArray(String[]::new));
   }
 
@@ -143,7 +166,7 @@ final class SoleValidator implements AutoCloseable {
     stop();
     HomeTree.copy(home(), backup);
     start();
-    propose(draft("terms", 400));
+    propose(draft("terms", FAR));
     return backup;
   }
 
@@ -176,7 +199,7 @@ final class SoleValidator implements AutoCloseable {
     return address;
   }
 
-  /** Starts the node and returns when both chains have made blocks. */
+  /** Starts the node and returns when both chains are open. */
   Adn.RunningNode start() {
     return started(Adn.RunningNode.start(home, directory.resolve("v1.log")));
   }
@@ -337,8 +360,13 @@ final class SoleValidator implements AutoCloseable {
    */
   JsonNode propose(Path terms) {
     // Nobody proposes before Delta may start.
-    until("/network/alpha/height/latest", a -> a.body().path("height").asLong() > DELTA_GATE);
+    until(HEIGHT, a -> a.body().path("height").asLong() > DELTA_GATE);
     int before = get("/v1/proposals").body().path("proposals").size();
+    submit(terms);
+    return newestProposal(before);
+  }
+
+  private void submit(Path terms) {
     command(
         "proposal",
         "submit",
@@ -347,7 +375,43 @@ final class SoleValidator implements AutoCloseable {
         home.toString(),
         "--params",
         genesis(1).toString());
-    return newestProposal(before);
+  }
+
+  /** The chain's first proposal, with an activation as early as this machine manages. */
+  JsonNode proposeSoon() {
+    return proposeSoon(node(), activation -> submit(draft(activation + ".terms", activation)));
+  }
+
+  /**
+   * Blocks do not wait for a busy test: terms that came too late are drafted again, further ahead.
+   *
+   * @param submit drafts and submits terms with an activation height
+   */
+  JsonNode proposeSoon(Adn.RunningNode to, LongConsumer submit) {
+    for (int margin = LEAST_MARGIN; margin <= MOST_MARGIN; margin *= 2) {
+      long last = height(until(to, HEIGHT, now -> height(now) > DELTA_GATE)) + margin;
+      try {
+        submit.accept(last + VOTING_PERIOD + NOTICE);
+      } catch (IllegalStateException refused) {
+        if (height(get(to, HEIGHT)) < last) {
+          throw refused;
+        }
+      }
+      until(to, HEIGHT, now -> height(now) >= last || !proposals(to).isEmpty());
+      JsonNode proposals = proposals(to);
+      if (!proposals.isEmpty()) {
+        return proposals.path(0);
+      }
+    }
+    throw new IllegalStateException("no proposal was included within " + MOST_MARGIN + " blocks");
+  }
+
+  private JsonNode proposals(Adn.RunningNode of) {
+    return get(of, "/v1/proposals").body().path("proposals");
+  }
+
+  private static long height(Answer latest) {
+    return latest.body().path("height").asLong();
   }
 
   /** The newest proposal, as soon as there are more than so many. */

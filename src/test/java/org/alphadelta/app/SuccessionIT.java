@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SuccessionIT {
   private static final String GENESIS = "/network/genesis/hash?chain=alpha";
   private static final String HEIGHT = "/network/alpha/height/latest";
-  private static final long ACTIVATION = 110;
+
   private static final int SAFETY_STOP = 10;
 
   @TempDir private Path directory;
@@ -41,13 +41,13 @@ class SuccessionIT {
       throws IOException {
     try (SoleValidator validator = SoleValidator.found(directory)) {
       validator.start();
-      String proposal =
-          validator.propose(validator.draft("terms", ACTIVATION)).path("proposal_id").asText();
+      JsonNode proposed = validator.proposeSoon();
+      String proposal = proposed.path("proposal_id").asText();
       assertThat(validator.vote(proposal, "yes").status()).isEqualTo(202);
       validator.until(GENESIS, answer -> generation(answer) == 1);
 
       follows(validator);
-      stays(validator);
+      stays(validator, proposed.path("activation_height").asLong());
       stops(validator);
     }
   }
@@ -71,17 +71,17 @@ class SuccessionIT {
     assertThat(certificates(home).all()).hasSize(1);
   }
 
-  private void stays(SoleValidator validator) {
+  private void stays(SoleValidator validator, long activation) {
     Path home = joiner(validator, "stayer", "--set", "adn.genesis.follow=chain");
     try (Adn.RunningNode node = start(home)) {
-      validator.until(node, HEIGHT, answer -> answer.body().path("height").asLong() == ACTIVATION);
+      validator.until(node, HEIGHT, answer -> answer.body().path("height").asLong() == activation);
       assertThat(generation(validator.get(node, GENESIS))).isZero();
       JsonNode scheduled =
           validator
               .until(node, "/v1/node/status", answer -> answer.body().path("scheduled").isObject())
               .body()
               .path("scheduled");
-      assertThat(scheduled.path("activation_height").asLong()).isEqualTo(ACTIVATION);
+      assertThat(scheduled.path("activation_height").asLong()).isEqualTo(activation);
     }
   }
 

@@ -2,6 +2,7 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 @NotInMainnetBuild
 class UpgradedCacheIT {
   private static final String GENESIS = "/network/genesis/hash?chain=alpha";
-  private static final long ACTIVATION = 110;
 
   @TempDir private Path directory;
 
@@ -22,8 +22,8 @@ class UpgradedCacheIT {
     try (SoleValidator validator = SoleValidator.found(directory)) {
       validator.start();
       String first = genesis(validator.get(GENESIS));
-      String proposal =
-          validator.propose(validator.draft("terms", ACTIVATION)).path("proposal_id").asText();
+      JsonNode proposed = validator.proposeSoon();
+      String proposal = proposed.path("proposal_id").asText();
       assertThat(validator.vote(proposal, "yes").status()).isEqualTo(202);
       String second = genesis(validator.until(GENESIS, answer -> !genesis(answer).equals(first)));
       Path cache = validator.home().resolve("genesis.cache");
@@ -33,13 +33,14 @@ class UpgradedCacheIT {
       validator.start();
       assertThat(genesis(validator.get(GENESIS))).isEqualTo(second);
       assertThat(Files.size(cache)).isPositive();
-      requireEarlierChain(validator, proposal);
+      requireEarlierChain(validator, proposal, proposed.path("activation_height").asLong());
     }
   }
 
   /** The node runs another chain, and still shows how that came about. */
-  private static void requireEarlierChain(SoleValidator validator, String proposal) {
-    String block = "/devnet/alpha/block/" + ACTIVATION;
+  private static void requireEarlierChain(
+      SoleValidator validator, String proposal, long activation) {
+    String block = "/devnet/alpha/block/" + activation;
     assertThat(validator.get("/v1/proposals/" + proposal).status()).isEqualTo(404);
     assertThat(validator.get("/v1/proposals/" + proposal + "?generation=0").status())
         .isEqualTo(200);

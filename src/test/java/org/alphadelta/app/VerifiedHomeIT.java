@@ -50,7 +50,8 @@ class VerifiedHomeIT {
   void whatAJournalLeavesOutIsElsewhereInItsHome() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.start();
-      String proposal = sole.propose(sole.draft("terms", 400)).path("proposal_id").asText();
+      String proposal =
+          sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asText();
       sole.vote(proposal, "no");
       sole.until(
           "/v1/journal/streams/governor/events",

@@ -65,7 +65,8 @@ class DepartedKeyIT {
   void whateverADepartedKeySignsOnAnOldChainIsKeptAsEvidence() throws IOException {
     try {
       adn(
-          "testnet run --from devnet --to devnet --validators 4 --until split --keep --dir "
+          "testnet run --from devnet --to devnet --validators 4 --until split --keep"
+              + " --voting-period 35 --dir "
               + directory);
       LiveMember departed = member("v1");
       LiveMember stayer = member("v4");

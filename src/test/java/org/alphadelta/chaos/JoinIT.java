@@ -18,6 +18,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.ChainParameters;
 import org.alphadelta.core.Committee;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Role;
@@ -31,6 +32,9 @@ import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.store.ChunkFiles;
+import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.HomeLayout;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.AfterEach;
@@ -118,7 +122,7 @@ class JoinIT {
     JoinerProcess joiner = joiner(pair, peer);
     joiner.start();
     Path stored = joiner.home().resolve("genesis.chunks");
-    assertThat(Waiting.until(PATIENCE, () -> files(stored) == chunks / 2)).isTrue();
+    assertThat(Waiting.until(PATIENCE, () -> whole(joiner) == chunks / 2)).isTrue();
     joiner.kill();
     int before = peer.heard(GenesisMessage.GenesisChunkRequest.class).size();
 
@@ -130,6 +134,16 @@ class JoinIT {
     // Where the machine is slow, a piece is asked for again; a stored one would be one too many.
     assertThat(Set.copyOf(asked.subList(before, asked.size()))).hasSize(chunks - chunks / 2);
     assertThat(files(stored)).isZero();
+  }
+
+  /** A chunk has its name before its content. */
+  private static long whole(JoinerProcess joiner) {
+    FileDisk disk = new FileDisk();
+    HomeLayout home = new HomeLayout(joiner.home());
+    ChunkFiles chunks = new ChunkFiles(disk, home);
+    return disk.list(home.genesisChunks()).stream()
+        .filter(name -> chunks.read(Hash.ofHex(name)).isPresent())
+        .count();
   }
 
   private static int files(Path folder) {

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.ChainKind;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -65,9 +66,12 @@ class WallClockIT {
       all.subList(0, 3).forEach(network::start);
       network.start(odd, clock.environment());
       await("both chains", () -> all.stream().allMatch(m -> m.height(ChainKind.DELTA) >= 1));
-      await("everybody connected", () -> connections(all).size() == all.size() * 3);
-      SortedSet<String> before = connections(all);
       ProposedUpgrade.submit(network, VOTING_PERIOD + 100, NUMBERS).approve(odd);
+      // Both ends dial, and at first one connection may still replace the other.
+      SortedSet<String> before =
+          Awaitility.await()
+              .atMost(PATIENCE)
+              .until(() -> connections(all), ends -> ends.size() == all.size() * 3);
 
       for (Duration ahead : List.of(HOUR, Duration.ZERO, HOUR.negated())) {
         clock.set(ahead);

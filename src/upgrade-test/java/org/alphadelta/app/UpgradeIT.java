@@ -18,8 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
  * nobody else has: it is blocked, says so everywhere, and goes on once the file is back.
  */
 class UpgradeIT {
-  /** Blocks between the proposal and its activation: voting, notice, and room for a slow start. */
-  private static final int AHEAD = 110;
 
   private static final String SUCCESSION = "/v1/journal/streams/succession/events?from=1&limit=100";
 
@@ -29,12 +27,12 @@ class UpgradeIT {
   void aWholeCommitteeThatIsBlockedGoesOnAfterTheActivationWhenTheCauseIsGone() throws Exception {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.start();
-      long height = sole.get("/network/alpha/height/latest").body().path("height").asLong() + AHEAD;
-      JsonNode proposal = sole.propose(sole.draft("upgrade.terms", height));
+      JsonNode proposal = sole.proposeSoon();
+      long height = proposal.path("activation_height").asLong();
       String id = proposal.path("proposal_id").asText();
       Path params =
           sole.home().resolve("params").resolve(proposal.path("alpha_params_hash").asText());
-      sole.until("/v1/journal/streams/governor/events?from=1&limit=100", a -> rebuilt(a.body()));
+
       assertThat(sole.vote(id, "yes").status()).isEqualTo(202);
       sole.until("/v1/upgrades", a -> step(a.body()).equals("preflighted"));
       sole.until(
@@ -107,10 +105,6 @@ class UpgradeIT {
       assertThat(activations).hasSize(1);
       assertThat(SecondVerifier.unprotectedBytes(activations.get(0))).isEmpty();
     }
-  }
-
-  private static boolean rebuilt(JsonNode page) {
-    return page.toString().contains("governor.genesis-rebuilt");
   }
 
   private static String step(JsonNode json) {
