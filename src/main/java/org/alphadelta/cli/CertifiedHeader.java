@@ -9,6 +9,7 @@ import org.alphadelta.core.Committee;
 import org.alphadelta.core.Header;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.VerifiedSignatures;
 
 /** Reads a block's header as a node serves it, and believes it on its committee's signatures. */
 final class CertifiedHeader {
@@ -38,12 +39,23 @@ final class CertifiedHeader {
           "one of block " + header.hash() + " at height " + height + " of " + chain);
     }
     Optional<Rejection> uncertified =
-        Certificates.verify(certificate, chain, committee, Ed25519.verifier());
+        Certificates.verify(
+            certificate, chain, committee, new VerifiedSignatures(Ed25519.verifier()));
     uncertified.ifPresent(
         rejection -> {
           throw CommandFailure.no(
               source.toString(), rejection.sentence(), "a block that its committee certified");
         });
     return header;
+  }
+
+  /**
+   * Whether a header of the genesis committee hands the chain to those that a later one names. One
+   * upgrade is approved per chain, ever, so only block H of Alpha and block D of Delta do.
+   */
+  static boolean handsOver(Header last, Committee stayers, Header later) {
+    return last.height() < later.height()
+        && last.nextCommittee().equals(later.committee())
+        && stayers.hash().equals(later.committee());
   }
 }

@@ -67,12 +67,7 @@ final class CertifiedState {
     long split = activationHeight();
     Header activation = certified(block(split), split, first);
     Committee stayers = committee(height);
-    boolean named =
-        split < height
-            && activation.upgrade().isPresent()
-            && activation.nextCommittee().equals(later.committee())
-            && stayers.hash().equals(later.committee());
-    if (!named) {
+    if (activation.upgrade().isEmpty() || !CertifiedHeader.handsOver(activation, stayers, later)) {
       throw no(
           "block " + height + " with committee " + later.committee(),
           "the committee of the genesis, or the one that an upgrade's block names");

@@ -8,10 +8,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ChainId;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Committee;
 import org.alphadelta.core.Header;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -36,16 +39,17 @@ final class ProofCommand extends Group {
     return new CommandLine(new ProofCommand()).addSubcommand(new Verify(context.shell()));
   }
 
-  /** Exit code 4 when the genesis does not name the committee that certified the header. */
+  /** Exit code 4 when nothing in the file names the committee that certified the header. */
   @Command(
       name = "verify",
       description =
           "Check that a key has a value, or none, in the state after a block that the chain's"
               + " committee certified. FILE has two answers of any node, one after the other: the"
-              + " key with ?proof=true, and the block at the proof's height.",
+              + " key with ?proof=true, and the block at the proof's height. After a split"
+              + " it also has the last block of the genesis committee, and the committee now.",
       footer = {"Examples:", "  adn proof verify answers.json --genesis genesis.pair", ""})
   static final class Verify extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Both answers; - reads standard input.")
+    @Parameters(paramLabel = "FILE", description = "The answers; - reads standard input.")
     private Path file = Path.of("");
 
     @Option(
@@ -65,10 +69,10 @@ final class ProofCommand extends Group {
       GenesisViews.requireSound(genesis.toString(), GenesisGenerator.check(pair));
       List<JsonNode> answers = answers();
       JsonNode proven = one(answers, answer -> answer.has("proof"), "an answer with a proof");
-      JsonNode block = one(answers, answer -> answer.has("certificate"), "a certified block");
+
       StateProof proof =
           RemoteGenesis.decoded(proven.path("proof").path("canonical"), StateProof.CODEC);
-      Header header = header(pair, proof, block);
+      Header header = header(pair, proof, answers);
       if (!proof.verify(header.stateRoot())) {
         throw no(
             "a proof that does not lead to the state root of block " + header.height(),
@@ -78,13 +82,25 @@ final class ProofCommand extends Group {
       return ExitCodes.DONE;
     }
 
-    private Header header(GenesisPair pair, StateProof proof, JsonNode block) {
+    private Header header(GenesisPair pair, StateProof proof, List<JsonNode> answers) {
       ChainKind kind =
           proof.at().program().equals(Mappings.program(ChainKind.DELTA))
               ? ChainKind.DELTA
               : ChainKind.ALPHA;
-      Header claimed = CertifiedHeader.claimed(block);
-      if (!claimed.committee().equals(pair.committee().hash())) {
+      ChainId chain = pair.id().chain(kind);
+      List<JsonNode> blocks =
+          answers.stream()
+              .filter(answer -> answer.has("certificate"))
+              .sorted(Comparator.comparingLong(block -> CertifiedHeader.claimed(block).height()))
+              .toList();
+      if (blocks.isEmpty()) {
+        throw no(answers.size() + " answers without one", "a certified block");
+      }
+      Header claimed = CertifiedHeader.claimed(blocks.getLast());
+      if (claimed.committee().equals(pair.committee().hash())) {
+        return certified(blocks.getLast(), chain, pair.committee());
+      }
+      if (blocks.size() == 1) {
         throw new CommandFailure(
             ExitCodes.CANNOT_TELL,
             file
@@ -92,10 +108,27 @@ final class ProofCommand extends Group {
                 + claimed.height()
                 + " of committee "
                 + claimed.committee().brief()
-                + ", expected one before an upgrade, of the committee that the genesis names");
+                + ", expected that committee and the last block of the genesis committee beside"
+                + " it");
       }
+      Header last = certified(blocks.getFirst(), chain, pair.committee());
+      return certified(blocks.getLast(), chain, stayers(last, claimed, answers));
+    }
+
+    private Committee stayers(Header last, Header later, List<JsonNode> answers) {
+      JsonNode named = one(answers, answer -> answer.has("members"), "a committee");
+      Committee stayers = RemoteGenesis.decoded(named.path("canonical"), Committee.CODEC);
+      if (!CertifiedHeader.handsOver(last, stayers, later)) {
+        throw no(
+            "committee " + stayers.hash().brief() + " for block " + later.height(),
+            "the one that this block and block " + last.height() + " name");
+      }
+      return stayers;
+    }
+
+    private Header certified(JsonNode block, ChainId chain, Committee committee) {
       return CertifiedHeader.of(
-          block, claimed.height(), pair.id().chain(kind), pair.committee(), file);
+          block, CertifiedHeader.claimed(block).height(), chain, committee, file);
     }
 
     private List<JsonNode> answers() throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.CliContext;
@@ -32,6 +34,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.ledger.Mappings;
 import org.alphadelta.testnet.TestnetCommand;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
@@ -84,9 +87,51 @@ class DepartedKeyIT {
             .as("found %s", stayer.ask("/v1/evidence"))
             .isTrue();
       }
+      for (ChainKind kind : ChainKind.values()) {
+        provesItsStateFromTheGenesis(stayer, kind);
+      }
     } finally {
       adn("testnet stop --dir " + directory);
     }
+  }
+
+  /** The other side of the split: those who stayed are believed, by a reader without a node. */
+  private void provesItsStateFromTheGenesis(LiveMember stayer, ChainKind kind) throws IOException {
+    String chain = "/network/" + kind.label();
+    JsonNode proven =
+        stayer
+            .node()
+            .get(
+                "/network/program/"
+                    + Mappings.program(kind)
+                    + "/mapping/account/"
+                    + stayer.address()
+                    + "?proof=true");
+    long height = proven.path("height").asLong();
+    JsonNode committee = stayer.node().get(chain + "/committee/" + height);
+    long last = height;
+    while (stayer
+        .node()
+        .get(chain + "/committee/" + last)
+        .path("members")
+        .equals(committee.path("members"))) {
+      last--;
+    }
+    Path answers =
+        Files.write(
+            directory.resolve("answers"),
+            Stream.of(
+                    proven,
+                    committee,
+                    stayer.node().get(chain + "/block/" + height),
+                    stayer.node().get(chain + "/block/" + last))
+                .map(JsonNode::toString)
+                .toList());
+    adn(
+        "proof verify "
+            + answers
+            + " --genesis "
+            + directory.resolve("latest/genesis0/genesis.pair"));
   }
 
   private static void adn(String line) {

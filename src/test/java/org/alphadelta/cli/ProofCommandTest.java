@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Committee;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -50,9 +52,11 @@ class ProofCommandTest {
 
   /** What a node answers, as far as the command reads it. */
   private static String answers(StateProof proof, CertifiedBlock block) {
-    return "{\"proof\":{\"canonical\":\""
-        + proof.canonical().hex()
-        + "\"}}\n{\"header\":{\"canonical\":\""
+    return "{\"proof\":{\"canonical\":\"" + proof.canonical().hex() + "\"}}\n" + answer(block);
+  }
+
+  private static String answer(CertifiedBlock block) {
+    return "{\"header\":{\"canonical\":\""
         + block.block().header().canonical().hex()
         + "\"},\"certificate\":{\"canonical\":\""
         + block.certificate().canonical().hex()
@@ -109,12 +113,43 @@ class ProofCommandTest {
     }
   }
 
-  @Test
-  void aCommitteeThatTheGenesisDoesNotNameIsNotJudged() throws IOException {
+  private void split() {
     GenesisPair next = Pairs.pair(1, Actors.committee(3, 0), 1, Optional.of(PAIR.id().alpha()));
     chains.upgrade(
         Records.with(Pairs.terms(PAIR, next, 40), "readinessRequired", false), List.of(1, 2, 3));
-    chains.alphaTo(41);
+    chains.alphaTo(42);
+  }
+
+  @Test
+  void aCommitteeThatTheGenesisDoesNotNameIsNotJudged() throws IOException {
+    split();
     assertThat(verify(answers(proof(1), newest())).exitCode()).isEqualTo(4);
+  }
+
+  @Test
+  void thoseWhoStayAreBelievedOnlyOnTheBlockThatHandsTheChainToThem() throws IOException {
+    split();
+    Committee stayers = PAIR.committee().without(Set.copyOf(Actors.committee(3, 0).keys()));
+    String proven = answers(proof(1), newest());
+    assertThat(verify(proven + answer(block(40)) + answer(stayers)).exitCode()).isZero();
+    for (String wrong :
+        List.of(
+            answer(block(39)) + answer(stayers),
+            answer(block(41)) + answer(stayers),
+            answer(block(40)) + answer(PAIR.committee()),
+            answer(block(40)))) {
+      assertThat(verify(proven + wrong).exitCode()).isEqualTo(3);
+    }
+  }
+
+  private CertifiedBlock block(long height) {
+    return chains.alphaBlocks.stream()
+        .filter(one -> one.block().height() == height)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String answer(Committee committee) {
+    return "{\"members\":[],\"canonical\":\"" + committee.canonical().hex() + "\"}";
   }
 }
