@@ -15,6 +15,7 @@ import org.alphadelta.core.Decoded;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Role;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -116,7 +117,7 @@ final class CertificateCommand extends Group {
         certificates.add(read(file));
       }
       return switch (Succession.longest(
-          pinned, Optional.empty(), certificates, Ed25519.verifier())) {
+          pinned, Optional.empty(), certificates, new VerifiedSignatures(Ed25519.verifier()))) {
         case Succession.Line line -> follow(pinned, certificates, line);
         case Succession.Contradiction both ->
             throw new CommandFailure(
@@ -160,7 +161,8 @@ final class CertificateCommand extends Group {
     }
 
     private static String why(UpgradeCertificate certificate, Pins pinned) {
-      return switch (UpgradeCertificates.verify(certificate, pinned, Ed25519.verifier())) {
+      return switch (UpgradeCertificates.verify(
+          certificate, pinned, new VerifiedSignatures(Ed25519.verifier()))) {
         case UpgradeVerdict.Refused refused -> refused.rejection().sentence();
         case UpgradeVerdict.Verified twice -> "one that was given twice";
       };

@@ -3,10 +3,12 @@ package org.alphadelta.crypto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
@@ -117,5 +119,23 @@ class VerifiedSignaturesTest {
     assertThat(checked).as("the one in use is checked once").hasValue(10 * MOST + 1);
     verify(1);
     assertThat(checked).as("the oldest is checked again").hasValue(10 * MOST + 2);
+  }
+
+  /** Each check ends only when a second thread has begun one. */
+  @Test
+  void manyExpectedSignaturesAreCheckedSideBySide() {
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    verifier.expect(
+        IntStream.range(0, 16).boxed().toList(),
+        (number, by) -> {
+          threads.add(Thread.currentThread());
+          await()
+              .pollInSameThread()
+              .pollDelay(Duration.ZERO)
+              .atMost(Duration.ofSeconds(60))
+              .until(() -> threads.size() > 1);
+          return true;
+        });
+    assertThat(threads).hasSizeGreaterThan(1);
   }
 }
