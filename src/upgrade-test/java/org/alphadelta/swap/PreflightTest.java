@@ -178,17 +178,41 @@ class PreflightTest {
         .isEqualTo(Answer.FAILS);
   }
 
-  @Test
-  void accountsThatAreLostAfterAGoodPreflightAreMissedAtTheNext() throws Exception {
+  /** Terms whose accounts lie beside the genesis, and were found to be so many. */
+  private ProposalTerms withAccounts(long count) {
     StateFiles files = new StateFiles(environment.disk(), environment.home().state());
     StateOutline outline =
         StateDivision.divide(
             List.of(Leaf.of(Bytes.utf8("owner"), new Account(5, 0).canonical())).iterator(),
             files::write);
     files.write(outline);
-    AccountsRoot accounts = new AccountsRoot(outline.root(), 1);
+    AccountsRoot accounts = new AccountsRoot(outline.root(), count);
     files.checked(NetworkId.TESTNET, accounts);
-    ProposalTerms terms = pinned(WORLD.target.alpha().parameters().with(accounts));
+    return pinned(WORLD.target.alpha().parameters().with(accounts));
+  }
+
+  @Test
+  void accountsThatTheDiskHasNoRoomForFailBothPreflights() throws Exception {
+    SwapFiles node = new SwapFiles(environment);
+    ProposalTerms few = withAccounts(10_000);
+    assertThat(node.preflight(WORLD.sourceId(), few, HEAP.getAsLong()))
+        .isInstanceOf(RebuiltPair.Ready.class);
+
+    ProposalTerms many = withAccounts(home.toFile().getTotalSpace() / 100);
+    assertThat(node.preflight(WORLD.sourceId(), many, HEAP.getAsLong()))
+        .asString()
+        .contains("too little free space");
+    assertThat(
+            answer(
+                new Preflight(environment, 1, HEAP).genesisChecks(WORLD.sourceId(), many),
+                "accounts"))
+        .isEqualTo(Answer.FAILS);
+  }
+
+  @Test
+  void accountsThatAreLostAfterAGoodPreflightAreMissedAtTheNext() throws Exception {
+    StateFiles files = new StateFiles(environment.disk(), environment.home().state());
+    ProposalTerms terms = withAccounts(1);
 
     for (String name : environment.disk().list(files.directory())) {
       assertThat(agreed(terms)).isEqualTo(Answer.OK);

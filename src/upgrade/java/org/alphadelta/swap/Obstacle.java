@@ -136,6 +136,15 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
         "a disk that takes it");
   }
 
+  /** Without the free space, which would make it another obstacle at every look. */
+  static Obstacle room(long neededMib) {
+    return of(
+        Kind.DISK_FAILED,
+        "chains",
+        "too little free space",
+        neededMib + " MiB for the accounts of the new genesis");
+  }
+
   static Obstacle heap(HeapShortage shortage) {
     return of(
         Kind.HEAP_TOO_SMALL,

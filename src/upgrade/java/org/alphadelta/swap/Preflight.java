@@ -91,6 +91,9 @@ record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong hea
       case RebuiltPair.Ready ready -> {
         checks.add(new Check("genesis", Answer.OK, "rebuilt as expected: " + ready.pair().id()));
         checks.add(heap(files, source, ready.pair()));
+        files
+            .roomShortage(ready.pair())
+            .ifPresent(full -> checks.add(new Check("accounts", Answer.FAILS, full.sentence())));
       }
       case RebuiltPair.Obstructed(Obstacle obstacle) ->
           checks.add(

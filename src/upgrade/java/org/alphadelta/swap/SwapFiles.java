@@ -1,6 +1,7 @@
 package org.alphadelta.swap;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
@@ -23,6 +24,7 @@ import org.alphadelta.store.CertificateStore;
 import org.alphadelta.store.ChainDirectory;
 import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.DiskFailure;
+import org.alphadelta.store.RoomOnDisk;
 import org.alphadelta.store.StoreDamage;
 
 /**
@@ -38,6 +40,9 @@ public final class SwapFiles {
 
   /** Room for everything besides the genesis: sign-states, slot, certificate, journal. */
   private static final long SPARE_BYTES = 256 * 1024;
+
+  /** An account takes about 110 bytes of a chain's store, and as much again in a compaction. */
+  private static final long ACCOUNTS_PER_MIB = 4_096;
 
   private final NodeEnvironment environment;
   private final Rebuild rebuild;
@@ -74,12 +79,31 @@ public final class SwapFiles {
         if (shortage.isPresent()) {
           return new RebuiltPair.Obstructed(Obstacle.heap(shortage.get()));
         }
+        Optional<Obstacle> full = roomShortage(ready.pair());
+        if (full.isPresent()) {
+          return new RebuiltPair.Obstructed(full.get());
+        }
         probe.run(ready.pair().canonical().length() + SPARE_BYTES);
       }
       return check;
     } catch (DiskFailure failure) {
       return new RebuiltPair.Obstructed(Obstacle.disk(failure));
     }
+  }
+
+  /** Accounts that travel beside a genesis are too many to be written on trial. */
+  Optional<Obstacle> roomShortage(GenesisPair target) {
+    long stores =
+        Stream.of(target.alpha(), target.delta())
+            .flatMap(genesis -> genesis.parameters().stored().stream())
+            .mapToLong(accounts -> accounts.count() / ACCOUNTS_PER_MIB)
+            .sum();
+    if (stores == 0) {
+      return Optional.empty();
+    }
+    long needed = stores + RoomOnDisk.FLOOR_MIB;
+    long free = environment.home().chains().toFile().getUsableSpace() >> 20;
+    return free < needed ? Optional.of(Obstacle.room(needed)) : Optional.empty();
   }
 
   /** Both pairs are in memory until the old Delta has closed. */
