@@ -8,7 +8,9 @@ import java.util.Iterator;
 
 /** SHA-256 by the JDK (FIPS 180-4), plain and with a length-prefixed purpose tag. */
 public final class Sha256 {
-  private static final MessageDigest UNUSED = lookUp();
+  /** A new digest costs more than a short hash, and a state tree takes millions of those. */
+  private static final ThreadLocal<MessageDigest> OF_THREAD =
+      ThreadLocal.withInitial(Sha256::lookUp);
 
   private Sha256() {}
 
@@ -23,7 +25,8 @@ public final class Sha256 {
 
   /** The plain hash of parts that are not in memory together. */
   public static Hash plain(Iterator<Bytes> parts) {
-    MessageDigest digest = digest();
+    MessageDigest digest = lookUp(); // the iterator may hash, too
+
     parts.forEachRemaining(part -> part.update(digest));
     return new Hash(Bytes.owned(digest.digest()));
   }
@@ -48,13 +51,10 @@ public final class Sha256 {
     return new Hash(Bytes.owned(digest.digest()));
   }
 
-  /** Looking one up by its name takes as long as a short hash. */
   private static MessageDigest digest() {
-    try {
-      return (MessageDigest) UNUSED.clone();
-    } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException("the JDK's SHA-256 can be cloned", e);
-    }
+    MessageDigest digest = OF_THREAD.get();
+    digest.reset();
+    return digest;
   }
 
   private static MessageDigest lookUp() {
