@@ -25,6 +25,7 @@ import org.alphadelta.store.HomeLayout;
  */
 public final class Machines implements MachinePort, AutoCloseable {
   private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+  private static final Duration LEAVING = Duration.ofSeconds(2);
 
   /** What can wait is done once in so many looks. */
   private static final int LOOKS_BETWEEN_CHORES = 4;
@@ -284,8 +285,14 @@ public final class Machines implements MachinePort, AutoCloseable {
     }
   }
 
+  /** Waits a moment for the last look, which may write to the home, and for the leave. */
   @Override
   public void close() {
     thread.interrupt();
+    try {
+      thread.join(LEAVING);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -68,6 +68,8 @@ class RestoredDatabaseTest extends OnPostgres {
     server().save();
     try (Machines first = one.looks("01");
         Machines second = two.looks("02")) {
+      first.await();
+      second.await();
       sign(one.signs(one.take()), 2);
       seen(first, one);
       seen(second, one);
