@@ -1,7 +1,10 @@
 package org.alphadelta.testnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -119,5 +122,13 @@ class FilesOfARunTest {
         Map.of("PATH", "/bin", "ADN_REST_PORT", "1", "ADN_LOG", "WARN", "ADN_BUILD", "dev");
 
     assertThat(CommandRunner.environment(all)).containsOnlyKeys("PATH", "ADN_LOG", "ADN_BUILD");
+  }
+
+  @Test
+  void aPortThatAnotherProcessWasGivenIsLeftToIt() {
+    int given = Ports.free(1, 0).getFirst();
+    assertThatThrownBy(() -> new DatagramSocket(given, InetAddress.getLoopbackAddress()).close())
+        .as("what its search tries")
+        .isInstanceOf(BindException.class);
   }
 }

@@ -1,11 +1,12 @@
 package org.alphadelta.testnet;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -16,8 +17,11 @@ public final class Ports {
   private static final int FIRST = 20_000;
   private static final int LAST = 31_999;
 
-  /** Ports that this process has given out, though nothing may listen on them yet. */
-  private static final BitSet GIVEN = new BitSet();
+  /**
+   * Ports that were given out, though nothing may listen on them yet. The UDP port of the same
+   * number is held until this process ends, so that a search in another process passes them too.
+   */
+  private static final List<DatagramSocket> GIVEN = new ArrayList<>();
 
   private Ports() {}
 
@@ -32,8 +36,7 @@ public final class Ports {
     int start = Math.floorMod(offset, range);
     for (int i = 0; i < range && found.size() < count; i++) {
       int port = FIRST + (start + i) % range;
-      if (!GIVEN.get(port) && isFree(port)) {
-        GIVEN.set(port);
+      if (isFree(port) && reserve(port)) {
         found.add(port);
       }
     }
@@ -50,6 +53,14 @@ public final class Ports {
               + count);
     }
     return List.copyOf(found);
+  }
+
+  private static boolean reserve(int port) {
+    try {
+      return GIVEN.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+    } catch (SocketException given) {
+      return false;
+    }
   }
 
   static boolean isFree(int port) {
