@@ -2,6 +2,7 @@ package org.alphadelta.testnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,10 +113,8 @@ class ProcessesTest {
         new Processes(
             directory.resolve("p.json"), Map.of("PATH", System.getenv("PATH")), List.of());
     processes.start("v1", List.of("sh", "-c", "echo adn: port in use; exit 2"), log);
-    ProcessHandle.of(Started.read(directory.resolve("p.json")).get(0).pid())
-        .ifPresent(h -> h.onExit().join());
 
-    Optional<String> lost = processes.lost();
+    Optional<String> lost = await().until(processes::lost, Optional::isPresent);
 
     assertThat(lost)
         .get()

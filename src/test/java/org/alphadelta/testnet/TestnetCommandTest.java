@@ -46,7 +46,7 @@ class TestnetCommandTest {
           --freeze 0                     | --freeze: found 0, expected a number from 1
           --voting-period 1              | --voting-period: found 1, expected a number from 10
           --block-interval-ms 1          | --block-interval-ms: found 1, expected a number from 50
-          --horizon 40                   | --horizon: found 40, expected at least 47
+          --horizon 40                   | --horizon: found 40, expected at least 53
           --delta-min-alpha-blocks=-1    | --delta-min-alpha-blocks: found -1, expected a number from 0
           --max-resident-mb 10           | --max-resident-mb: found 10, expected at least 64
           --max-seconds=-5               | --max-seconds: found -5, expected 0
