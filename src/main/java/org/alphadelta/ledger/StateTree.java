@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -35,17 +34,17 @@ public final class StateTree {
           List.of());
 
   private final StateNode root;
-  private final Function<Stored, StateNode> reader;
+  private final StateReader reader;
   private final List<Long> replaced;
 
-  private StateTree(StateNode root, Function<Stored, StateNode> reader, List<Long> replaced) {
+  private StateTree(StateNode root, StateReader reader, List<Long> replaced) {
     this.root = root;
     this.reader = reader;
     this.replaced = replaced;
   }
 
   /** A tree that a store keeps; {@code reader} returns the content of its nodes. */
-  public static StateTree stored(StateNode root, Function<Stored, StateNode> reader) {
+  public static StateTree stored(StateNode root, StateReader reader) {
     return new StateTree(root, reader, List.of());
   }
 
@@ -59,14 +58,27 @@ public final class StateTree {
   }
 
   Optional<Bytes> value(Bytes key) {
+    Optional<StateReader.Found> before = reader.recall(key);
     Hash path = Sha256.plain(key);
-    StateNode node = read(root);
-    for (int depth = 0; node instanceof Branch branch; depth++) {
-      node = read(bit(path, depth) ? branch.one() : branch.zero());
+    List<Long> above = new ArrayList<>();
+    StateNode node = root;
+    for (int depth = 0; ; depth++) {
+      if (node instanceof Stored stored) {
+        if (before.isPresent() && before.get().above().contains(stored.number())) {
+          return Optional.of(before.get().value());
+        }
+        above.add(stored.number());
+        node = reader.read(stored);
+      }
+      if (node instanceof Branch branch) {
+        node = bit(path, depth) ? branch.one() : branch.zero();
+      } else if (node instanceof Leaf leaf && leaf.key().equals(key)) {
+        reader.remember(new StateReader.Found(key, leaf.value(), above));
+        return Optional.of(leaf.value());
+      } else {
+        return Optional.empty();
+      }
     }
-    return node instanceof Leaf leaf && leaf.key().equals(key)
-        ? Optional.of(leaf.value())
-        : Optional.empty();
   }
 
   /** The nodes beside the way to a path, from the root down, and where it ends: no branch. */
@@ -250,6 +262,6 @@ public final class StateTree {
   }
 
   private StateNode read(StateNode node) {
-    return node instanceof Stored stored ? reader.apply(stored) : node;
+    return node instanceof Stored stored ? reader.read(stored) : node;
   }
 }

@@ -13,6 +13,7 @@ import org.alphadelta.ledger.StateNode.Leaf;
 import org.alphadelta.ledger.StateNode.Stored;
 import org.alphadelta.ledger.StateOutline;
 import org.alphadelta.ledger.StatePart;
+import org.alphadelta.ledger.StateReader;
 import org.alphadelta.ledger.StateTree;
 import org.iq80.leveldb.WriteBatch;
 
@@ -29,9 +30,13 @@ final class LevelState {
   /** The number of a node that is known by its hash alone. */
   private static final long NEVER_HERE = Long.MAX_VALUE;
 
+  /** The place of the accounts among the mappings. */
+  private static final int ACCOUNTS = 0;
+
   private final Function<byte[], Optional<byte[]>> database;
   private final long kept;
   private final NodeCache cache = new NodeCache();
+  private final StateReader accounts = new AccountCache(stored -> read(ACCOUNTS, stored));
 
   /** {@code database} reads the value of a key. */
   LevelState(Function<byte[], Optional<byte[]>> database, Retention retention) {
@@ -41,7 +46,11 @@ final class LevelState {
 
   /** The trees of the state after a block; after the genesis for height 0. */
   List<StateTree> trees(long height) {
-    return StateNodes.trees(roots(height), this::read);
+    return StateNodes.trees(roots(height), this::reader);
+  }
+
+  private StateReader reader(int mapping) {
+    return mapping == ACCOUNTS ? accounts : stored -> read(mapping, stored);
   }
 
   private byte[] roots(long height) {
@@ -99,7 +108,7 @@ final class LevelState {
         outline.tree(
             part -> to.write(batch -> writing.put(batch, nodes.apply(part), part.depth())));
     StateNode root = to.write(batch -> writing.put(batch, top, 0));
-    return StateTree.stored(root, stored -> read(mapping, stored));
+    return StateTree.stored(root, reader(mapping));
   }
 
   /**

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.StateNode;
@@ -12,6 +13,7 @@ import org.alphadelta.ledger.StateNode.Branch;
 import org.alphadelta.ledger.StateNode.Empty;
 import org.alphadelta.ledger.StateNode.Leaf;
 import org.alphadelta.ledger.StateNode.Stored;
+import org.alphadelta.ledger.StateReader;
 import org.alphadelta.ledger.StateTree;
 
 /**
@@ -44,11 +46,6 @@ final class StateNodes {
   private static final int PAGE_BYTES = (SMALL_BYTES + 4) << PAGE_LEVELS;
   private static final int REFERENCE = Long.BYTES + Hash.LENGTH;
 
-  /** Reads a stored node of the tree of a mapping, which is named by its place among all. */
-  interface Reader {
-    StateNode read(int mapping, Stored node);
-  }
-
   private StateNodes() {}
 
   /** The references to the roots of trees, in their order. */
@@ -58,13 +55,16 @@ final class StateNodes {
     return bytes.array();
   }
 
-  /** The trees of {@link #roots}, whose nodes are read when they are needed. */
-  static List<StateTree> trees(byte[] roots, Reader reader) {
+  /**
+   * The trees of {@link #roots}, whose nodes are read when they are needed; a mapping is named by
+   * its place among all.
+   */
+  static List<StateTree> trees(byte[] roots, IntFunction<StateReader> readers) {
     ByteBuffer bytes = ByteBuffer.wrap(roots);
     List<StateTree> trees = new ArrayList<>();
     while (bytes.hasRemaining()) {
-      int mapping = trees.size();
-      trees.add(StateTree.stored(reference(bytes), stored -> reader.read(mapping, stored)));
+
+      trees.add(StateTree.stored(reference(bytes), readers.apply(trees.size())));
     }
     return trees;
   }

@@ -56,12 +56,13 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
       List<StateTree> trees =
           StateNodes.trees(
               roots.get(),
-              (mapping, node) ->
-                  StateNodes.decode(
-                      Optional.ofNullable(
-                              nodes.get(Bytes.of(BlockKeys.stateNode(mapping, node.number()))))
-                          .orElseThrow(() -> new IllegalArgumentException("no state " + node)),
-                      node));
+              mapping ->
+                  node ->
+                      StateNodes.decode(
+                          Optional.ofNullable(
+                                  nodes.get(Bytes.of(BlockKeys.stateNode(mapping, node.number()))))
+                              .orElseThrow(() -> new IllegalArgumentException("no state " + node)),
+                          node));
       return ChainState.of(network, ChainKind.ALPHA, trees).governance();
     } catch (IllegalArgumentException e) {
       throw new StoreDamage(directory, 0, String.valueOf(e.getMessage()));

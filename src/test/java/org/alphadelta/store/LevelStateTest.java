@@ -46,7 +46,11 @@ class LevelStateTest {
   }
 
   private static ChainState store(LevelDatabase database, long height, ChainState state) {
-    LevelState level = new LevelState(database::get, KEPT);
+    return store(database, new LevelState(database::get, KEPT), height, state);
+  }
+
+  private static ChainState store(
+      LevelDatabase database, LevelState level, long height, ChainState state) {
     database.commit(
         batch -> {
           level.put(batch, height, state);
@@ -111,6 +115,54 @@ class LevelStateTest {
 
       assertThat(leaves(accounts(database, 0, read))).hasSize(all.size());
       assertThat(read.size()).isLessThan(all.size() / 2);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 40, 1_000})
+  void eachVersionShowsItsOwnAccountsWhateverWasReadOfOthers(int accounts) {
+    Random random = new Random(accounts);
+    try (LevelDatabase database = LevelDatabase.open(directory, true)) {
+      LevelState level = new LevelState(database::get, KEPT);
+      ChainState inMemory = ChainState.empty(DEVNET, DELTA);
+      ChainState stored = store(database, level, 0, inMemory);
+      for (int height = 1; height <= HEIGHTS; height++) {
+        SortedMap<PublicKey, Account> changes = changes(random, height, accounts);
+        SortedMap<PublicKey, Account> rival = changes(random, height, accounts);
+        ChainState next =
+            store(database, level, height, stored.with(changes, GovernanceState.EMPTY));
+        assertSame(
+            stored.with(rival, GovernanceState.EMPTY),
+            inMemory.with(rival, GovernanceState.EMPTY),
+            accounts);
+        assertSame(next, inMemory.with(changes, GovernanceState.EMPTY), accounts);
+        assertSame(stored, inMemory, accounts);
+        inMemory = inMemory.with(changes, GovernanceState.EMPTY);
+        stored = next;
+      }
+    }
+  }
+
+  private static void assertSame(ChainState found, ChainState expected, int accounts) {
+    for (int i = 0; i < accounts; i++) {
+      assertThat(found.existing(owner(i))).isEqualTo(expected.existing(owner(i)));
+    }
+  }
+
+  @Test
+  void anAccountThatWasReadIsNotReadAgainWhenItsPagesAreForgotten() {
+    SortedMap<PublicKey, Account> all = changes(new Random(1), 30_000, 1_000_000);
+    try (LevelDatabase database = LevelDatabase.open(directory, true)) {
+      store(database, 0, ChainState.of(DEVNET, DELTA, all));
+      Set<Bytes> read = new HashSet<>();
+      StateTree tree = accounts(database, 0, read);
+      ChainState state = ChainState.of(DEVNET, DELTA, List.of(tree));
+      Account first = state.account(all.firstKey());
+      leaves(tree);
+      read.clear();
+
+      assertThat(state.account(all.firstKey())).isEqualTo(first);
+      assertThat(read).isEmpty();
     }
   }
 }
