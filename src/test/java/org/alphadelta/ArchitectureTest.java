@@ -133,7 +133,8 @@ public class ArchitectureTest {
           .resideOutsideOfPackage("org.alphadelta.actor.peer")
           .should()
           .dependOnClassesThat()
-          .haveNameMatching("akka\\.stream\\.(javadsl\\.(Tcp|TLS)|TLS).*")
+          .haveNameMatching(
+              "akka\\.stream\\.(javadsl\\.(Tcp|TLS)|TLS).*|java\\.(net|nio\\.channels)\\.(Server)?Socket(Channel)?")
           .because("what comes from a stranger is bounded in one place");
 
   @ArchTest

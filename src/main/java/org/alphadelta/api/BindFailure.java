@@ -10,7 +10,7 @@ import org.alphadelta.wire.ListenAddress;
 public final class BindFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  BindFailure(String host, int port, Throwable cause) {
+  public BindFailure(String host, int port, Throwable cause) {
     super(
         "cannot listen on "
             + ListenAddress.text(host, port)

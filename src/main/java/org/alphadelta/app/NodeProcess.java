@@ -2,7 +2,6 @@ package org.alphadelta.app;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
-import akka.stream.StreamTcpException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -196,18 +195,10 @@ final class NodeProcess {
     return fullOr(shutdown.await());
   }
 
-  /** A taken port is the operator's to change; after anything else the next start may succeed. */
-  private Node.Stop unopened(CompletionException failure) {
+  /** After this the next start may succeed. */
+  private static Node.Stop unopened(CompletionException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    return cause instanceof StreamTcpException
-        ? new Node.Stop(
-            ExitCodes.USAGE,
-            "adn.p2p.port: found "
-                + config.p2p().port()
-                + ", which cannot be bound ("
-                + cause.getMessage()
-                + "), expected a free port")
-        : new Node.Stop(ExitCodes.FAILURE, "the node did not start: " + cause);
+    return new Node.Stop(ExitCodes.FAILURE, "the node did not start: " + cause);
   }
 
   private void open(ActorSystem<Node.Command> system, PeerSettings peers) throws IOException {
@@ -216,7 +207,11 @@ final class NodeProcess {
             system,
             AskPattern.<Node.Command, Node.Services>ask(
                 system, Node.AskServices::new, PATIENCE, system.scheduler()));
-    answered(system, PeerPort.bind(system, peers, services.peers()));
+    try {
+      PeerPort.bind(system, peers, services.peers());
+    } catch (IOException e) {
+      throw new BindFailure(peers.listen().host(), peers.listen().port(), e);
+    }
     LiveNode node = new LiveNode(system, () -> network, services, states);
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown)

@@ -18,16 +18,15 @@ final class FrameWriter {
 
   private static final int MOST_FRAMES = 8_192;
 
-  private final PeerSocket.Handle socket;
+  private final PeerSocket socket;
   private final PeerMemory memory;
   private final OtherSide other;
   private final SendQueue queue = new SendQueue();
   private final IdleDetector progress = new IdleDetector();
   private final Set<PeerMemory.Lease> leases = new HashSet<>();
   private List<Runnable> written = new ArrayList<>();
-  private boolean writable;
 
-  FrameWriter(PeerSocket.Handle socket, PeerMemory memory, OtherSide other) {
+  FrameWriter(PeerSocket socket, PeerMemory memory, OtherSide other) {
     this.socket = socket;
     this.memory = memory;
     this.other = other;
@@ -49,7 +48,9 @@ final class FrameWriter {
     if (!queue.put(frame, taken)) {
       return false;
     }
-    flush();
+    if (socket.isWritable()) {
+      socket.wake(); // frames that are sent until then share its record
+    }
     return true;
   }
 
@@ -63,17 +64,18 @@ final class FrameWriter {
 
   /** The socket can take a piece now. */
   void writable() {
-    writable = true;
     progress.heard();
     List<Runnable> done = written;
     written = new ArrayList<>();
     done.forEach(Runnable::run);
-    flush();
+    if (!queue.isEmpty()) {
+      socket.wake();
+    }
   }
 
   /** Ends an interval; whether the peer has taken nothing for two of them. */
   boolean isStuck() {
-    if (writable) {
+    if (socket.isWritable()) {
       progress.heard();
     }
     return progress.ended() == IdleDetector.Interval.SILENT;
@@ -85,21 +87,15 @@ final class FrameWriter {
     leases.clear();
   }
 
-  /** Writes what is queued, then closes the connection. */
-  void finish() {
-    socket.writer().tell(new PeerSocket.Finish());
-    socket.cut().shutdown();
-  }
-
-  private void flush() {
-    if (!writable) {
+  /** Gives the socket its next piece, if it takes one. */
+  void flush() {
+    if (!socket.isWritable()) {
       return;
     }
     SendQueue.Piece piece = queue.take();
     if (!piece.bytes().isEmpty()) {
       written = new ArrayList<>(piece.then());
-      writable = false;
-      socket.writer().tell(new PeerSocket.Write(piece.bytes()));
+      socket.write(piece.bytes());
     }
   }
 }

@@ -55,7 +55,13 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
   }
 
-  private record FromSocket(PeerSocket.Event event) implements Command {}
+  /** The socket has something to do. */
+  private record SocketDue() implements Command {}
+
+  /** The records that came over the socket are paid for. */
+  private record RecordsPaid() implements Command {}
+
+  private record GoodbyeOver() implements Command {}
 
   /** The pause of a peer that caused too much work is over. */
   private record PauseOver() implements Command {}
@@ -85,6 +91,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final ConnectionOrigin origin;
   private final ActorRef<Peers.Command> peers;
   private final TimerScheduler<Command> timers;
+  private final PeerSocket socket;
   private final FrameWriter writer;
   private final PeerReader reader;
   private final Set<ActorRef<?>> watched = new HashSet<>();
@@ -98,21 +105,21 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   /** What all connections of a node have in common. */
   record Shared(HandshakeFactory handshakes, PeerBudgets budgets, ActorRef<Peers.Command> peers) {}
 
-  static Behavior<Command> create(Shared shared, PeerSocket.Connection socket) {
+  static Behavior<Command> create(Shared shared, PeerSocket.Connection connection) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new Peer(context, timers, shared, socket)));
+        context -> Behaviors.withTimers(timers -> new Peer(context, timers, shared, connection)));
   }
 
   private Peer(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       Shared shared,
-      PeerSocket.Connection socket) {
+      PeerSocket.Connection connection) {
     super(context);
     this.timers = timers;
     this.handshakes = shared.handshakes();
     this.settings = handshakes.settings();
-    this.origin = socket.origin();
+    this.origin = connection.origin();
     this.peers = shared.peers();
     ActorRef<Command> self = context.getSelf();
     this.other = new OtherSide(origin, self);
@@ -124,17 +131,13 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
             shared.budgets(),
             settings.ticks(),
             () -> self.tell(new RoomFound()));
-    this.writer =
-        new FrameWriter(
-            PeerSocket.run(
-                context.getSystem(),
-                socket,
-                socket.engine(settings.tls()),
-                reader::spend,
-                self,
-                FromSocket::new),
-            shared.budgets().memory(),
-            other);
+    this.socket =
+        new PeerSocket(
+            connection,
+            settings.tls(),
+            new TlsRecords(reader::spend),
+            () -> self.tell(new SocketDue()));
+    this.writer = new FrameWriter(socket, shared.budgets().memory(), other);
     timers.startSingleTimer(new HandshakeLate(), settings.handshakeTimeout());
     timers.startTimerWithFixedDelay(new Quiet(), settings.silence().dividedBy(2));
   }
@@ -142,6 +145,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   @Override
   public Behavior<Command> onSignal(Signal signal) {
     if (signal instanceof PostStop) {
+      socket.close();
       writer.release();
       reader.giveUp();
     }
@@ -151,8 +155,12 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case FromSocket(PeerSocket.Event event) -> {
-        return onSocket(event);
+      case SocketDue due -> {
+        return advanceSocket();
+      }
+      case RecordsPaid paid -> socket.pauseOver();
+      case GoodbyeOver over -> {
+        return gone("closed here");
       }
       case PauseOver over -> reader.pauseOver();
       case Handled handled -> {
@@ -187,25 +195,26 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     return this;
   }
 
-  private Behavior<Command> onSocket(PeerSocket.Event event) {
-    switch (event) {
-      case PeerSocket.Opened opened -> {
-        opened.ack().tell(new PeerSocket.Acknowledged());
-        writer.writable();
-      }
-      case PeerSocket.Identified identified -> identified(identified.key());
-      case PeerSocket.Received received -> reader.received(received.bytes(), received.ack());
-      case PeerSocket.Writable now -> writer.writable();
-      case PeerSocket.Closed closed -> {
-        return gone(closed.reason());
+  private Behavior<Command> advanceSocket() {
+    writer.flush();
+    for (PeerSocket.Event event : socket.advance()) {
+      switch (event) {
+        case PeerSocket.Identified identified -> identified(identified.key());
+        case PeerSocket.Received received -> reader.received(received.bytes(), socket::askForMore);
+        case PeerSocket.Writable now -> writer.writable();
+        case PeerSocket.Paused paused -> timers.startSingleTimer(new RecordsPaid(), paused.pause());
+        case PeerSocket.Flooded flooded -> peers.tell(new Peers.Ban(origin.account()));
+        case PeerSocket.Closed closed -> {
+          return gone(closed.reason());
+        }
       }
     }
     return this;
   }
 
   private void identified(PublicKey key) {
-    if (handshake.isPresent() || closing) {
-      return; // TLS 1.3 reports the session again with every ticket
+    if (closing) {
+      return;
     }
     Optional<PublicKey> expected = origin.expected();
     if (expected.isPresent() && !expected.get().equals(key)) {
@@ -327,13 +336,13 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private void end(Duration after) {
     closing = true;
     reader.stop();
-    timers.startSingleTimer(new FromSocket(new PeerSocket.Closed("closed here")), after);
+    timers.startSingleTimer(new GoodbyeOver(), after);
   }
 
   /** The socket is closed; what the peer has sent counts on until it is handled. */
   private Behavior<Command> gone(String reason) {
     log.gone(reason);
-    writer.finish();
+    socket.close();
     writer.release();
     closing = true;
     reader.stop();

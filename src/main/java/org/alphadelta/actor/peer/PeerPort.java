@@ -1,129 +1,142 @@
 package org.alphadelta.actor.peer;
 
-import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.Sink;
-import akka.stream.javadsl.Source;
-import akka.stream.javadsl.Tcp;
-import akka.util.ByteString;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.Channel;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import org.alphadelta.actor.AcceptPause;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import org.alphadelta.wire.ListenAddress;
 
 /** TCP connections of peers: those that come to this node's port, and those that it dials. */
 public final class PeerPort {
   private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(5);
+  private static final int BACKLOG = 100;
 
-  private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+  /** A connection that came to the port. */
+  record Accepted(SocketChannel channel, InetSocketAddress from) {}
 
-  private final ActorSystem<?> system;
-  private final PeerSettings settings;
+  private final ServerSocketChannel port;
   private final ActorRef<Peers.Command> peers;
   private final AcceptPause pause;
-  private Optional<Tcp.ServerBinding> binding = Optional.empty();
-  private boolean opening;
-  private boolean complained;
+  private final Thread acceptor;
 
-  private PeerPort(ActorSystem<?> system, PeerSettings settings, ActorRef<Peers.Command> peers) {
-    this.system = system;
-    this.settings = settings;
+  /** Some wait for a handshake, and no actor closes those when the node ends. */
+  private final List<SocketChannel> accepted = new ArrayList<>();
+
+  private PeerPort(ServerSocketChannel port, ActorRef<Peers.Command> peers, AcceptPause pause) {
+    this.port = port;
     this.peers = peers;
-    this.pause =
-        new AcceptPause(
-            system, "the peer port", AcceptPause.Descriptors.ofProcess(), settings.ticks());
+    this.pause = pause;
+    this.acceptor = Thread.ofPlatform().daemon().name("adn-peer-port").unstarted(this::accept);
   }
 
   /**
-   * Binds the listening socket, whose connections go to {@code peers}. The stage fails when the
-   * port is in use.
+   * Listens until the actor system ends; connections go to {@code peers}.
+   *
+   * @throws IOException when the port is in use or the host is not local
    */
-  public static CompletionStage<Done> bind(
-      ActorSystem<?> system, PeerSettings settings, ActorRef<Peers.Command> peers) {
-    PeerPort port = new PeerPort(system, settings, peers);
-    return port.open()
-        .thenApply(
-            bound -> {
-              system
-                  .scheduler()
-                  .scheduleWithFixedDelay(
-                      LOOK_EVERY, LOOK_EVERY, port::look, system.executionContext());
-              return Done.getInstance();
-            });
-  }
-
-  private CompletionStage<Tcp.ServerBinding> open() {
-    return Tcp.get(system)
-        .bind(settings.listen().host(), settings.listen().port())
-        .to(
-            Sink.foreachAsync(
-                1,
-                connection -> {
-                  peers.tell(new Peers.Incoming(connection));
-                  return pause.next().thenAccept(open -> {});
-                }))
-        .run(system)
-        .whenComplete((bound, failure) -> opened(Optional.ofNullable(bound)));
-  }
-
-  private synchronized void opened(Optional<Tcp.ServerBinding> bound) {
-    binding = bound;
-    if (bound.isPresent()) {
-      opening = false;
+  public static void bind(
+      ActorSystem<?> system, PeerSettings settings, ActorRef<Peers.Command> peers)
+      throws IOException {
+    ServerSocketChannel channel = ServerSocketChannel.open();
+    try {
+      // Connections of the previous process may still linger.
+      channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+      channel.socket().bind(resolved(settings.listen()), BACKLOG);
+      AcceptPause pause = new AcceptPause(AcceptPause.Descriptors.ofProcess(), settings.ticks());
+      PeerPort port = new PeerPort(channel, peers, pause);
+      port.acceptor.start();
+      system.classicSystem().registerOnTermination(port::end);
+    } catch (RejectedExecutionException ended) {
+      close(channel);
+    } catch (IOException e) {
+      close(channel);
+      throw e;
     }
   }
 
-  /** Somebody else may have taken the port meanwhile; then it is tried again, and said once. */
-  private synchronized void openAgain() {
-    opening = true;
-    open()
-        .whenComplete(
-            (bound, failure) -> {
-              if (failure != null) {
-                retry(failure);
-              }
-            });
+  private static InetSocketAddress resolved(ListenAddress address) {
+    return new InetSocketAddress(address.host(), address.port());
   }
 
-  private synchronized void retry(Throwable failure) {
-    if (!complained) {
-      system.log().warn("the peer port cannot be opened again: {}", failure.toString());
-    }
-    complained = true;
-    opening = false;
-  }
-
-  /**
-   * Without file descriptors Akka tries to accept a waiting connection as fast as it can. The port
-   * is closed then, which takes none, and opened again when there are enough.
-   */
-  private synchronized void look() {
-    if (binding.isPresent() && pause.isOut()) {
-      binding.get().unbind();
-      binding = Optional.empty();
-    } else if (binding.isEmpty() && !opening && !pause.isNeeded()) {
-      openAgain();
+  private void accept() {
+    try {
+      while (port.isOpen()) {
+        pause.awaitDescriptors();
+        acceptNext();
+      }
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+    } finally {
+      accepted.forEach(PeerPort::close);
     }
   }
 
-  /** The connection is opened when the flow is run. */
-  static Flow<ByteString, ByteString, ?> dial(ActorSystem<?> system, ListenAddress address) {
-    return Tcp.get(system)
-        .outgoingConnection(
-            InetSocketAddress.createUnresolved(address.host(), address.port()),
-            Optional.empty(),
-            List.of(),
-            true,
-            Optional.of(DIAL_TIMEOUT),
-            Optional.empty());
+  private void acceptNext() throws InterruptedException {
+    try {
+      SocketChannel channel = port.accept();
+      accepted.removeIf(earlier -> !earlier.isOpen());
+      accepted.add(channel);
+      peers.tell(
+          new Peers.Incoming(
+              new Accepted(channel, (InetSocketAddress) channel.getRemoteAddress())));
+    } catch (IOException e) {
+      if (port.isOpen()) {
+        pause.refused(e);
+      }
+    }
   }
 
-  static void refuse(ActorSystem<?> system, Tcp.IncomingConnection connection) {
-    connection.flow().runWith(Source.empty(), Sink.cancelled(), system);
+  /** The port is free on return: a machine of several starts its next node on it. */
+  private void end() {
+    close(port);
+    acceptor.interrupt();
+    try {
+      acceptor.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Connects on a thread of its own, because looking up a name blocks. */
+  static CompletableFuture<SocketChannel> dial(ListenAddress address) {
+    CompletableFuture<SocketChannel> connected = new CompletableFuture<>();
+    Runnable dialing =
+        () -> {
+          try {
+            connected.complete(connect(resolved(address)));
+          } catch (IOException e) {
+            connected.completeExceptionally(e);
+          }
+        };
+    Thread.ofPlatform().daemon().name("adn-dial").start(dialing);
+    return connected;
+  }
+
+  private static SocketChannel connect(InetSocketAddress to) throws IOException {
+    SocketChannel channel = SocketChannel.open();
+    try {
+      channel.socket().connect(to, (int) DIAL_TIMEOUT.toMillis());
+      return channel;
+    } catch (IOException e) {
+      close(channel);
+      throw e;
+    }
+  }
+
+  static void close(Channel channel) {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      // The system has taken its descriptor back all the same.
+    }
   }
 }

@@ -46,7 +46,7 @@ final class PeerReader {
   private final MessageRouter router;
   private final ReadGate gate = new ReadGate();
   private final IdleDetector idle = new IdleDetector();
-  private Optional<ActorRef<PeerSocket.Acknowledged>> unread = Optional.empty();
+  private Optional<Runnable> unread = Optional.empty();
   private boolean stopped;
 
   /** An uninvited peer pays for bytes as they come, whatever becomes of them. */
@@ -67,10 +67,11 @@ final class PeerReader {
     this.router = new MessageRouter(budgets.memory(), other::holder, roomFound, gate);
   }
 
-  void received(ByteString bytes, ActorRef<PeerSocket.Acknowledged> ack) {
+  /** {@code more} runs when these bytes are taken, and the next may come. */
+  void received(ByteString bytes, Runnable more) {
     receiver.feed(bytes);
     unpaidBytes += other.isUninvited() ? bytes.length() : 0;
-    unread = Optional.of(ack);
+    unread = Optional.of(more);
     read();
   }
 
@@ -168,7 +169,7 @@ final class PeerReader {
             charge(0);
           }
           if (!receiver.waits()) {
-            unread.ifPresent(ack -> ack.tell(new PeerSocket.Acknowledged()));
+            unread.ifPresent(Runnable::run);
             unread = Optional.empty();
           }
           return;
@@ -216,7 +217,7 @@ final class PeerReader {
         : message.costNanos() + bytes * Cost.BYTE.toNanos();
   }
 
-  /** Charges the peer for work; returns how long it is not to be read. Any thread may call it. */
+  /** Charges the peer for work; returns how long it is not to be read. */
   Duration spend(long workNanos) {
     Holder holder = other.holder();
     return budgets.work().spend(holder.peerClass(), holder.account(), workNanos, clock.nanos());

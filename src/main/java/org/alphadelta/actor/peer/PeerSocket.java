@@ -1,175 +1,199 @@
 package org.alphadelta.actor.peer;
 
-import akka.NotUsed;
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
-import akka.japi.Pair;
-import akka.pattern.Patterns;
-import akka.stream.ActorAttributes;
-import akka.stream.Attributes;
-import akka.stream.KillSwitches;
-import akka.stream.SharedKillSwitch;
-import akka.stream.TLSClosing;
-import akka.stream.TLSProtocol;
-import akka.stream.javadsl.BidiFlow;
-import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.Keep;
-import akka.stream.javadsl.Source;
-import akka.stream.javadsl.TLS;
-import akka.stream.typed.javadsl.ActorSink;
-import akka.stream.typed.javadsl.ActorSource;
 import akka.util.ByteString;
-import java.io.UncheckedIOException;
+import java.io.IOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.LongFunction;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.wire.Side;
 
 /**
- * One TCP connection under TLS 1.3 as streams to and from a {@link Peer}: bytes in with
- * acknowledgement, bytes out one piece at a time.
+ * The socket of a {@link Peer}, under TLS 1.3: bytes in as they are asked for, bytes out one piece
+ * at a time. It never blocks, and only its actor calls it, which runs on a {@link SocketLoop}.
  */
 final class PeerSocket {
-  /**
-   * On the way in: by default each stage takes in sixteen pieces before anybody has asked for one.
-   * The way out keeps its buffers, because a handshake that cannot be written fails.
-   */
-  private static final Attributes UNBUFFERED = Attributes.inputBuffer(1, 1);
-
-  private PeerSocket() {}
-
-  /** A TCP connection that is open, or is opened when its flow is run. */
-  record Connection(
-      ConnectionOrigin origin, Flow<ByteString, ByteString, ?> tcp, String dispatcher) {
-    Supplier<SSLEngine> engine(NodeTls tls) {
-      return origin.side() == Side.DIALER ? tls::clientEngine : tls::serverEngine;
+  /** A TCP connection that is open, or will be. */
+  record Connection(ConnectionOrigin origin, CompletableFuture<SocketChannel> channel) {
+    SSLEngine engine(NodeTls tls) {
+      return origin.side() == Side.DIALER ? tls.clientEngine() : tls.serverEngine();
     }
   }
 
-  /** What the streams tell the peer actor. */
+  /** What {@link #advance} has led to. */
   sealed interface Event {}
 
-  record Opened(ActorRef<Acknowledged> ack) implements Event {}
-
-  record Received(ActorRef<Acknowledged> ack, ByteString bytes) implements Event {}
-
-  /** The key that the other side has proven in TLS. */
+  /** The key that the other side has proven in TLS; the first event. */
   record Identified(PublicKey key) implements Event {}
+
+  /** No more bytes come before {@link #askForMore}. */
+  record Received(ByteString bytes) implements Event {}
 
   /** The last piece is written; send the next. */
   record Writable() implements Event {}
 
+  /** The other side has to pay for its records: call {@link #pauseOver} after that time. */
+  record Paused(Duration pause) implements Event {}
+
+  /** The other side has made TLS work for nothing; {@link Closed} follows. */
+  record Flooded() implements Event {}
+
   record Closed(String reason) implements Event {}
 
-  /** The actor has consumed the bytes. */
-  record Acknowledged() {}
+  private record Open(TlsChannel tls, SelectionKey key) {}
 
-  /** Bytes to write, or the end. */
-  sealed interface Piece {}
+  private final CompletableFuture<SocketChannel> channel;
+  private final SSLEngine engine;
+  private final TlsRecords records;
+  private final Runnable due;
+  private final AtomicBoolean told = new AtomicBoolean();
+  private Optional<Open> open = Optional.empty();
 
-  record Write(ByteString bytes) implements Piece {}
+  /** Decrypted ahead, so that the end of a connection shows while nobody asks for more. */
+  private ByteString ahead = ByteString.emptyByteString();
 
-  record Finish() implements Piece {}
+  private boolean asked = true;
+  private boolean readable;
+  private boolean writing;
+  private boolean identified;
+  private boolean closed;
 
-  /** The writer, and the switch that cuts the connection. */
-  record Handle(ActorRef<Piece> writer, SharedKillSwitch cut) {}
-
-  /** {@code charge}: takes nanoseconds of work that came in, and says how long to read nothing. */
-  static <M> Handle run(
-      ActorSystem<?> system,
-      Connection socket,
-      Supplier<SSLEngine> engine,
-      LongFunction<Duration> charge,
-      ActorRef<M> peer,
-      Function<Event, M> message) {
-    SharedKillSwitch cut = KillSwitches.shared("peer");
-    Source<ByteString, ActorRef<Piece>> out =
-        ActorSource.<Piece, M>actorRefWithBackpressure(
-                peer,
-                message.apply(new Writable()),
-                piece ->
-                    piece instanceof Finish
-                        ? Optional.of(akka.stream.CompletionStrategy.draining())
-                        : Optional.empty(),
-                piece -> Optional.empty())
-            .map(
-                piece ->
-                    piece instanceof Write write ? write.bytes() : ByteString.emptyByteString());
-    Pair<ActorRef<Piece>, NotUsed> running =
-        out.via(
-                tls(engine, key -> peer.tell(message.apply(new Identified(key))))
-                    .join(socket.tcp().via(cut.flow()).via(paid(system, charge))))
-            .toMat(
-                ActorSink.<ByteString, M, Acknowledged>actorRefWithBackpressure(
-                        peer,
-                        (ack, bytes) -> message.apply(new Received(ack, bytes)),
-                        ack -> message.apply(new Opened(ack)),
-                        new Acknowledged(),
-                        message.apply(new Closed("the other side hung up")),
-                        cause -> message.apply(new Closed(cause.toString())))
-                    .addAttributes(UNBUFFERED),
-                Keep.both())
-            .withAttributes(ActorAttributes.dispatcher(socket.dispatcher()))
-            .run(system);
-    return new Handle(running.first(), cut);
+  /** {@code due} runs on any thread; {@link #advance} is to be called then. */
+  PeerSocket(Connection connection, NodeTls tls, TlsRecords records, Runnable due) {
+    this.channel = connection.channel();
+    this.engine = connection.engine(tls);
+    this.records = records;
+    this.due = due;
+    channel.whenComplete((connected, failure) -> wake());
   }
 
-  /**
-   * What comes in, as fast as its sender has paid for its records. It waits first and is charged
-   * then: otherwise whoever hangs up and comes again would pile up debts for all strangers.
-   */
-  static Flow<ByteString, ByteString, NotUsed> paid(
-      ActorSystem<?> system, LongFunction<Duration> charge) {
-    TlsRecords records = new TlsRecords();
-    return Flow.of(ByteString.class)
-        .mapConcat(records::split)
-        .mapAsync(
-            1,
-            piece -> {
-              Duration pause = piece.workNanos() > 0 ? charge.apply(0) : Duration.ZERO;
-              CompletionStage<TlsRecords.Piece> due = CompletableFuture.completedFuture(piece);
-              return pause.isZero() ? due : Patterns.after(pause, system, () -> due);
-            })
-        .map(
-            piece -> {
-              if (piece.workNanos() > 0) {
-                Duration unused = charge.apply(piece.workNanos());
-              }
-              return piece.bytes();
-            });
+  /** Asks for a call of {@link #advance}, behind the messages that wait for the actor. */
+  void wake() {
+    if (told.compareAndSet(false, true)) {
+      due.run();
+    }
   }
 
-  private static BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> tls(
-      Supplier<SSLEngine> engine, Consumer<PublicKey> identified) {
-    BidiFlow<TLSProtocol.SslTlsOutbound, ByteString, ByteString, TLSProtocol.SslTlsInbound, NotUsed>
-        tls =
-            TLS.create(
-                    engine::get,
-                    session -> {
-                      try {
-                        identified.accept(NodeTls.peerKey(session));
-                      } catch (SSLPeerUnverifiedException e) {
-                        throw new UncheckedIOException("a peer without an Ed25519 key", e);
-                      }
-                    },
-                    TLSClosing.eagerClose())
-                .addAttributes(UNBUFFERED);
-    Flow<ByteString, TLSProtocol.SslTlsOutbound, NotUsed> wrap =
-        Flow.of(ByteString.class).map(TLSProtocol.SendBytes::new);
-    Flow<TLSProtocol.SslTlsInbound, ByteString, NotUsed> unwrap =
-        Flow.of(TLSProtocol.SslTlsInbound.class)
-            .filter(TLSProtocol.SessionBytes.class::isInstance)
-            .map(in -> ((TLSProtocol.SessionBytes) in).bytes())
-            .addAttributes(UNBUFFERED);
-    return BidiFlow.fromFlows(wrap, unwrap).atop(tls);
+  /** Whether it takes a piece now. */
+  boolean isWritable() {
+    return identified && !writing && !closed;
+  }
+
+  /** Takes a piece for the next {@link #advance}. */
+  void write(ByteString piece) {
+    open.orElseThrow().tls().write(piece);
+    writing = true;
+  }
+
+  void askForMore() {
+    asked = true;
+    if (ahead.nonEmpty()) {
+      wake();
+    }
+  }
+
+  void pauseOver() {
+    records.pauseOver();
+    wake();
+  }
+
+  /** Writes one piece and reads one buffer, as far as the socket allows. */
+  List<Event> advance() {
+    told.set(false);
+    List<Event> events = new ArrayList<>();
+    if (closed || !channel.isDone()) {
+      return events;
+    }
+    try {
+      if (open.isEmpty()) {
+        open = Optional.of(opened(channel.join()));
+      }
+      advance(open.get(), events);
+    } catch (TlsChannel.Flooded e) {
+      events.add(new Flooded());
+      events.add(new Closed(e.toString()));
+    } catch (IOException e) {
+      events.add(new Closed(e.toString()));
+    } catch (CompletionException e) {
+      events.add(new Closed(String.valueOf(e.getCause())));
+    }
+    return events;
+  }
+
+  private Open opened(SocketChannel connected) throws IOException {
+    connected.configureBlocking(false);
+    connected.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    Runnable ready =
+        () -> {
+          readable = true;
+          wake();
+        };
+    return new Open(new TlsChannel(connected, engine), SocketLoop.watch(connected, ready));
+  }
+
+  private void advance(Open socket, List<Event> events) throws IOException {
+    TlsChannel tls = socket.tls();
+    tls.flush();
+    if (readable && tls.canFill()) {
+      tls.fill();
+    }
+    readable = false;
+    boolean drained = decrypt(tls, events);
+    if (!identified && tls.peerKey().isPresent()) {
+      identified = true;
+      events.add(new Identified(tls.peerKey().get()));
+    }
+    if (writing && tls.isFlushed()) {
+      writing = false;
+      events.add(new Writable());
+    }
+    if (asked && ahead.nonEmpty()) {
+      events.add(new Received(ahead));
+      ahead = ByteString.emptyByteString();
+      asked = false;
+      if (!drained) {
+        wake();
+      }
+    }
+    if (drained && ahead.isEmpty() && tls.hasHungUp()) {
+      events.add(new Closed("the other side hung up"));
+    }
+    int read = tls.canFill() ? SelectionKey.OP_READ : 0;
+    socket.key().interestOps(read | (tls.awaitsSocket() ? SelectionKey.OP_WRITE : 0));
+  }
+
+  /** Decrypts what is here and paid for, unless content waits; whether no whole record is left. */
+  private boolean decrypt(TlsChannel tls, List<Event> events) throws IOException {
+    if (ahead.nonEmpty() || records.isPaused()) {
+      return false;
+    }
+    for (var next = tls.next(); next.isPresent(); next = tls.next()) {
+      ahead = ahead.concat(next.get().content());
+      tls.flush();
+      Duration pause = records.add(next.get().wireBytes());
+      if (!pause.isZero()) {
+        events.add(new Paused(pause));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Closes the connection, also one that is still being dialed; what is unwritten is lost. */
+  void close() {
+    if (!closed) {
+      closed = true;
+      open.ifPresent(socket -> socket.tls().sayClosed());
+      channel.thenAccept(PeerPort::close);
+    }
   }
 }

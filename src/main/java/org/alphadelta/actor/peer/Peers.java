@@ -7,16 +7,15 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.Tcp;
-import akka.util.ByteString;
 import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
@@ -101,7 +100,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   /** A peer of another chain refused us, with certificates that explain why. */
   record RefusedWith(List<UpgradeCertificate> certificates) implements Command {}
 
-  record Incoming(Tcp.IncomingConnection connection) implements Command {}
+  record Ban(CostAccount address) implements Command {}
+
+  record Incoming(PeerPort.Accepted connection) implements Command {}
 
   private record DialDue() implements Command {}
 
@@ -112,7 +113,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   /** TLS and frames of hosts that nobody named never keep a vote waiting for a thread. */
   private static final String STRANGERS_DISPATCHER = "adn-strangers-dispatcher";
 
-  private static final String MEMBERS_DISPATCHER = "akka.actor.default-dispatcher";
+  private static final String MEMBERS_DISPATCHER = "adn-members-dispatcher";
 
   private final PeerSettings settings;
   private final NodeEnvironment environment;
@@ -120,8 +121,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final ServedPairs served;
   private final Map<ActorRef<Peer.Command>, ConnectionSlots.Slot> connections =
       new LinkedHashMap<>();
-  private final Handshakes<Tcp.IncomingConnection, ActorRef<Peer.Command>> handshakes;
+  private final Handshakes<PeerPort.Accepted, ActorRef<Peer.Command>> handshakes;
   private final Dialing dialing = new Dialing();
+  private final Bans bans = new Bans();
   private final AddressBook book;
   private final KnownHosts hosts;
   private final AddressGossip gossip;
@@ -161,6 +163,14 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.handshakes = new Handshakes<>(now());
     this.stale = new StaleNodes(settings.nodeKey());
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesCame::new);
+    for (String loop : List.of(MEMBERS_DISPATCHER, STRANGERS_DISPATCHER)) {
+      // A loop takes file descriptors when it starts, and later there may be none.
+      context
+          .getSystem()
+          .dispatchers()
+          .lookup(DispatcherSelector.fromConfig(loop))
+          .execute(() -> {});
+    }
     timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
     timers.startTimerWithFixedDelay(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
   }
@@ -196,6 +206,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case AddressesChecked(AddressGossip.Checked checked) ->
           gossip.checked(checked, connections(), now());
       case RefusedWith refused -> refusals.accept(refused.certificates());
+      case Ban(CostAccount address) -> bans.add(address, now());
       case Incoming incoming -> accept(incoming.connection());
       case HandshakeDue due -> beginHandshakes();
       case DialDue due -> {
@@ -246,14 +257,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     connection.peer().tell(new Peer.Route(all));
   }
 
-  private void accept(Tcp.IncomingConnection connection) {
-    AddressRange range = AddressRange.of(connection.remoteAddress().getAddress());
+  private void accept(PeerPort.Accepted connection) {
+    AddressRange range = AddressRange.of(connection.from().getAddress());
     if (hosts.isKnown(range) && handshakes.admitsKnown(range, now())) {
       begin(connection, true);
     } else {
-      handshakes
-          .offer(range, connection)
-          .ifPresent(late -> PeerPort.refuse(getContext().getSystem(), late));
+      handshakes.offer(range, connection).ifPresent(late -> PeerPort.close(late.channel()));
     }
   }
 
@@ -273,33 +282,41 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     }
   }
 
-  private void begin(Tcp.IncomingConnection connection, boolean known) {
-    InetSocketAddress from = connection.remoteAddress();
+  private void begin(PeerPort.Accepted connection, boolean known) {
+    InetSocketAddress from = connection.from();
     AddressRange range = AddressRange.of(from.getAddress());
+    ConnectionOrigin origin =
+        new ConnectionOrigin.Listened(ListenAddress.of(from).toString(), range);
+    if (bans.has(origin.account(), now())) {
+      PeerPort.close(connection.channel());
+      return;
+    }
     ActorRef<Peer.Command> peer =
         spawn(
-            new ConnectionOrigin.Listened(ListenAddress.of(from).toString(), range),
-            connection.flow(),
+            origin,
+            CompletableFuture.completedFuture(connection.channel()),
             hosts.isKnown(range) ? MEMBERS_DISPATCHER : STRANGERS_DISPATCHER,
             Optional.empty());
     handshakes.begun(peer, known, now());
   }
 
   private void dial(Dialing.Attempt attempt) {
+    ConnectionOrigin origin =
+        new ConnectionOrigin.Dialed(
+            attempt,
+            Optional.ofNullable(settings.peers().get(attempt.address())).flatMap(key -> key));
+    if (bans.has(origin.account(), now())) {
+      dialing.failed(attempt, now());
+      return;
+    }
     ActorRef<Peer.Command> peer =
-        spawn(
-            new ConnectionOrigin.Dialed(
-                attempt,
-                Optional.ofNullable(settings.peers().get(attempt.address())).flatMap(key -> key)),
-            PeerPort.dial(getContext().getSystem(), attempt.address()),
-            MEMBERS_DISPATCHER,
-            Optional.of(attempt));
+        spawn(origin, PeerPort.dial(attempt.address()), MEMBERS_DISPATCHER, Optional.of(attempt));
     dialing.started(attempt, peer);
   }
 
   private ActorRef<Peer.Command> spawn(
       ConnectionOrigin origin,
-      Flow<ByteString, ByteString, ?> tcp,
+      CompletableFuture<SocketChannel> channel,
       String dispatcher,
       Optional<Dialing.Attempt> attempt) {
     ActorRef<Peer.Command> peer =
@@ -310,7 +327,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
                         new HandshakeFactory(settings, environment, served.admission()),
                         budgets,
                         getContext().getSelf()),
-                    new PeerSocket.Connection(origin, tcp, dispatcher)),
+                    new PeerSocket.Connection(origin, channel)),
                 DispatcherSelector.fromConfig(dispatcher));
     alive++;
     getContext().watchWith(peer, new Ended(peer, attempt));

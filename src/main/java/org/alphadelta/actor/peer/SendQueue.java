@@ -29,6 +29,8 @@ final class SendQueue {
   /** The rest of a frame that was written in part; nothing may come between. */
   private Optional<Entry> started = Optional.empty();
 
+  private int size;
+
   /** Queues a frame; false when there is no room, because the peer does not read. */
   boolean put(SharedFrame frame, Runnable then) {
     Lane lane = frame.message().frameKind().lane();
@@ -37,13 +39,19 @@ final class SendQueue {
       return false;
     }
     held.put(lane, bytes);
+    size++;
     lanes.computeIfAbsent(lane, l -> new ArrayDeque<>()).add(new Entry(frame.bytes(), then));
     return true;
   }
 
   /** How many frames wait. */
   int size() {
-    return lanes.values().stream().mapToInt(Deque::size).sum();
+    return size;
+  }
+
+  /** Whether nothing waits, nor the rest of a frame. */
+  boolean isEmpty() {
+    return started.isEmpty() && size() == 0;
   }
 
   /** The next piece, most urgent first; empty when nothing waits. */
@@ -72,9 +80,10 @@ final class SendQueue {
       return rest;
     }
     for (Lane lane : Lane.values()) {
-      Deque<Entry> frames = lanes.getOrDefault(lane, new ArrayDeque<>());
-      if (!frames.isEmpty()) {
+      Deque<Entry> frames = lanes.get(lane);
+      if (frames != null && !frames.isEmpty()) {
         Entry next = frames.remove();
+        size--;
         held.merge(lane, -next.frame().length(), Integer::sum);
         return Optional.of(next);
       }

@@ -1,14 +1,14 @@
 package org.alphadelta.actor.peer;
 
-import akka.util.ByteString;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.util.function.LongFunction;
 import org.alphadelta.wire.Cost;
 
 /**
- * Counts the records of TLS that come in over one connection, from their headers alone (RFC 8446,
- * 5.1). Each is work, also one that carries nothing for this node, such as an update of keys, and
- * that no frame pays for. One thread at a time.
+ * Charges for the records of TLS that come in over one connection (RFC 8446, 5.1). Each is work,
+ * also one that carries nothing for this node, such as an update of keys, and that no frame pays
+ * for. A sender in debt waits first and is charged then: otherwise whoever hangs up and comes again
+ * would pile up debts for all strangers. One thread at a time.
  */
 final class TlsRecords {
   /**
@@ -17,55 +17,44 @@ final class TlsRecords {
    */
   static final int PAID_TOGETHER = 64;
 
-  private static final int HEADER_BYTES = 5;
+  static final int HEADER_BYTES = 5;
 
-  /** Bytes as they came, and the work to pay for before they are passed on, mostly none. */
-  record Piece(ByteString bytes, long workNanos) {}
-
-  /** Bytes of the present header, and those left of the present record. */
-  private int headerRead;
-
-  private int length;
-  private int left;
-
-  /** Records that are not paid for yet, and their work. */
+  private final LongFunction<Duration> charge;
   private int unpaid;
-
   private long unpaidNanos;
+  private boolean paused;
 
-  /** All of these bytes, cut where records are to be paid for. */
-  List<Piece> split(ByteString bytes) {
-    List<Piece> pieces = new ArrayList<>();
-    int from = 0;
-    for (int at = 0; at < bytes.size(); at++) {
-      if (left > 0) {
-        int skipped = Math.min(left, bytes.size() - at);
-        left -= skipped;
-        at += skipped - 1;
-      } else if (isHeaderRead(bytes.apply(at))) {
-        unpaidNanos += Cost.recordNanos(length);
-        if (++unpaid == PAID_TOGETHER) {
-          pieces.add(new Piece(bytes.slice(from, at + 1), unpaidNanos));
-          from = at + 1;
-          unpaid = 0;
-          unpaidNanos = 0;
-        }
-      }
-    }
-    if (from < bytes.size()) {
-      pieces.add(new Piece(bytes.slice(from, bytes.size()), 0));
-    }
-    return pieces;
+  /** {@code charge} takes nanoseconds of work, and says how long to read nothing. */
+  TlsRecords(LongFunction<Duration> charge) {
+    this.charge = charge;
   }
 
-  /** Takes the next byte of a header, whose last two are the record's length. */
-  private boolean isHeaderRead(byte next) {
-    length = (length << Byte.SIZE | next & 0xff) & 0xffff;
-    if (++headerRead < HEADER_BYTES) {
-      return false;
+  /** Counts a record of so many bytes, with its header; returns how long to take no other. */
+  Duration add(int bytes) {
+    unpaidNanos += Cost.recordNanos(bytes - HEADER_BYTES);
+    if (++unpaid < PAID_TOGETHER) {
+      return Duration.ZERO;
     }
-    headerRead = 0;
-    left = length;
-    return true;
+    Duration pause = charge.apply(0);
+    paused = !pause.isZero();
+    if (!paused) {
+      pay();
+    }
+    return pause;
+  }
+
+  boolean isPaused() {
+    return paused;
+  }
+
+  void pauseOver() {
+    paused = false;
+    pay();
+  }
+
+  private void pay() {
+    Duration unused = charge.apply(unpaidNanos);
+    unpaid = 0;
+    unpaidNanos = 0;
   }
 }

@@ -132,6 +132,16 @@ final class Dialer implements AutoCloseable {
     }
   }
 
+  /** New keys for both directions (RFC 8446, 4.6.3). */
+  void updateKeys() throws IOException {
+    socket.startHandshake();
+  }
+
+  /** Sends nothing more, without a word of TLS. */
+  void endOutput() throws IOException {
+    plain.shutdownOutput();
+  }
+
   /** Below TLS. */
   void writePlain(byte... bytes) throws IOException {
     plain.getOutputStream().write(bytes);

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Committee;
 import org.alphadelta.core.MonotonicClock;
@@ -79,12 +78,8 @@ final class ListeningNode implements AutoCloseable {
         kit.spawn(Peers.create(settings, Pairs.machine(home, Pairs.pins(PAIR), Optional.empty())));
     serve(chain.getRef());
     try {
-      PeerPort.bind(kit.system(), settings, peers)
-          .toCompletableFuture()
-          .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-    } catch (InterruptedException
-        | java.util.concurrent.ExecutionException
-        | java.util.concurrent.TimeoutException e) {
+      PeerPort.bind(kit.system(), settings, peers);
+    } catch (IOException e) {
       throw new IllegalStateException("port " + port, e);
     }
   }

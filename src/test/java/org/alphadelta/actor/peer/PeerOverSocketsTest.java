@@ -375,7 +375,7 @@ class PeerOverSocketsTest {
     node.next(PeerConnection.Received.class);
 
     assertThat(node.readers.get(PeerClass.STRANGER)).contains("adn-strangers-dispatcher");
-    assertThat(node.readers.get(PeerClass.MEMBER)).contains("default-dispatcher");
+    assertThat(node.readers.get(PeerClass.MEMBER)).contains("adn-members-dispatcher");
   }
 
   @Test

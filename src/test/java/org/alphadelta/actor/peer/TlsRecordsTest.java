@@ -2,9 +2,9 @@ package org.alphadelta.actor.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.util.ByteString;
-import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -17,64 +17,52 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TlsRecordsTest {
-  private static final int MOST_CONTENT = 1 << 14;
+  private static final int SHORT = TlsRecords.HEADER_BYTES + 17;
 
-  /** Type, version, length, and so many bytes. */
-  private static byte[] record(int length) {
-    byte[] record = new byte[5 + length];
-    record[0] = 23;
-    record[1] = 3;
-    record[2] = 3;
-    record[3] = (byte) (length >> 8);
-    record[4] = (byte) length;
-    return record;
-  }
+  private final List<Long> charged = new ArrayList<>();
+  private Duration debt = Duration.ZERO;
+  private final TlsRecords records =
+      new TlsRecords(
+          work -> {
+            charged.add(work);
+            return debt;
+          });
 
-  private static long work(List<TlsRecords.Piece> pieces) {
-    return pieces.stream().mapToLong(TlsRecords.Piece::workNanos).sum();
+  private long work() {
+    return charged.stream().mapToLong(Long::longValue).sum();
   }
 
   @Test
-  void everyRecordIsChargedOnceHoweverItsBytesArrive() {
+  void everyRecordIsChargedOnce() {
     Random random = new Random(1);
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
     long expected = 0;
     for (int i = 0; i < 100 * TlsRecords.PAID_TOGETHER; i++) {
-      int length = random.nextInt(i % 10 == 0 ? MOST_CONTENT : 30);
-      all.writeBytes(record(length));
+      int length = random.nextInt(i % 10 == 0 ? 1 << 14 : 30);
+      assertThat(records.add(TlsRecords.HEADER_BYTES + length)).isZero();
       expected += Cost.recordNanos(length);
     }
-    ByteString left = ByteString.fromArray(all.toByteArray());
-    ByteString passed = ByteString.emptyByteString();
-    TlsRecords records = new TlsRecords();
-    long work = 0;
-    while (left.nonEmpty()) {
-      int size = Math.min(left.size(), 1 + random.nextInt(random.nextBoolean() ? 8 : 100_000));
-      List<TlsRecords.Piece> pieces = records.split(left.slice(0, size));
-      for (TlsRecords.Piece piece : pieces) {
-        passed = passed.concat(piece.bytes());
-      }
-      work += work(pieces);
-      left = left.drop(size);
-    }
-    assertThat(work).isEqualTo(expected);
-    assertThat(passed.toArray()).isEqualTo(all.toByteArray());
+
+    assertThat(work()).isEqualTo(expected);
   }
 
   @Test
-  void whoSendsFewRecordsIsNotHeldUpAndWhoSendsManyPaysForAFewAtATime() {
-    TlsRecords records = new TlsRecords();
+  void whoSendsFewRecordsIsNotHeldUp() {
+    debt = Duration.ofHours(1);
     for (int i = 1; i < TlsRecords.PAID_TOGETHER; i++) {
-      assertThat(work(records.split(ByteString.fromArray(record(17))))).isZero();
+      assertThat(records.add(SHORT)).isZero();
     }
-    ByteArrayOutputStream many = new ByteArrayOutputStream();
-    for (int i = 0; i < 10 * TlsRecords.PAID_TOGETHER; i++) {
-      many.writeBytes(record(17));
-    }
-    List<TlsRecords.Piece> pieces = records.split(ByteString.fromArray(many.toByteArray()));
-    assertThat(pieces.stream().filter(piece -> piece.workNanos() > 0))
-        .hasSize(10)
-        .allMatch(piece -> piece.workNanos() == TlsRecords.PAID_TOGETHER * Cost.recordNanos(17));
+  }
+
+  @Test
+  void aSenderInDebtWaitsFirstAndIsChargedThen() {
+    whoSendsFewRecordsIsNotHeldUp();
+
+    assertThat(records.add(SHORT)).isEqualTo(debt);
+    assertThat(records.isPaused()).isTrue();
+    assertThat(work()).isZero();
+
+    records.pauseOver();
+    assertThat(work()).isEqualTo(TlsRecords.PAID_TOGETHER * Cost.recordNanos(17));
   }
 
   @Tag("slow")

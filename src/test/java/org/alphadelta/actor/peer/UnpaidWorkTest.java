@@ -2,14 +2,11 @@ package org.alphadelta.actor.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.stream.javadsl.Source;
-import akka.util.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.alphadelta.consensus.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
@@ -113,22 +110,5 @@ class UnpaidWorkTest {
     }
 
     isReadAfter(start, bytes * Cost.BYTE.toNanos());
-  }
-
-  @Test
-  void recordsThatAreNotReadYetAddNoDebt() {
-    CompletableFuture<Long> charged = new CompletableFuture<>();
-
-    Source.single(ByteString.fromArray(new byte[1_000]))
-        .via(
-            PeerSocket.paid(
-                node.kit.system(),
-                work -> {
-                  charged.complete(work);
-                  return Duration.ofHours(1);
-                }))
-        .run(node.kit.system());
-
-    assertThat(charged).succeedsWithin(ListeningNode.PATIENCE).isEqualTo(0L);
   }
 }

@@ -1,4 +1,4 @@
-package org.alphadelta.actor;
+package org.alphadelta.actor.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -19,8 +19,6 @@ class AcceptPauseTest {
   private final AtomicLong nanos = new AtomicLong();
   private final AcceptPause pause =
       new AcceptPause(
-          kit.system(),
-          "the test port",
           new AcceptPause.Descriptors() {
             @Override
             public long open() {
@@ -39,9 +37,23 @@ class AcceptPauseTest {
     kit.shutdownTestKit();
   }
 
+  private CompletableFuture<?> next() {
+    CompletableFuture<Boolean> open = new CompletableFuture<>();
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            pause.awaitDescriptors();
+            open.complete(true);
+          } catch (InterruptedException e) {
+            open.completeExceptionally(e);
+          }
+        });
+    return open;
+  }
+
   @Test
   void acceptsOnlyWhileDescriptorsAreLeftAndSaysSoOnceAMinute() {
-    assertThat(pause.next().toCompletableFuture()).isCompleted();
+    assertThat(next()).succeedsWithin(Duration.ofSeconds(30));
     open.set(900);
     CompletableFuture<?> next =
         LoggingTestKit.warn("900 of 1000 file descriptors")
@@ -49,7 +61,7 @@ class AcceptPauseTest {
             .expect(
                 kit.system(),
                 () -> {
-                  CompletableFuture<?> waiting = pause.next().toCompletableFuture();
+                  CompletableFuture<?> waiting = next();
                   await().pollDelay(Duration.ofMillis(700)).until(() -> !waiting.isDone());
                   return waiting;
                 });
