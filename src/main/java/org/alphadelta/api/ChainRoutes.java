@@ -3,6 +3,7 @@ package org.alphadelta.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.chain.LedgerView;
@@ -196,7 +197,9 @@ final class ChainRoutes {
   private CompletionStage<Answer> broadcast(Call call) {
     SignedTransaction transaction = posted(call);
     client.requireNetwork(call);
-    return client.node().broadcast(transaction).thenApply(ChainRoutes::verdict);
+    // The client's own thread waits anyway; a stage would wake two more, and a timer.
+    CommandResult result = client.node().broadcast(transaction).toCompletableFuture().join();
+    return CompletableFuture.completedFuture(verdict(result));
   }
 
   private static SignedTransaction posted(Call call) {

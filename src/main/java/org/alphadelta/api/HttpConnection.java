@@ -10,9 +10,6 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.alphadelta.api.ConnectionPlaces.Activity;
 import org.alphadelta.api.ConnectionPlaces.Place;
@@ -24,13 +21,8 @@ import org.alphadelta.core.MonotonicClock;
  * the client does can move; a client that misses one loses the connection.
  */
 final class HttpConnection implements Runnable {
-  private static final ScheduledThreadPoolExecutor TIMER =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("http-deadlines").factory());
-
-  static {
-    TIMER.setRemoveOnCancelPolicy(true);
-  }
+  /** A body up to this size leaves in one piece with its head. */
+  private static final int JOINED_BYTES = 16 * 1024;
 
   private static final int MAX_HEAD_BYTES = 16 * 1024;
   private static final int MAX_HEAD_LINES = 49;
@@ -64,6 +56,7 @@ final class HttpConnection implements Runnable {
   private final HttpGateway gateway;
   private final Deadlines deadlines;
   private final MonotonicClock clock;
+  private final WriteDeadline writing;
   private volatile Place place;
 
   HttpConnection(
@@ -73,6 +66,7 @@ final class HttpConnection implements Runnable {
     this.deadlines = deadlines;
     this.clock = clock;
     this.place = place;
+    this.writing = new WriteDeadline(deadlines.take(), clock, this::abort);
   }
 
   Place place() {
@@ -102,6 +96,7 @@ final class HttpConnection implements Runnable {
     } catch (IOException e) {
       // The client has gone or was too slow; there is nobody to tell.
     } finally {
+      writing.close();
       close();
     }
   }
@@ -258,15 +253,17 @@ final class HttpConnection implements Runnable {
   private void write(byte[] head, Bytes body) throws IOException {
     now(Activity.CLIENTS_TURN);
     long limit = deadlines.take().toMillis() + 1_000L * body.length() / deadlines.bytesPerSecond();
-    ScheduledFuture<?> end = TIMER.schedule(this::abort, limit, TimeUnit.MILLISECONDS);
+    writing.begin(Duration.ofMillis(limit));
     try {
       OutputStream output = socket.getOutputStream();
-      output.write(head);
-      if (!body.isEmpty()) {
+      if (body.length() <= JOINED_BYTES) {
+        output.write(Bytes.join(List.of(Bytes.of(head), body)).toArray());
+      } else {
+        output.write(head);
         output.write(body.toArray());
       }
     } finally {
-      end.cancel(false);
+      writing.end();
     }
   }
 
