@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
@@ -66,6 +67,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private ChainHead head;
   private long announcedMillis;
 
+  /** Whether members have not heard of the newest block. */
+  private boolean unannounced;
+
   /** Whether the ledger has a block of ours. */
   private boolean taking;
 
@@ -117,6 +121,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       case Due due -> {
         if (clock.millis() - announcedMillis >= REPEAT_MILLIS) {
           announce();
+        } else if (unannounced) {
+          announce(sync.peers().stream().filter(BlockFetcher::isMember).toList());
         }
         give();
         ask();
@@ -141,8 +147,31 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private void announce() {
+    announce(sync.peers());
+  }
+
+  private void announce(Collection<PeerConnection> to) {
     announcedMillis = clock.millis();
-    PeerConnection.broadcast(sync.peers(), status());
+    unannounced = false;
+    PeerConnection.broadcast(to, status());
+  }
+
+  /**
+   * Members decide blocks themselves, and one that has missed a block asks for it at its next look.
+   * So of blocks that come faster they hear once a look, which saves a third of their frames.
+   */
+  private void announceNew() {
+    if (clock.millis() - announcedMillis >= LOOK_EVERY.toMillis()) {
+      announce();
+    } else {
+      unannounced = true;
+      PeerConnection.broadcast(
+          sync.peers().stream().filter(peer -> !isMember(peer)).toList(), status());
+    }
+  }
+
+  private static boolean isMember(PeerConnection peer) {
+    return peer.peerClass() == PeerClass.MEMBER;
   }
 
   private PeerMessage status() {
@@ -209,7 +238,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       head = newer;
       heights.stored(head.chain(), head.committee(), head.height());
       sync.advanced(head, clock.millis());
-      announce();
+      announceNew();
     }
   }
 

@@ -138,6 +138,22 @@ class BlockFetcherTest {
   }
 
   @Test
+  void aFollowerHearsOfABlockAtOnceAndAMemberAtTheNextLook() {
+    Caller follower = peer("follower", 0);
+    Caller member = peer("member", PeerClass.MEMBER, 0);
+    follower.hears(ChainStatus.class);
+    member.hears(ChainStatus.class);
+
+    fetcher.tell(new BlockFetcher.Advanced(chains.alphaHeads.get(1)));
+    fetcher.tell(new BlockFetcher.Advanced(chains.alphaHeads.get(2)));
+
+    assertThat(follower.hears(ChainStatus.class).height()).isEqualTo(1);
+    assertThat(follower.hears(ChainStatus.class).height()).isEqualTo(2);
+    life.time.timePasses(Duration.ofMillis(200));
+    assertThat(member.hears(ChainStatus.class).height()).isEqualTo(2);
+  }
+
+  @Test
   void blocksThatNobodyAskedForAreNotRead() {
     Caller peer = peer("peer", 0);
     peer.says(new BlocksResponse(ChainKind.ALPHA, List.of(Bytes.utf8("no block"))));
