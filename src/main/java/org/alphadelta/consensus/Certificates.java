@@ -27,19 +27,12 @@ public final class Certificates {
       ChainId chain,
       Committee committee,
       SignatureVerifier verifier) {
-    List<VoteSignature> all = certificate.signatures();
-    BiPredicate<VoteSignature, SignatureVerifier> rule =
-        (one, by) ->
-            by.verify(
-                one.validator(),
-                certificate.vote(one.validator()).signingBytes(chain),
-                one.signature());
-    return checkSigners(all, committee)
-        .or(
-            () -> {
-              verifier.expect(all, rule);
-              return checkSignatures(all, one -> rule.test(one, verifier));
-            });
+    List<SignedVote> votes =
+        certificate.signatures().stream()
+            .map(one -> new SignedVote(certificate.vote(one.validator()), one.signature()))
+            .toList();
+    return checkSigners(certificate.signatures(), committee)
+        .or(() -> checkSignatures(votes, chain, verifier));
   }
 
   /** Empty when the certificate proves that a quorum of its committee prevoted its value. */
@@ -48,20 +41,23 @@ public final class Certificates {
       ChainId chain,
       Committee committee,
       SignatureVerifier verifier) {
-    return verify(
-        certificate,
-        committee,
-        signed ->
-            verifier.verify(
-                signed.vote().validator(), signed.vote().signingBytes(chain), signed.signature()));
+    return verify(certificate, chain, committee, verifier, vote -> false);
   }
 
+  /** Like the other; votes that are {@code held} were verified before. */
   static Optional<Rejection> verify(
-      PolkaCertificate certificate, Committee committee, Predicate<SignedVote> genuine) {
-    Predicate<VoteSignature> signed =
-        one -> genuine.test(new SignedVote(certificate.vote(one.validator()), one.signature()));
+      PolkaCertificate certificate,
+      ChainId chain,
+      Committee committee,
+      SignatureVerifier verifier,
+      Predicate<SignedVote> held) {
+    List<SignedVote> unknown =
+        certificate.signatures().stream()
+            .map(one -> new SignedVote(certificate.vote(one.validator()), one.signature()))
+            .filter(held.negate())
+            .toList();
     return checkSigners(certificate.signatures(), committee)
-        .or(() -> checkSignatures(certificate.signatures(), signed));
+        .or(() -> checkSignatures(unknown, chain, verifier));
   }
 
   private static Optional<Rejection> checkSigners(
@@ -80,10 +76,14 @@ public final class Certificates {
   }
 
   private static Optional<Rejection> checkSignatures(
-      List<VoteSignature> signatures, Predicate<VoteSignature> genuine) {
-    for (VoteSignature one : signatures) {
-      if (!genuine.test(one)) {
-        return Optional.of(ConsensusRejections.badCertificateSignature(one.validator()));
+      List<SignedVote> votes, ChainId chain, SignatureVerifier verifier) {
+    BiPredicate<SignedVote, SignatureVerifier> genuine =
+        (one, by) ->
+            by.verify(one.vote().validator(), one.vote().signingBytes(chain), one.signature());
+    verifier.expect(votes, genuine);
+    for (SignedVote one : votes) {
+      if (!genuine.test(one, verifier)) {
+        return Optional.of(ConsensusRejections.badCertificateSignature(one.vote().validator()));
       }
     }
     return Optional.empty();

@@ -60,7 +60,7 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
 
   Optional<Rejection> unproven(HeightState height, PolkaCertificate certificate) {
     return Certificates.verify(
-        certificate, height.committee, v -> height.driver.holds(v) || genuine(v));
+        certificate, chain, height.committee, verifier, height.driver::holds);
   }
 
   boolean genuine(SignedVote signed) {
