@@ -41,6 +41,22 @@ class UpgradeMatrixTest {
   }
 
   @Test
+  void aRareFaultIsAmongTheFirstCases() {
+    List<UpgradeCase> all = new ArrayList<>();
+    for (int i = 1; i <= 100; i++) {
+      all.add(kill(Start.BEFORE_ACTIVATION, i));
+    }
+    UpgradeCase rare =
+        new UpgradeCase(
+            Start.BEFORE_ACTIVATION,
+            InjectedFault.SYNC_FAILED,
+            FaultPoint.parse("ChainSwap syncDirectory chains 1"));
+    all.add(rare);
+
+    assertThat(UpgradeMatrix.inTurn(all, 7).subList(0, 2)).contains(rare);
+  }
+
+  @Test
   void aFileThatNobodyElseHasIsNotTakenAway() {
     FaultPoint event = new FaultPoint("Governor", FaultPoint.PERSIST, "governor.vote-cast.1", 1);
 

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -113,20 +114,26 @@ final class UpgradeMatrix {
   }
 
   /**
-   * The starts take turns, each in an order by the seed. Not shuffled: actors come to their points
-   * in another order each time.
+   * The starts take turns, and so do the faults of each, in an order by the seed: a few cases have
+   * the rare faults too. Not shuffled: actors come to their points in another order each time.
    */
   static List<UpgradeCase> inTurn(List<UpgradeCase> all, long seed) {
-    Map<UpgradeCase.Start, Integer> turns = new EnumMap<>(UpgradeCase.Start.class);
+    List<UpgradeCase> bySeed =
+        all.stream()
+            .sorted(Comparator.comparingLong(one -> new Random(seed ^ one.hash()).nextLong()))
+            .toList();
+    List<UpgradeCase> byFault = inTurn(bySeed, one -> List.of(one.start(), one.fault()));
+    return inTurn(
+        byFault.stream().sorted(Comparator.comparing(UpgradeCase::start)).toList(),
+        UpgradeCase::start);
+  }
+
+  /** The first of each group, then the second of each; otherwise in the given order. */
+  private static List<UpgradeCase> inTurn(List<UpgradeCase> cases, Function<UpgradeCase, ?> group) {
+    Map<Object, Integer> turns = new HashMap<>();
     Map<UpgradeCase, Integer> turn = new HashMap<>();
-    all.stream()
-        .sorted(Comparator.comparingLong(one -> new Random(seed ^ one.hash()).nextLong()))
-        .forEach(one -> turn.put(one, turns.merge(one.start(), 1, Integer::sum)));
-    return all.stream()
-        .sorted(
-            Comparator.comparing((UpgradeCase one) -> turn.getOrDefault(one, 0))
-                .thenComparing(UpgradeCase::start))
-        .toList();
+    cases.forEach(one -> turn.put(one, turns.merge(group.apply(one), 1, Integer::sum)));
+    return cases.stream().sorted(Comparator.comparing(one -> turn.getOrDefault(one, 0))).toList();
   }
 
   private List<UpgradeCase> cases(Map<UpgradeCase.Start, List<FaultPoint>> passed) {
