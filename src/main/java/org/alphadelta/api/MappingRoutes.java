@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.core.Address;
+import org.alphadelta.core.ChainId;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
@@ -35,6 +36,9 @@ final class MappingRoutes {
 
   private final NodeClient client;
 
+  /** The state after the block at a height. */
+  private record Version(ChainId chain, long height, Hash block, ChainState state) {}
+
   /** A key as the state writes it, and its value as people read it, if it has one. */
   private record Entry(String key, Optional<JsonNode> value) {}
 
@@ -49,6 +53,7 @@ final class MappingRoutes {
                 "A value of chain state: " + String.join(", ", NAMES),
                 this::value)
             .with("proof", "true, to get a Merkle proof against the state root")
+            .with("height", "of an earlier block whose state is kept; the newest without it")
             .ofGeneration());
   }
 
@@ -60,24 +65,54 @@ final class MappingRoutes {
       throw Problem.of(Status.NOT_FOUND, "unknown-mapping", Call.brief(name), expected).exception();
     }
     boolean proof = call.flag("proof");
-    return client.chain(call, kind, view -> answer(view, name, call.pathParam("key"), proof));
+    Optional<Long> wanted =
+        call.text("height").map(found -> Call.number("height", found, 1, Long.MAX_VALUE));
+    return client.chain(
+        call,
+        kind,
+        view -> {
+          long height = wanted.orElse(view.height());
+          try {
+            return answer(version(view, height), name, call.pathParam("key"), proof);
+          } catch (IllegalArgumentException unreadable) {
+            // The next block may have deleted the oldest state while it was read.
+            throw view.state(height).isEmpty() ? notKept(view, height) : unreadable;
+          }
+        });
   }
 
-  private static Answer answer(LedgerView view, String name, String key, boolean proof) {
-    Entry entry = lookUp(view.state(), name, key);
+  private static Version version(LedgerView view, long height) {
+    ChainState state = view.state(height).orElseThrow(() -> notKept(view, height));
+    return new Version(view.chain(), height, view.hash(height).orElseThrow(), state);
+  }
+
+  private static ProblemException notKept(LedgerView view, long height) {
+    boolean deleted = height <= view.height();
+    return Problem.of(
+            Status.NOT_FOUND,
+            deleted ? "state-not-kept" : "unknown-height",
+            "height " + height,
+            deleted
+                ? "a newer one; see adn.state.keep-heights"
+                : "a height from 1 to " + view.height())
+        .exception();
+  }
+
+  private static Answer answer(Version version, String name, String key, boolean proof) {
+    Entry entry = lookUp(version.state(), name, key);
     if (entry.value().isEmpty() && !proof) {
-      String expected = "a key of " + name + " at height " + view.height();
+      String expected = "a key of " + name + " at height " + version.height();
       throw Problem.of(Status.NOT_FOUND, "unknown-key", Call.brief(key), expected).exception();
     }
-    StateKey at = new StateKey(Mappings.program(view.chain().kind()), name, entry.key());
+    StateKey at = new StateKey(Mappings.program(version.chain().kind()), name, entry.key());
     ObjectNode json = Json.object();
     json.put("program", at.program());
     json.put("mapping", at.mapping());
     json.put("key", at.key());
-    json.set("height", Json.number(view.height()));
+    json.set("height", Json.number(version.height()));
     json.set("value", Json.optional(entry.value(), value -> value));
     if (proof) {
-      json.set("proof", proof(view, at));
+      json.set("proof", proof(version, at));
     }
     return Answer.ok(json);
   }
@@ -125,13 +160,13 @@ final class MappingRoutes {
   }
 
   /** A proof for the reader to verify, who takes the state root from a certified header. */
-  private static ObjectNode proof(LedgerView view, StateKey at) {
-    StateProof proof = view.state().prove(at).orElseThrow();
+  private static ObjectNode proof(Version version, StateKey at) {
+    StateProof proof = version.state().prove(at).orElseThrow();
     ObjectNode json = Json.object();
-    json.set("chain", ChainJson.chain(view.chain()));
-    json.set("height", Json.number(view.height()));
-    json.put("block", view.headHash().hex());
-    json.put("state_root", view.state().root().hex());
+    json.set("chain", ChainJson.chain(version.chain()));
+    json.set("height", Json.number(version.height()));
+    json.put("block", version.block().hex());
+    json.put("state_root", version.state().root().hex());
     json.set("value", Json.optional(proof.value(), value -> Json.text(value.hex())));
     json.set("siblings", Json.array(proof.siblings(), Json::hex));
     json.set("mappings", Json.array(proof.mappings(), Json::hex));

@@ -77,6 +77,16 @@ public interface BlockStore {
    */
   ChainState state();
 
+  /** The state after the block at a height from 1 on; empty when it is not kept. */
+  default Optional<ChainState> state(long height) {
+    return Optional.empty();
+  }
+
+  /** The block that changed the committee; empty before it, and where no proof of it is kept. */
+  default Optional<SplitProof> split() {
+    return Optional.empty();
+  }
+
   /** A committee that the genesis or a block names, by its hash. */
   Optional<Committee> committee(Hash hash);
 }

@@ -39,7 +39,8 @@ public final class ChainState {
     this.root = Mappings.root(Mappings.program(kind), roots());
   }
 
-  private List<Hash> roots() {
+  /** The root of each tree, in the order of {@link Mappings#of}. */
+  List<Hash> roots() {
     return trees.stream().map(tree -> tree.root().hash()).toList();
   }
 

@@ -18,12 +18,15 @@ import org.alphadelta.core.SignatureVerifier;
 
 /**
  * A certified block and the roots of the state's trees after it, in the order of {@link
- * Mappings#of}: what a node needs to begin there, when it has the trees.
+ * Mappings#of}: what a node needs to begin there, when it has the trees. From the split on, {@code
+ * split} proves whose signatures count.
  */
-public record StateSnapshot(CertifiedBlock block, List<Hash> trees) implements Canonical {
-  public static final int MAX_BYTES = CertifiedBlock.MAX_BYTES + 2 * Codec.SMALL_BYTES;
+public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<SplitProof> split)
+    implements Canonical {
+  public static final int MAX_BYTES =
+      CertifiedBlock.MAX_BYTES + SplitProof.MAX_BYTES + 2 * Codec.SMALL_BYTES;
 
-  private static final int MAX_TREES = 16;
+  static final int MAX_TREES = 16;
 
   public static final Codec<StateSnapshot> CODEC =
       Codec.of(
@@ -31,15 +34,21 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees) implements C
           MAX_BYTES,
           Field.of(1, "block", FieldType.message(CertifiedBlock.CODEC), StateSnapshot::block),
           Field.list(2, "trees", MAX_TREES, FieldType.HASH, StateSnapshot::trees),
+          Field.optional(3, "split", FieldType.message(SplitProof.CODEC), StateSnapshot::split),
           StateSnapshot::new);
 
   public StateSnapshot {
     trees = List.copyOf(trees);
   }
 
+  /** Of a block before any split. */
   public static StateSnapshot of(CertifiedBlock block, ChainState state) {
-    return new StateSnapshot(
-        block, state.trees().stream().map(tree -> tree.root().hash()).toList());
+    return of(block, state, Optional.empty());
+  }
+
+  public static StateSnapshot of(
+      CertifiedBlock block, ChainState state, Optional<SplitProof> split) {
+    return new StateSnapshot(block, state.roots(), split);
   }
 
   public Header header() {
@@ -47,34 +56,56 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees) implements C
   }
 
   /**
-   * Why a node must not begin here. The committee of the genesis has to have certified the block
-   * and has to certify the next one: so no certificate between is needed, and none of an upgrade.
+   * Why a node must not begin here. A committee changes once, so the block is certified by that of
+   * the genesis, or by the one to which that has handed over: no certificate between is needed.
    */
   public Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
     Header header = header();
-    CommitCertificate certificate = block.certificate();
+    Committee next = split.map(SplitProof::stayers).orElse(founders);
+    boolean afterSplit = split.filter(at -> at.header().height() < header.height()).isPresent();
     boolean belongs =
-        header.chain().equals(chain)
-            && header.committee().equals(founders.hash())
-            && header.nextCommittee().equals(founders.hash())
-            && certificate.height() == header.height()
-            && certificate.value().equals(header.hash())
+        header.nextCommittee().equals(next.hash())
+            && split.stream().allMatch(at -> afterSplit || at.header().equals(header))
             && Block.transactionRoot(block.block().transactions()).equals(header.transactionRoot());
     if (!belongs) {
       return wrong("block " + header.height() + " of " + header.chain());
     }
-    List<String> names = Mappings.of(chain.kind());
+    Claim claim = new Claim(header, block.certificate(), trees);
+    return split
+        .flatMap(at -> at.check(chain, founders, verifier))
+        .or(() -> checkCertified(claim, chain, afterSplit ? next : founders, verifier))
+        .or(
+            () ->
+                split.stream().allMatch(at -> at.hasGovernanceOf(trees))
+                    ? Optional.empty()
+                    : wrong("proposals or votes that have changed since the split"));
+  }
+
+  /** A header, and what is said to be its certificate and the trees of its state. */
+  record Claim(Header header, CommitCertificate certificate, List<Hash> trees) {}
+
+  static Optional<Rejection> checkCertified(
+      Claim claim, ChainId chain, Committee committee, SignatureVerifier verifier) {
+    Header header = claim.header();
+    boolean belongs =
+        header.chain().equals(chain)
+            && header.committee().equals(committee.hash())
+            && claim.certificate().height() == header.height()
+            && claim.certificate().value().equals(header.hash());
+    if (!belongs) {
+      return wrong("block " + header.height() + " of " + header.chain());
+    }
     boolean led =
-        trees.size() == names.size()
-            && Mappings.root(Mappings.program(chain.kind()), trees).equals(header.stateRoot());
+        claim.trees().size() == Mappings.of(chain.kind()).size()
+            && Mappings.root(Mappings.program(chain.kind()), claim.trees())
+                .equals(header.stateRoot());
     return led
-        ? Certificates.verify(certificate, chain, founders, verifier)
+        ? Certificates.verify(claim.certificate(), chain, committee, verifier)
         : wrong("trees that do not lead to the state root of block " + header.height());
   }
 
-  private static Optional<Rejection> wrong(String found) {
-    return Optional.of(
-        Rejection.of("snapshot-wrong", found, "a block of the first committee with its state"));
+  static Optional<Rejection> wrong(String found) {
+    return Optional.of(Rejection.of("snapshot-wrong", found, "a certified block with its state"));
   }
 
   @Override

@@ -64,6 +64,11 @@ public final class StoredAlphaView implements AlphaView {
     if (high == 0 || stays(founders, store, high)) {
       return OptionalLong.empty();
     }
+    // A store that began after the split has nothing else of it.
+    Optional<SplitProof> proof = store.split();
+    if (proof.isPresent()) {
+      return OptionalLong.of(proof.get().header().height());
+    }
     long low = 1;
     while (low < high) {
       long middle = low + (high - low) / 2;

@@ -12,6 +12,9 @@ final class BlockKeys {
   static final byte[] ORIGIN = {'m', 'o'};
   static final byte[] HEAD = {'m', 'h'};
 
+  /** The proof of the split, from its block on. */
+  static final byte[] SPLIT = {'m', 's'};
+
   /** The height up to which blocks were deleted. */
   static final byte[] PRUNED = {'m', 'p'};
 

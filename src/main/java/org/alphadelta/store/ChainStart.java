@@ -1,13 +1,18 @@
 package org.alphadelta.store;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.StateChunk;
 import org.alphadelta.ledger.StateNode;
 import org.alphadelta.ledger.StateOutline;
 import org.alphadelta.ledger.StatePart;
@@ -19,6 +24,9 @@ import org.alphadelta.ledger.StateTree;
  * a state is built once, and read from the store at every later start.
  */
 public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
+  /** Each takes about a megabyte with its nodes. */
+  private static final int CHUNKS_AHEAD = 3;
+
   public ChainOrigin open(GenesisPairId pair, Genesis genesis) {
     return store.begun(genesis).orElseGet(() -> begin(pair, genesis));
   }
@@ -28,7 +36,7 @@ public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
         files.begin(pair).map(both -> both.of(genesis.header().kind()));
     if (snapshot.isPresent()) {
       List<StateTree> trees = load(snapshot.get().trees());
-      return store.begin(genesis, trees, Optional.of(snapshot.get().block()));
+      return store.begin(genesis, trees, snapshot);
     }
     if (genesis.parameters().stored().isPresent()) {
       List<Hash> roots =
@@ -44,7 +52,7 @@ public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
       trees.add(
           root.equals(StateTree.EMPTY.root().hash())
               ? StateTree.EMPTY
-              : store.load(trees.size(), outline(root), this::node));
+              : load(trees.size(), outline(root)));
     }
     return trees;
   }
@@ -56,11 +64,28 @@ public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
         .orElseThrow(() -> damage("found no outline of the tree with root " + tree));
   }
 
-  private StateNode node(StatePart part) {
-    return files
-        .trees()
-        .node(part)
-        .orElseThrow(() -> damage("found no chunk of a state with hash " + part.hash()));
+  /** Proving a chunk costs as much as storing it, so the next ones are proven meanwhile. */
+  private StateTree load(int mapping, StateOutline outline) {
+    Iterator<StatePart> parts = outline.parts().iterator();
+    Deque<CompletableFuture<Optional<StateNode>>> proving = new ArrayDeque<>();
+    return store.load(
+        mapping,
+        outline,
+        part -> {
+          while (proving.size() < CHUNKS_AHEAD && parts.hasNext()) {
+            proving.add(prove(parts.next()));
+          }
+          return proving
+              .remove()
+              .join()
+              .orElseThrow(() -> damage("found no chunk of a state with hash " + part.hash()));
+        });
+  }
+
+  private CompletableFuture<Optional<StateNode>> prove(StatePart part) {
+    Optional<StateChunk> chunk = files.trees().chunk(part);
+    return CompletableFuture.supplyAsync(
+        () -> chunk.map(part::check).flatMap(StatePart.Content::node));
   }
 
   private StoreDamage damage(String what) {

@@ -18,9 +18,11 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateNode;
 import org.alphadelta.ledger.StateOutline;
 import org.alphadelta.ledger.StatePart;
+import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.StateTree;
 import org.alphadelta.ledger.TransactionPlace;
 import org.iq80.leveldb.WriteBatch;
@@ -106,17 +108,18 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * Begins a chain with trees that were loaded: the state of its genesis, or that after the block
    * of a snapshot. A crash before leaves a store that is not begun.
    */
-  ChainOrigin begin(Genesis genesis, List<StateTree> loaded, Optional<CertifiedBlock> after) {
+  ChainOrigin begin(Genesis genesis, List<StateTree> loaded, Optional<StateSnapshot> after) {
     if (after.isEmpty()) {
       return initialize(origin(genesis, loaded));
     }
-    Header header = after.get().block().header();
+    Header header = after.get().header();
     List<StateNode> first = GenesisGenerator.roots(genesis.parameters());
     database.commit(
         batch -> {
           batch.put(BlockKeys.ORIGIN, genesis.hash().bytes().toArray());
           putCommittee(batch, genesis.parameters().committee());
-          putBlock(batch, after.get());
+          putBlock(batch, after.get().block());
+          after.get().split().ifPresent(split -> putSplit(batch, split));
           state.begin(batch, first, header.height(), loaded);
           batch.put(BlockKeys.PRUNED, BlockKeys.number(header.height() - 1));
           return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
@@ -146,6 +149,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         batch -> {
           putBlock(batch, block);
           putCommittee(batch, next);
+          SplitProof.of(block, next, after).ifPresent(split -> putSplit(batch, split));
           state.put(batch, header.height(), after);
           pruning.put(batch, header.height());
           return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
@@ -188,8 +192,24 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public ChainState state() {
-    ChainId chain = header(height).orElseThrow().chain();
-    return ChainState.of(chain.network(), chain.kind(), state.trees(height));
+    return stateAfter(height);
+  }
+
+  @Override
+  public Optional<ChainState> state(long at) {
+    return at >= 1 && at <= height && state.keeps(at)
+        ? Optional.of(stateAfter(at))
+        : Optional.empty();
+  }
+
+  private ChainState stateAfter(long at) {
+    ChainId chain = header(at).orElseThrow().chain();
+    return ChainState.of(chain.network(), chain.kind(), state.trees(at));
+  }
+
+  @Override
+  public Optional<SplitProof> split() {
+    return read(BlockKeys.SPLIT, SplitProof.CODEC);
   }
 
   @Override
@@ -244,6 +264,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       batch.put(
           BlockKeys.transaction(id), BlockKeys.place(new TransactionPlace(header.height(), i)));
     }
+  }
+
+  private static void putSplit(WriteBatch batch, SplitProof split) {
+    batch.put(BlockKeys.SPLIT, split.canonical().toArray());
+    batch.put(BlockKeys.header(split.header().height()), split.header().canonical().toArray());
+    putCommittee(batch, split.stayers());
   }
 
   private static void putCommittee(WriteBatch batch, Committee committee) {

@@ -49,6 +49,11 @@ final class LevelState {
     return StateNodes.trees(roots(height), this::reader);
   }
 
+  /** Whether the state after a block is kept. */
+  boolean keeps(long height) {
+    return database.apply(BlockKeys.stateRoots(height)).isPresent();
+  }
+
   private StateReader reader(int mapping) {
     return mapping == ACCOUNTS ? accounts : stored -> read(mapping, stored);
   }

@@ -11,7 +11,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.ledger.StateChunk;
-import org.alphadelta.ledger.StateNode;
 import org.alphadelta.ledger.StateOutline;
 import org.alphadelta.ledger.StatePart;
 
@@ -94,11 +93,6 @@ public final class StateFiles {
         ? Optional.of(new StateChunk(List.of()))
         : encodedChunk(part.hash())
             .flatMap(content -> StateChunk.CODEC.decode(content).toOptional());
-  }
-
-  /** The node that a part's chunk proves; empty when it is missing or damaged. */
-  Optional<StateNode> node(StatePart part) {
-    return chunk(part).map(part::check).flatMap(StatePart.Content::node);
   }
 
   /** The parts whose chunks are still to come. */

@@ -9,21 +9,33 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.consensus.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Committee;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Header;
+import org.alphadelta.core.Member;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.PairSnapshot;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateDivision;
+import org.alphadelta.ledger.StateNode;
 import org.alphadelta.ledger.StatePart;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.StateTree;
@@ -40,6 +52,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Joiners that begin with a snapshot of their peers, over real sockets. */
 @Tag("slow")
@@ -50,6 +64,8 @@ class SnapshotJoinTest {
   @TempDir private Path directory;
   private final TestChains chains = Pairs.chains(PAIR);
   private final List<GenesisPeer> peers = new ArrayList<>();
+  private Optional<SplitProof> alphaSplit = Optional.empty();
+  private Optional<SplitProof> deltaSplit = Optional.empty();
 
   @BeforeEach
   void makeAHome() throws IOException {
@@ -77,8 +93,22 @@ class SnapshotJoinTest {
       }
     }
     return new PairSnapshot(
-        StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state()),
-        StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state()));
+        StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), alphaSplit),
+        StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state(), deltaSplit));
+  }
+
+  /** Three of the four leave; returns when both chains are at their last block with them. */
+  private void split() {
+    GenesisPair target =
+        Pairs.pair(1, Actors.committee(3, 0), 1_000, Optional.of(PAIR.alpha().hash()));
+    more(3);
+    chains.upgrade(
+        Records.with(Pairs.terms(PAIR, target, 40), "readinessRequired", false), List.of(1, 2, 3));
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("stayer"))) {
+      chains.storeAlpha(store);
+      alphaSplit = Optional.of(store.split().orElseThrow());
+    }
+    deltaSplit = SplitProof.of(chains.deltaBlock(), chains.delta.committee(), chains.delta.state());
   }
 
   private GenesisPeer peer(PairSnapshot offered) throws IOException {
@@ -146,9 +176,14 @@ class SnapshotJoinTest {
     }
   }
 
-  @Test
-  void aJoinerBeginsWithTheStateAfterACertifiedBlockAndFollowsFromThere() throws IOException {
-    more(20);
+  @ParameterizedTest
+  @CsvSource({"false, 20", "true, 0", "true, 20"})
+  void aJoinerBeginsWithTheStateAfterACertifiedBlockAndFollowsFromThere(boolean split, int blocks)
+      throws IOException {
+    if (split) {
+      split();
+    }
+    more(blocks);
     PairSnapshot snapshot = snapshot();
     ChainHead alphaThen = chains.alpha;
     peer(snapshot);
@@ -160,6 +195,7 @@ class SnapshotJoinTest {
       ChainHead alpha = begin(first, ChainKind.ALPHA);
       assertThat(alpha).isEqualTo(alphaThen);
       assertThat(first.block(1)).isEmpty();
+      assertThat(first.split()).as("for snapshots of its own").isEqualTo(alphaSplit);
       StoredAlphaView view = new StoredAlphaView(alpha.origin(), first);
       assertThat(follow(alpha, first, view, chains.alphaBlocks)).isEqualTo(chains.alpha);
       ChainHead delta = begin(second, ChainKind.DELTA);
@@ -168,6 +204,64 @@ class SnapshotJoinTest {
     try (LevelBlockStore again = store(ChainKind.ALPHA)) {
       assertThat(begin(again, ChainKind.ALPHA)).isEqualTo(chains.alpha);
     }
+  }
+
+  @Test
+  void whoStaysCanNeitherMakeUpASplitNorChangeItsVotes() {
+    split();
+    SplitProof real = alphaSplit.orElseThrow();
+    more(2);
+    StateSnapshot right = snapshot().alpha();
+    List<PublicKey> stayer = real.stayers().keys();
+    Committee other = Committee.of(List.of(new Member(Actors.v(1), Role.GOVERNOR)));
+    List<Hash> noVotes = new ArrayList<>(right.trees());
+    noVotes.set(
+        Mappings.of(ChainKind.ALPHA).indexOf(Mappings.VOTES), StateTree.EMPTY.root().hash());
+    List<StateTree> trees =
+        noVotes.stream()
+            .map(
+                root ->
+                    StateTree.stored(new StateNode.Stored(1, root), node -> new StateNode.Empty()))
+            .toList();
+    Hash noVotesRoot = ChainState.of(PAIR.id().network(), ChainKind.ALPHA, trees).root();
+    Header ofOther =
+        Records.with(
+            Records.with(right.header(), "committee", other.hash()), "nextCommittee", other.hash());
+    CommitCertificate ofStayer = certified(real.header(), stayer).certificate();
+    Header early =
+        Records.with(
+            Records.with(right.header(), "height", 5L), "committee", PAIR.committee().hash());
+
+    assertThat(
+            List.of(
+                right,
+                Records.with(right, "split", Optional.empty()),
+                Records.with(
+                    right, "split", Optional.of(Records.with(real, "certificate", ofStayer))),
+                new StateSnapshot(
+                    certified(ofOther, other.keys()),
+                    right.trees(),
+                    Optional.of(Records.with(real, "stayers", other))),
+                new StateSnapshot(
+                    certified(Records.with(right.header(), "stateRoot", noVotesRoot), stayer),
+                    noVotes,
+                    alphaSplit),
+                new StateSnapshot(
+                    certified(Records.with(right.header(), "stateRoot", noVotesRoot), stayer),
+                    noVotes,
+                    Optional.of(Records.with(real, "trees", noVotes))),
+                new StateSnapshot(
+                    certified(early, PAIR.committee().keys()), right.trees(), alphaSplit),
+                new StateSnapshot(certified(right.header(), stayer), right.trees(), alphaSplit)))
+        .filteredOn(
+            one -> one.check(chains.alpha.chain(), PAIR.committee(), TestChains.VERIFIER).isEmpty())
+        .containsExactly(right, right);
+  }
+
+  /** The newest block under another header. */
+  private CertifiedBlock certified(Header header, List<PublicKey> signers) {
+    Block block = new Block(header, chains.alphaBlocks.getLast().block().transactions());
+    return TestChains.certify(chains.alpha.chain(), block, signers);
   }
 
   /** It is the highest, so that it would be taken. */
@@ -180,7 +274,9 @@ class SnapshotJoinTest {
     StateSnapshot later = StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state());
     CertifiedBlock forged =
         new CertifiedBlock(later.block().block(), right.alpha().block().certificate());
-    peer(new PairSnapshot(new StateSnapshot(forged, later.trees()), right.delta()));
+    peer(
+        new PairSnapshot(
+            new StateSnapshot(forged, later.trees(), Optional.empty()), right.delta()));
     peer(right);
     join();
     try (LevelBlockStore store = store(ChainKind.ALPHA)) {
@@ -277,9 +373,13 @@ class SnapshotJoinTest {
                 right,
                 new PairSnapshot(
                     new StateSnapshot(
-                        new CertifiedBlock(block.block(), forged), right.alpha().trees()),
+                        new CertifiedBlock(block.block(), forged),
+                        right.alpha().trees(),
+                        Optional.empty()),
                     right.delta()),
-                new PairSnapshot(new StateSnapshot(block, earlier.alpha().trees()), right.delta()),
+                new PairSnapshot(
+                    new StateSnapshot(block, earlier.alpha().trees(), Optional.empty()),
+                    right.delta()),
                 new PairSnapshot(right.alpha(), earlier.delta())))
         .filteredOn(one -> one.check(PAIR.id(), PAIR.committee(), TestChains.VERIFIER).isEmpty())
         .containsExactly(right);

@@ -163,6 +163,11 @@ class LevelBlockStoreTest {
       assertThat(ChainHead.restore(chains.alpha.origin(), store)).isEqualTo(chains.alpha);
       assertThat(store.state().account(Actors.v(2)))
           .isEqualTo(chains.alpha.state().account(Actors.v(2)));
+      int oldest = (int) store.height() - kept;
+      assertThat(store.state(oldest).orElseThrow().account(Actors.v(2)))
+          .isEqualTo(chains.alphaHeads.get(oldest).state().account(Actors.v(2)));
+      assertThat(List.of(0L, oldest - 1L, store.height() + 1))
+          .allMatch(height -> store.state(height).isEmpty());
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Header;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -29,6 +30,18 @@ interface HeadView extends LedgerView {
   @Override
   default ChainState state() {
     return head().state();
+  }
+
+  @Override
+  default Optional<ChainState> state(long height) {
+    return height < height() ? store().state(height) : LedgerView.super.state(height);
+  }
+
+  @Override
+  default Optional<Hash> hash(long height) {
+    return height < height()
+        ? store().header(height).map(Header::hash)
+        : LedgerView.super.hash(height);
   }
 
   @Override

@@ -26,6 +26,16 @@ public interface LedgerView {
   /** State after the newest executed block. */
   ChainState state();
 
+  /** State after the block at a height; empty when that is not executed or not kept. */
+  default Optional<ChainState> state(long height) {
+    return height == height() ? Optional.of(state()) : Optional.empty();
+  }
+
+  /** The hash of the block at a height, whose header stays when the block is deleted. */
+  default Optional<Hash> hash(long height) {
+    return height == height() ? Optional.of(headHash()) : Optional.empty();
+  }
+
   /** Committee of the next height; empty when the chain is concluded. */
   Committee nextCommittee();
 

@@ -42,11 +42,13 @@ final class PairReports {
     }
   }
 
-  /** {@code closed}: this validator's part in the pair has ended, and this is its last Delta. */
+  /** {@code closed}: this validator's part in the pair has ended, on Delta at the split. */
   void progress(ChainKind kind, ChainLedger.View view, boolean closed) {
     tell(new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));
     if (closed && kind == ChainKind.DELTA) {
-      tell(new UpgradeProtocol.DeltaClosed(pair, view.height(), view.headHash()));
+      // A chain that began with a snapshot may be further.
+      long last = view.head().split().orElse(view.height());
+      tell(new UpgradeProtocol.DeltaClosed(pair, last, view.hash(last).orElseThrow()));
     }
   }
 

@@ -16,6 +16,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.PairSnapshot;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateDivision;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.StateTree;
@@ -75,7 +76,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
 
   private Behavior<Command> advanced(Advanced now) {
     ChainHead head = now.view().head();
-    boolean possible = every > 0 && head.height() > 0 && head.split().isEmpty();
+    boolean possible = every > 0 && head.height() > 0 && !head.concluded();
     switch (now.kind()) {
       case ALPHA -> {
         newestAlpha = Optional.of(now.view()).filter(view -> possible);
@@ -124,7 +125,12 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     CertifiedBlock block =
         view.block(view.height())
             .orElseThrow(() -> new IllegalArgumentException("its block is no longer kept"));
-    return StateSnapshot.of(block, view.state());
+    Optional<SplitProof> split =
+        view.head().split().isEmpty() ? Optional.empty() : view.store().split();
+    if (split.isPresent() != view.head().split().isPresent()) {
+      throw new IllegalArgumentException("its store has no proof of the split");
+    }
+    return StateSnapshot.of(block, view.state(), split);
   }
 
   private void write(ChainState state) {

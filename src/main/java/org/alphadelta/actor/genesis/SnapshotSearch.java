@@ -19,11 +19,11 @@ import org.alphadelta.store.SnapshotFiles;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * The search for a snapshot to begin with: asks peers for theirs, takes the newest that the first
- * committee certified, and downloads its trees. When nobody sends more of them, because there are
- * newer ones, it begins anew; chunks that did not change are kept. Anybody can make a snapshot of
- * the newest blocks and send none of its state, so that a peer whose last one was given up comes
- * after the others.
+ * The search for a snapshot to begin with: asks peers for theirs, takes the newest that is
+ * certified, and downloads its trees. When nobody sends more of them, because there are newer ones,
+ * it begins anew; chunks that did not change are kept. Anybody can make a snapshot of the newest
+ * blocks and send none of its state, so that a peer whose last one was given up comes after the
+ * others.
  */
 final class SnapshotSearch {
   /** How long to wait for better offers after the first, and for any at all. */

@@ -1,0 +1,77 @@
+package org.alphadelta.ledger;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.consensus.Certificates;
+import org.alphadelta.consensus.CommitCertificate;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Canonical;
+import org.alphadelta.core.ChainId;
+import org.alphadelta.core.Codec;
+import org.alphadelta.core.Committee;
+import org.alphadelta.core.Field;
+import org.alphadelta.core.FieldType;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Header;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+
+/**
+ * The last block of a chain's first committee, H or D, as a joiner needs it that begins later: its
+ * header and certificate, the committee that it names, and the roots of the state's trees after it.
+ */
+public record SplitProof(
+    Header header, CommitCertificate certificate, Committee stayers, List<Hash> trees)
+    implements Canonical {
+  public static final int MAX_BYTES =
+      Certificates.MAX_BYTES + Committee.MAX_BYTES + 2 * Codec.SMALL_BYTES;
+
+  public static final Codec<SplitProof> CODEC =
+      Codec.of(
+          "split proof",
+          MAX_BYTES,
+          Field.of(1, "header", FieldType.message(Header.CODEC), SplitProof::header),
+          Field.of(
+              2,
+              "certificate",
+              FieldType.message(CommitCertificate.CODEC),
+              SplitProof::certificate),
+          Field.of(3, "stayers", FieldType.message(Committee.CODEC), SplitProof::stayers),
+          Field.list(4, "trees", StateSnapshot.MAX_TREES, FieldType.HASH, SplitProof::trees),
+          SplitProof::new);
+
+  public SplitProof {
+    trees = List.copyOf(trees);
+  }
+
+  /** Of a block that changes the committee; empty for any other. */
+  public static Optional<SplitProof> of(CertifiedBlock block, Committee next, ChainState after) {
+    Header header = block.block().header();
+    return header.committee().equals(header.nextCommittee())
+        ? Optional.empty()
+        : Optional.of(new SplitProof(header, block.certificate(), next, after.roots()));
+  }
+
+  /** Why this is not where {@code founders} handed the chain to others. */
+  Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
+    return header.nextCommittee().equals(stayers.hash()) && !stayers.equals(founders)
+        ? StateSnapshot.checkCertified(
+            new StateSnapshot.Claim(header, certificate, trees), chain, founders, verifier)
+        : StateSnapshot.wrong(
+            "a committee that block " + header.height() + " does not hand over to");
+  }
+
+  /**
+   * Whether a later state has the same governance, which ends at the split. So those who stay, who
+   * may be a single validator, cannot tell a joiner of other votes or another result.
+   */
+  boolean hasGovernanceOf(List<Hash> later) {
+    return later.size() == trees.size()
+        && later.subList(1, later.size()).equals(trees.subList(1, trees.size()));
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}
