@@ -236,6 +236,14 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   /** A pair on which this validator still works is served with full scope and dialed for. */
   private void serve() {
+    chains.forEach(
+        (kind, chain) -> {
+          if (closed) {
+            links.relays().close(pair.id().chain(kind));
+          } else {
+            links.relays().open(pair.id().chain(kind), chain.peerSide().relay());
+          }
+        });
     links
         .peers()
         .tell(

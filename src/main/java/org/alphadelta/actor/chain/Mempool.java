@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.MonotonicClock;
@@ -37,20 +38,20 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
-  /** Which of these would apply, in their order, if their signatures are valid? */
-  record Screen(List<SignedTransaction> batch, Source source, ActorRef<Screened> replyTo)
-      implements Command {}
+  /** Transactions that came together, each to apply after those before it. */
+  record Batch(List<SignedTransaction> transactions, Source source) {}
 
-  /** One result for each; nothing applies to a chain that is not open yet. */
-  record Screened(List<Check> checks) implements LocalMessage {}
+  /** What of each batch would apply, if its signatures are valid? */
+  record Screen(List<Batch> batches, ActorRef<Screened> replyTo) implements Command {}
+
+  /** Of each batch one result for each transaction; none while the chain is not open. */
+  record Screened(List<List<Check>> checks) implements LocalMessage {}
 
   /**
-   * Hold these. Their signatures were checked a moment ago, so that costs nothing here. The result
-   * of the first is the answer.
+   * Hold these. Their signatures were checked a moment ago, so that costs nothing here. {@code
+   * then} takes the result of each, and only sends messages.
    */
-  record Add(
-      List<SignedTransaction> batch, Source source, Optional<ActorRef<CommandResult>> replyTo)
-      implements Command {}
+  record Add(Batch batch, Consumer<List<Check>> then) implements Command {}
 
   /** Sign this with the validator's key and next sequence number. */
   record Submit(Payload payload, Optional<ActorRef<CommandResult>> replyTo) implements Command {}
@@ -127,16 +128,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Screen screen ->
-          screen
-              .replyTo()
-              .tell(
-                  new Screened(
-                      pool.map(p -> p.check(screen.batch(), screen.source())).orElse(List.of())));
-      case Add add -> {
-        List<Check> checks = add(add.batch(), add.source());
-        add.replyTo().ifPresent(to -> to.tell(result(add.batch().getFirst(), checks.getFirst())));
-      }
+      case Screen(List<Batch> batches, ActorRef<Screened> replyTo) ->
+          replyTo.tell(new Screened(batches.stream().map(this::screen).toList()));
+      case Add(Batch batch, Consumer<List<Check>> then) ->
+          then.accept(add(batch.transactions(), batch.source()));
       case Submit submit -> submit(submit);
       case Gather gather -> gather(gather);
       case Advanced advanced -> advanced(advanced);
@@ -148,6 +143,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case GatherDue due -> deliver();
     }
     return this;
+  }
+
+  private List<Check> screen(Batch batch) {
+    return pool.isEmpty() ? List.of() : pool.get().check(batch.transactions(), batch.source());
   }
 
   /** What the sender of a transaction is told. */

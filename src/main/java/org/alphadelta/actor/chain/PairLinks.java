@@ -16,6 +16,7 @@ import org.alphadelta.governance.GovernanceSnapshot;
 public record PairLinks(
     ActorRef<ChainPair.Notification> node,
     ActorRef<Peers.Command> peers,
+    OpenRelays relays,
     Map<ChainKind, ActorRef<EvidenceKeeper.Command>> evidence,
     BiConsumer<GovernanceSnapshot, ActorRef<Submission>> governance,
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade) {

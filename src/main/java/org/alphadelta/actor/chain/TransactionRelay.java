@@ -19,15 +19,12 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.SignatureChecks.Checked;
-import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.ChainId;
-import org.alphadelta.core.Rejection;
 import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TransactionPool.Check;
 import org.alphadelta.ledger.TransactionPool.Source;
-import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
@@ -37,81 +34,29 @@ import org.alphadelta.wire.PeerMessage.TransactionGossip;
  * new there.
  *
  * <p>A message goes three steps: the mempool says what would apply, without a look at signatures;
- * {@link SignatureChecks} checks those; the mempool takes what is valid. The mempool is asked one
- * thing at a time, so that a proposer never waits behind strangers. Messages of one source are
- * handled one after the other, because a transaction applies after its predecessor only; sources
- * take turns.
+ * {@link SignatureChecks} checks those; the mempool takes what is valid. The mempool has one
+ * question at a time, about few transactions, so that a proposer never waits behind strangers.
+ * Messages of one source are handled one after the other, because a transaction applies after its
+ * predecessor only; sources take turns.
  */
 public final class TransactionRelay extends AbstractOnMessageBehavior<TransactionRelay.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
   /** A signed transaction from the public port; the answer tells whether it is accepted. */
-  record Submit(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
+  public record Submit(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
       implements Command {}
 
   record Event(PeerConnection.Event event) implements Command {}
 
   private record Screened(Mempool.Screened result) implements Command {}
 
-  private record SignaturesChecked(Offer offer, Checked<SignedTransaction> result)
-      implements Command {}
+  /** The mempool has what was valid of it. */
+  private record Handled(Offer offer) implements Command {}
 
   private record Fresh(Mempool.Fresh fresh) implements Command {}
 
   private record PassDue() implements Command {}
-
-  /** Transactions that came together; of each {@code line} one offer is handled at a time. */
-  private sealed interface Offer {
-    List<SignedTransaction> transactions();
-
-    String line();
-
-    Source source();
-
-    PeerClass from();
-  }
-
-  private record Gossiped(PeerConnection.Received message, List<SignedTransaction> transactions)
-      implements Offer {
-    @Override
-    public String line() {
-      return message.connection().name();
-    }
-
-    @Override
-    public Source source() {
-      return new Source(line(), from() == PeerClass.MEMBER);
-    }
-
-    @Override
-    public PeerClass from() {
-      return message.connection().peerClass();
-    }
-  }
-
-  private record Submitted(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
-      implements Offer {
-    @Override
-    public List<SignedTransaction> transactions() {
-      return List.of(transaction);
-    }
-
-    @Override
-    public String line() {
-      return "port " + transaction.transaction().sender().hex();
-    }
-
-    @Override
-    public Source source() {
-      return new Source("port", false);
-    }
-
-    @Override
-    public PeerClass from() {
-      return PeerClass.STRANGER;
-    }
-  }
 
   /**
    * The first transaction after a pause, or in an empty mempool, is passed on at once, because its
@@ -127,8 +72,11 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
   private final Map<String, Deque<Offer>> lines = new LinkedHashMap<>();
 
-  /** Offers whose turn has come; the mempool is asked about the first. */
+  /** Offers whose turn has come. */
   private final Deque<Offer> due = new ArrayDeque<>();
+
+  /** Offers that the mempool is asked about. */
+  private final List<Offer> asked = new ArrayList<>();
 
   /** New transactions by their source. */
   private final Map<Source, List<SignedTransaction>> fresh = new LinkedHashMap<>();
@@ -163,11 +111,10 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Submit(SignedTransaction transaction, ActorRef<CommandResult> replyTo) ->
-          take(new Submitted(transaction, replyTo));
+          take(new Offer.Submitted(transaction, replyTo));
       case Event event -> onEvent(event.event());
-      case Screened(Mempool.Screened result) -> screened(due.remove(), result.checks());
-      case SignaturesChecked(Offer offer, Checked<SignedTransaction> result) ->
-          checked(offer, result);
+      case Screened(Mempool.Screened result) -> screened(result.checks());
+      case Handled(Offer offer) -> done(offer);
       case Fresh(Mempool.Fresh news) -> collect(news);
       case PassDue passDue -> pass();
     }
@@ -190,7 +137,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       case PeerConnection.Received received -> {
         if (received.message() instanceof TransactionGossip gossip) {
           take(
-              new Gossiped(
+              new Offer.Gossiped(
                   received,
                   gossip.transactions().stream()
                       .filter(t -> t.transaction().chain().equals(chain))
@@ -203,9 +150,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   /** Of a peer that is gone only what is being handled is finished. */
   private static void keepFirst(Deque<Offer> line) {
     while (line.size() > 1) {
-      if (line.removeLast() instanceof Gossiped dropped) {
-        dropped.message().done();
-      }
+      line.removeLast().done();
     }
   }
 
@@ -217,32 +162,43 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     }
   }
 
-  /** Asks about an offer when those due before it are screened. */
   private void screen(Offer offer) {
     due.add(offer);
-    if (due.size() == 1) {
-      askAboutFirst();
-    }
+    ask();
   }
 
-  private void askAboutFirst() {
-    Offer first = due.getFirst();
-    mempool.tell(new Mempool.Screen(first.transactions(), first.source(), screened));
+  /** Asks about the first offers together, as many transactions as one message may bring. */
+  private void ask() {
+    if (!asked.isEmpty() || due.isEmpty()) {
+      return;
+    }
+    List<Mempool.Batch> batches = new ArrayList<>();
+    int room = Limits.MAX_GOSSIPED_TRANSACTIONS;
+    do {
+      Offer next = due.remove();
+      asked.add(next);
+      batches.add(new Mempool.Batch(next.transactions(), next.source()));
+      room -= Math.max(1, next.transactions().size());
+    } while (!due.isEmpty() && due.getFirst().transactions().size() < room);
+    mempool.tell(new Mempool.Screen(batches, screened));
+  }
+
+  private void screened(List<List<Check>> results) {
+    for (int i = 0; i < asked.size(); i++) {
+      screened(asked.get(i), results.get(i));
+    }
+    asked.clear();
+    ask();
   }
 
   private void screened(Offer offer, List<Check> results) {
-    if (!due.isEmpty()) {
-      askAboutFirst();
-    }
     List<SignedTransaction> applying =
         IntStream.range(0, results.size())
             .filter(i -> results.get(i) instanceof Check.Applies)
             .mapToObj(offer.transactions()::get)
             .toList();
     if (applying.isEmpty()) {
-      if (offer instanceof Submitted submitted) {
-        submitted.replyTo().tell(answer(submitted.transaction(), results));
-      }
+      offer.answer(results);
       done(offer);
       return;
     }
@@ -252,48 +208,35 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
         offer.line(),
         applying,
         SignedTransaction::verify,
-        result -> self.tell(new SignaturesChecked(offer, result)));
+        result -> checked(offer, result, mempool, self));
   }
 
-  private static CommandResult answer(SignedTransaction transaction, List<Check> results) {
-    return results.isEmpty()
-        ? new CommandResult.Refused("not-ready", "a chain that is not open yet", "an open chain")
-        : Mempool.result(transaction, results.getFirst());
-  }
-
-  private void checked(Offer offer, Checked<SignedTransaction> result) {
-    Optional<ActorRef<CommandResult>> replyTo = Optional.empty();
-    switch (offer) {
-      case Gossiped(PeerConnection.Received message, var transactions) ->
-          result.forged().ifPresent(forged -> close(message.connection(), forged));
-      case Submitted submitted -> {
-        replyTo = Optional.of(submitted.replyTo()).filter(to -> result.forged().isEmpty());
-        result
-            .forged()
-            .ifPresent(
-                forged -> submitted.replyTo().tell(new CommandResult.Refused(reason(forged))));
-      }
+  /** On the thread that has checked: passing the result through this actor would wake another. */
+  private static void checked(
+      Offer offer,
+      Checked<SignedTransaction> result,
+      ActorRef<Mempool.Command> mempool,
+      ActorRef<Command> relay) {
+    result
+        .forged()
+        .ifPresent(
+            forged -> offer.forged(LedgerRejections.badSignature(forged.transaction().sender())));
+    if (result.valid().isEmpty()) {
+      relay.tell(new Handled(offer));
+      return;
     }
-    if (!result.valid().isEmpty()) {
-      mempool.tell(new Mempool.Add(result.valid(), offer.source(), replyTo));
-    }
-    done(offer);
-  }
-
-  /** Honest nodes check before they pass on. */
-  private static void close(PeerConnection connection, SignedTransaction forged) {
-    connection.peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, reason(forged).sentence()));
-  }
-
-  private static Rejection reason(SignedTransaction forged) {
-    return LedgerRejections.badSignature(forged.transaction().sender());
+    mempool.tell(
+        new Mempool.Add(
+            new Mempool.Batch(result.valid(), offer.source()),
+            results -> {
+              relay.tell(new Handled(offer));
+              offer.answer(results);
+            }));
   }
 
   /** The next of its line is due: the mempool has this one before it. */
   private void done(Offer offer) {
-    if (offer instanceof Gossiped gossiped) {
-      gossiped.message().done();
-    }
+    offer.done();
     Deque<Offer> line = lines.get(offer.line());
     if (line != null) {
       line.remove();

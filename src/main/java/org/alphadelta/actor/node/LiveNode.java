@@ -20,6 +20,7 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.StreamStates;
 import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.chain.TransactionRelay;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.governance.Governor;
@@ -92,7 +93,11 @@ public final class LiveNode implements NodePort {
 
   @Override
   public CompletionStage<CommandResult> broadcast(SignedTransaction transaction) {
-    return ask(replyTo -> new NodeQueries.Broadcast(transaction, replyTo));
+    Optional<ActorRef<TransactionRelay.Command>> relay =
+        services.relays().of(transaction.transaction().chain());
+    return relay.isPresent()
+        ? ask(relay.get(), replyTo -> new TransactionRelay.Submit(transaction, replyTo))
+        : ask(replyTo -> new NodeQueries.Broadcast(transaction, replyTo));
   }
 
   @Override

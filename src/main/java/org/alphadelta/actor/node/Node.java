@@ -21,6 +21,7 @@ import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainEnvironment;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
+import org.alphadelta.actor.chain.OpenRelays;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.CertificateAssembler;
@@ -58,7 +59,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   public record Services(
       ActorRef<Peers.Command> peers,
       ActorRef<Governor.Command> governor,
-      ActorRef<GenesisStore.Command> genesisStore) {}
+      ActorRef<GenesisStore.Command> genesisStore,
+      OpenRelays relays) {}
 
   /** The process is about to end; answered when that is journaled. */
   public record Ending(Stop why, ActorRef<Done> replyTo) implements Command {}
@@ -197,7 +199,12 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case Asked asked -> queries.answer(asked.query());
       case AskServices ask ->
           ask.replyTo()
-              .tell(new Services(children.peers(), children.governor(), children.genesisStore()));
+              .tell(
+                  new Services(
+                      children.peers(),
+                      children.governor(),
+                      children.genesisStore(),
+                      children.relays()));
       case Ending(Stop why, ActorRef<Done> replyTo) ->
           children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.reason(), replyTo));
       case FromGovernor from -> onGovernor(from.notification());

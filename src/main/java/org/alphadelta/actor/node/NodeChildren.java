@@ -11,6 +11,7 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
+import org.alphadelta.actor.chain.OpenRelays;
 import org.alphadelta.actor.chain.PairLinks;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
@@ -28,6 +29,7 @@ record NodeChildren(
     ActorRef<GenesisStore.Command> genesisStore,
     ActorRef<CertificateAssembler.Command> assembler,
     ActorRef<Peers.Command> peers,
+    OpenRelays relays,
     ActorRef<Governor.Command> governor,
     ActorRef<Ratifier.Command> ratifier,
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
@@ -71,6 +73,7 @@ record NodeChildren(
             genesisStore,
             assembler,
             peers,
+            new OpenRelays(),
             spawnGovernor(
                 node, setup, new Governor.Links(listeners.governor(), genesisStore, upgrade)),
             onDisk(
@@ -108,6 +111,7 @@ record NodeChildren(
     return new PairLinks(
         listener,
         peers,
+        relays,
         evidence,
         (snapshot, submissions) -> {
           governor.tell(new Governor.Observe(snapshot, submissions));

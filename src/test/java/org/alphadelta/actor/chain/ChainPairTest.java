@@ -70,6 +70,7 @@ class ChainPairTest {
                 new PairLinks(
                     node.getRef(),
                     peers.getRef(),
+                    new OpenRelays(),
                     Map.of(),
                     (snapshot, submissions) -> governance.getRef().tell(submissions),
                     Optional.empty())));

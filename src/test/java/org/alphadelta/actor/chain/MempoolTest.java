@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +31,7 @@ import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.TransactionPool;
 import org.alphadelta.store.Retention;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 import org.junit.jupiter.api.AfterEach;
@@ -324,16 +326,26 @@ class MempoolTest {
   void theMempoolIsAskedOneThingAtATimeHoweverManyPeersSend() {
     TestProbe<Mempool.Command> busy = relayToProbe();
     busy.expectMessageClass(Mempool.Listen.class);
-    for (int i = 0; i < 50; i++) {
-      peer("flood " + i).says(gossip(pay(2, 0))).says(gossip(pay(2, 1)));
+    int peers = Limits.MAX_GOSSIPED_TRANSACTIONS + 10;
+    TransactionGossip first = gossip(pay(2, 0));
+    TransactionGossip second = gossip(pay(2, 1));
+    for (int i = 0; i < peers; i++) {
+      peer("flood " + i).says(first).says(second);
     }
-    for (int i = 0; i < 100; i++) {
+    int questions = 0;
+    for (int left = 2 * peers; left > 0; questions++) {
       Mempool.Screen asked = busy.expectMessageClass(Mempool.Screen.class, Life.PATIENCE);
-      if (i % 50 == 0) {
-        busy.expectNoMessage(Life.SILENCE);
-      }
-      asked.replyTo().tell(new Mempool.Screened(List.of(new TransactionPool.Check.Known())));
+      busy.expectNoMessage(Life.SILENCE);
+      int batches = asked.batches().size();
+      assertThat(batches).isLessThanOrEqualTo(Limits.MAX_GOSSIPED_TRANSACTIONS);
+      asked
+          .replyTo()
+          .tell(
+              new Mempool.Screened(
+                  Collections.nCopies(batches, List.of(new TransactionPool.Check.Known()))));
+      left -= batches;
     }
+    assertThat(questions).as("what waits is asked about together").isLessThan(10);
   }
 
   @Test

@@ -45,6 +45,7 @@ class PairReportsTest {
             new PairLinks(
                 life.<ChainPair.Notification>probe().getRef(),
                 life.<Peers.Command>probe().getRef(),
+                new OpenRelays(),
                 Map.of(),
                 (snapshot, submissions) -> governance.add(snapshot),
                 Optional.of(upgrade.getRef())),

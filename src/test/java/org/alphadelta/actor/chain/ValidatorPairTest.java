@@ -88,6 +88,7 @@ class ValidatorPairTest {
                 new PairLinks(
                     node.getRef(),
                     peers.getRef(),
+                    new OpenRelays(),
                     Map.of(),
                     (snapshot, to) -> {},
                     Optional.empty())));
