@@ -38,11 +38,14 @@ public final class UpgradeProtocol {
 
   /**
    * All proposals of a source that may still be approved and have this validator's Yes: what was
-   * prepared for another one is dropped. Repeated with every observation of the chain.
+   * prepared for another one is dropped. {@code undecided}: those that may still be approved and on
+   * which its operator may yet vote Yes. Repeated with every observation of the chain.
    */
-  public record Supported(GenesisPairId source, List<Hash> proposals) implements Command {
+  public record Supported(GenesisPairId source, List<Hash> proposals, List<Proposal> undecided)
+      implements Command {
     public Supported {
       proposals = List.copyOf(proposals);
+      undecided = List.copyOf(undecided);
     }
   }
 
@@ -126,6 +129,13 @@ public final class UpgradeProtocol {
       Optional<String> blocked,
       String sentence)
       implements Notification {}
+
+  /** What would block each undecided proposal of a source after a Yes, as sentences. */
+  public record Foreseen(GenesisPairId source, List<String> obstacles) implements Notification {
+    public Foreseen {
+      obstacles = List.copyOf(obstacles);
+    }
+  }
 
   /** No upgrade is prepared or was carried out, so there is none to show. */
   public record NoUpgrade() implements Notification {}

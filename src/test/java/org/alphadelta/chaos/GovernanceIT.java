@@ -6,11 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.core.ChainKind;
+import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -36,6 +39,10 @@ class GovernanceIT {
   static void propose() throws IOException {
     network = LiveNetwork.found(directory, 1, List.of(), NUMBERS);
     node = network.members().getFirst();
+    Files.writeString(
+        new HomeLayout(node.home()).config(),
+        "\nadn.state.keep-heights = " + VOTING_PERIOD + "\n",
+        StandardOpenOption.APPEND);
     network.start(node);
     ProposedUpgrade upgrade = ProposedUpgrade.submit(network, VOTING_PERIOD + 1_000, NUMBERS);
     upgrade.awaitRebuild(node);
@@ -78,12 +85,31 @@ class GovernanceIT {
     assertThat(preflight(30)).containsPattern("fails +delta parameters");
     Files.write(file, right);
     assertThat(preflight(0)).contains("home", "disk", "clock", "build", "genesis", "heap", "split");
+    assertThat(adn(0, "upgrade", "preflight", "--home", node.home(), "-o", "json"))
+        .as("without an id")
+        .contains(id);
   }
 
   @Test
   @Order(4)
-  void theTallySaysWhatIsMissingWhoStaysAndWhatBothChainsWillTolerate() {
+  void theNodeItselfWarnsOfAnObstacleBeforeItsVoteAndStaysReady() throws IOException {
+    Path file = node.home().resolve("params").resolve(proposal("alpha_params_hash"));
+    byte[] right = Files.readAllBytes(file);
+
+    Files.delete(file);
+    ProposedUpgrade.await(
+        "warning", () -> warnings().contains("would be blocked here: parameters-missing"));
+    assertThat(node.ask("/readyz")).isPresent();
+    assertThat(node.upgradeStep()).isEmpty();
+
+    Files.write(file, right);
     vote("no");
+    ProposedUpgrade.await("end of the warning", () -> !warnings().contains("would be blocked"));
+  }
+
+  @Test
+  @Order(5)
+  void theTallySaysWhatIsMissingWhoStaysAndWhatBothChainsWillTolerate() {
 
     assertThat(adn(0, "proposal", "tally", id, "--home", node.home()))
         .contains("needed 1, missing 1, can still pass", "tolerates none")
@@ -91,7 +117,7 @@ class GovernanceIT {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void abstainMayBecomeYesAndYesIsFinal() {
     vote("abstain");
     vote("yes");
@@ -102,7 +128,7 @@ class GovernanceIT {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void submittingAndVotingAreFree() throws IOException {
     long given = network.genesis().alpha().parameters().accounts().getFirst().balance();
 
@@ -111,7 +137,24 @@ class GovernanceIT {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
+  void anEarlierStateIsReadableWithAProofAgainstItsBlock() throws IOException {
+    long created = Long.parseLong(proposal("created_at_height"));
+    String key = MAPPINGS + "network_upgrade_proposals/" + id + "?proof=true&height=";
+    JsonNode then = get(key + created);
+    JsonNode block = get("/network/alpha/block/" + created);
+    Path answers = Files.writeString(directory.resolve("answers"), then + "\n" + block);
+
+    assertThat(then.path("height").asLong()).isEqualTo(created);
+    assertThat(then.at("/proof/value"))
+        .isNotEqualTo(get(key + node.height(ChainKind.ALPHA)).at("/proof/value"));
+    assertThat(get(key + (created - 1)).path("value").isNull()).isTrue();
+    assertThat(node.node().find(key + 10 * VOTING_PERIOD)).isEmpty();
+    adn(0, "proof", "verify", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
+  }
+
+  @Test
+  @Order(9)
   void aProposalCanBeWithdrawnByItsProposerAndNothingStaysPreparedForIt() {
     adn(0, "proposal", "withdraw", id, "--home", node.home(), "--yes");
 
@@ -125,6 +168,10 @@ class GovernanceIT {
     ProposedUpgrade.await(
         ballot + " in the tally",
         () -> get("/v1/proposals/" + id + "/tally").path("governors").path(ballot).asInt() == 1);
+  }
+
+  private static String warnings() {
+    return get("/v1/node/status").path("warnings").toString();
   }
 
   private static String preflight(int exitCode) {

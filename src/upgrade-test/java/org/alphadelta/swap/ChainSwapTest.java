@@ -283,7 +283,7 @@ class ChainSwapTest {
     life.progress("blocked");
     Files.write(params, content);
     life.progress("preflighted");
-    life.swap.tell(new Supported(WORLD.sourceId(), List.of()));
+    life.swap.tell(new Supported(WORLD.sourceId(), List.of(), List.of()));
     life.node.fishForMessage(
         PATIENCE,
         told ->

@@ -171,6 +171,9 @@ class SwapFilesTest {
 
     assertThat(files.preflight(WORLD.sourceId(), WORLD.proposal.terms(), needed))
         .isInstanceOf(RebuiltPair.Ready.class);
+    assertThat(files.heapShortage(WORLD.sourceId(), WORLD.proposal.terms(), needed)).isEmpty();
+    assertThat(files.heapShortage(WORLD.sourceId(), WORLD.proposal.terms(), needed - 64 * 1024))
+        .isPresent();
     RebuiltPair check = files.preflight(WORLD.sourceId(), WORLD.proposal.terms(), needed - 1);
 
     assertThat(((RebuiltPair.Obstructed) check).obstacle().kind())

@@ -17,11 +17,13 @@ import org.alphadelta.actor.UpgradeProtocol.ChainAdvanced;
 import org.alphadelta.actor.UpgradeProtocol.ClockCompared;
 import org.alphadelta.actor.UpgradeProtocol.Command;
 import org.alphadelta.actor.UpgradeProtocol.DeltaClosed;
+import org.alphadelta.actor.UpgradeProtocol.Foreseen;
 import org.alphadelta.actor.UpgradeProtocol.Notification;
 import org.alphadelta.actor.UpgradeProtocol.Occasion;
 import org.alphadelta.actor.UpgradeProtocol.Prepare;
 import org.alphadelta.actor.UpgradeProtocol.Retry;
 import org.alphadelta.actor.UpgradeProtocol.Supported;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.journal.Linked;
@@ -43,6 +45,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   private final ActorContext<Command> context;
   private final ActorRef<Notification> node;
   private final SwapWork work;
+  private final Foresight foresight;
   private final TimerScheduler<Command> timers;
   private final RetryPause pause = new RetryPause();
 
@@ -75,6 +78,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
     this.timers = timers;
     this.node = node;
     this.work = work;
+    this.foresight = new Foresight(work::foresee, MonotonicClock.system());
   }
 
   @Override
@@ -134,11 +138,19 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       }
       case Activate activate -> SwapWork.answer(state, activate).ifPresent(node::tell);
       case Prepare prepare -> {}
-      case Supported supported -> node.tell(SwapWork.shown(state));
+      case Supported supported -> {
+        node.tell(SwapWork.shown(state));
+        foresight.look(supported).ifPresent(this::warn);
+      }
       case ChainAdvanced advanced -> {}
       case DeltaClosed closed -> {}
       case ClockCompared compared -> {}
     }
+  }
+
+  private void warn(Foreseen found) {
+    found.obstacles().forEach(context.getLog()::warn);
+    node.tell(found);
   }
 
   private void goOn(ChainSwapState state, List<ChainSwapEvent> events) {

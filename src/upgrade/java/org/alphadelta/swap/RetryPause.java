@@ -24,8 +24,13 @@ final class RetryPause {
   Duration next(Duration took) {
     Duration pause = next;
     next = shorter(next.multipliedBy(2), LONGEST);
-    Duration least = took.multipliedBy(SHARE);
+    Duration least = least(took);
     return pause.compareTo(least) < 0 ? least : pause;
+  }
+
+  /** The shortest pause after a look that took so long. */
+  static Duration least(Duration took) {
+    return took.multipliedBy(SHARE);
   }
 
   private static Duration shorter(Duration one, Duration other) {

@@ -108,8 +108,20 @@ public final class SwapFiles {
 
   /** Both pairs are in memory until the old Delta has closed. */
   Optional<HeapShortage> heapShortage(GenesisPairId source, GenesisPair target, long heapBytes) {
-    long old = directory(source).genesis().map(pair -> pair.canonical().length()).orElse(0);
-    return HeapShortage.of(old + target.canonical().length(), heapBytes);
+    return HeapShortage.of(genesisBytes(source) + target.canonical().length(), heapBytes);
+  }
+
+  /** The same by the sizes of the parameter files, without the heap that a rebuild takes. */
+  Optional<HeapShortage> heapShortage(GenesisPairId source, ProposalTerms terms, long heapBytes) {
+    long files =
+        Stream.of(terms.alphaParams(), terms.deltaParams())
+            .mapToLong(cid -> environment.home().parameters(cid).toFile().length())
+            .sum();
+    return HeapShortage.of(genesisBytes(source) + files, heapBytes);
+  }
+
+  private long genesisBytes(GenesisPairId pair) {
+    return directory(pair).genesis().map(found -> found.canonical().length()).orElse(0);
   }
 
   /** Deletes what a preflight left when its process was killed. */

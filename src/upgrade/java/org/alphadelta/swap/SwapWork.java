@@ -29,11 +29,13 @@ import org.alphadelta.actor.UpgradeProtocol.StartAlpha;
 import org.alphadelta.actor.UpgradeProtocol.StartDelta;
 import org.alphadelta.actor.UpgradeProtocol.Supported;
 import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Signer;
 import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.governance.Proposal;
 import org.alphadelta.swap.ChainSwapEvent.Activated;
 import org.alphadelta.swap.ChainSwapEvent.AlphaGenesisVerified;
 import org.alphadelta.swap.ChainSwapEvent.AlphaStable;
@@ -238,13 +240,24 @@ final class SwapWork {
       return Optional.empty();
     }
     long began = clock.nanos();
-    RebuiltPair check =
-        Obstacle.ofBuild(runs, UpgradeCertificates.successor(c.proposal().terms()))
-            .or(clocks::obstacle)
-            .<RebuiltPair>map(RebuiltPair.Obstructed::new)
-            .orElseGet(() -> files.preflight(c.source(), c.proposal().terms(), HEAP_BYTES));
+    RebuiltPair check = preflight(c.source(), c.proposal());
     lastPreflight = Duration.ofNanos(clock.nanos() - began);
     return Optional.of(new SwapCommand.Prepare(c.source(), proposal, c.proposal().terms(), check));
+  }
+
+  /** Preflight of what anybody may have proposed, which must not be what exhausts the heap. */
+  RebuiltPair foresee(GenesisPairId source, Proposal proposal) {
+    return files
+        .heapShortage(source, proposal.terms(), HEAP_BYTES)
+        .<RebuiltPair>map(shortage -> new RebuiltPair.Obstructed(Obstacle.heap(shortage)))
+        .orElseGet(() -> preflight(source, proposal));
+  }
+
+  private RebuiltPair preflight(GenesisPairId source, Proposal proposal) {
+    return Obstacle.ofBuild(runs, UpgradeCertificates.successor(proposal.terms()))
+        .or(clocks::obstacle)
+        .<RebuiltPair>map(RebuiltPair.Obstructed::new)
+        .orElseGet(() -> files.preflight(source, proposal.terms(), HEAP_BYTES));
   }
 
   private SwapCommand step(Upgrade due) {

@@ -37,7 +37,6 @@ import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.Tally;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.ledger.Payload;
 
@@ -319,39 +318,10 @@ public final class Governor extends GovernorJournal<Governor.Command> {
                 send(
                     chain,
                     new Payload.AttestReadiness(ready.proposal(), ready.alpha(), ready.delta())));
-    links.upgrade().ifPresent(upgrade -> prepare(state, snapshot, self, upgrade));
-  }
-
-  /** Tells the upgrade which proposals it may have to carry out. */
-  private static void prepare(
-      GovernorState state,
-      GovernanceSnapshot snapshot,
-      PublicKey self,
-      ActorRef<UpgradeProtocol.Command> upgrade) {
-    List<Proposal> supported =
-        snapshot.state().proposals().values().stream()
-            .filter(p -> votedYes(snapshot, p, self) && canStillPass(snapshot, p))
-            .toList();
-    upgrade.tell(
-        new UpgradeProtocol.Supported(
-            snapshot.pair(), supported.stream().map(Proposal::id).toList()));
-    supported.stream()
-        .filter(
-            p -> state.rebuilt(p.id()).filter(GovernorEvent.GenesisRebuilt::matches).isPresent())
-        .forEach(p -> upgrade.tell(new UpgradeProtocol.Prepare(snapshot.pair(), p)));
-  }
-
-  private static boolean canStillPass(GovernanceSnapshot now, Proposal proposal) {
-    long freeze = now.parameters().freeze();
-    return Tally.canStillPass(proposal, now.state(), now.source(), freeze, now.height());
-  }
-
-  private static boolean votedYes(GovernanceSnapshot snapshot, Proposal proposal, PublicKey voter) {
-    return snapshot
-        .state()
-        .vote(proposal.id(), voter)
-        .filter(vote -> vote.ballot() == Ballot.YES)
-        .isPresent();
+    links
+        .upgrade()
+        .ifPresent(
+            upgrade -> new Prospects(state, snapshot, self).commands().forEach(upgrade::tell));
   }
 
   private void send(Observe chain, Payload payload) {

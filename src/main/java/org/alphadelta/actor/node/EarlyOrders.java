@@ -44,6 +44,7 @@ final class EarlyOrders {
       case UpgradeProtocol.RetireSource retire -> false;
       case UpgradeProtocol.FetchParameters fetch -> false;
       case UpgradeProtocol.Progress progress -> false;
+      case UpgradeProtocol.Foreseen foreseen -> false;
       case UpgradeProtocol.NoUpgrade none -> false;
     };
   }

@@ -252,6 +252,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case UpgradeProtocol.FetchParameters fetch ->
           children.genesisStore().tell(new GenesisStore.Fetch(fetch.cid(), fetched));
       case UpgradeProtocol.Progress progress -> board.upgrade(progress);
+      case UpgradeProtocol.Foreseen foreseen -> board.foreseen(foreseen);
       case UpgradeProtocol.NoUpgrade none -> board.noUpgrade();
       case UpgradeProtocol.HandOver over ->
           stopLater(new Stop(HANDED_OVER, "handed over by proposal " + over.proposal()));

@@ -41,6 +41,7 @@ import org.alphadelta.ledger.ChainHead;
 final class StatusBoard {
   private final NodeSetup setup;
   private final Map<String, ChainPair.Advanced> chains = new LinkedHashMap<>();
+  private final Map<GenesisPairId, List<String>> foreseen = new LinkedHashMap<>();
   private GenesisProgress genesis;
   private NodePhase phase = NodePhase.UNKNOWN;
   private Optional<UpgradeProgress> upgrade = Optional.empty();
@@ -94,6 +95,10 @@ final class StatusBoard {
                 progress.target(),
                 progress.blocked(),
                 progress.sentence()));
+  }
+
+  void foreseen(UpgradeProtocol.Foreseen now) {
+    foreseen.put(now.source(), now.obstacles());
   }
 
   void noUpgrade() {
@@ -240,6 +245,7 @@ final class StatusBoard {
         .forEach(
             (proposal, voters) ->
                 voters.forEach(voter -> warnings.add(divergent(proposal, voter))));
+    current.map(foreseen::get).ifPresent(warnings::addAll);
     current.map(this::hopeless).ifPresent(warnings::addAll);
     for (ChainPair.Advanced chain : chains.values()) {
       if (chain.liveness().stalled()) {

@@ -268,7 +268,7 @@ class GovernorTest extends RestartedActorTest {
                           ? FishingOutcomes.continueAndCollect()
                           : FishingOutcomes.continueAndIgnore());
       assertThat(heard)
-          .contains(new UpgradeProtocol.Supported(SOURCE.id(), List.of(proposal)))
+          .contains(new UpgradeProtocol.Supported(SOURCE.id(), List.of(proposal), List.of()))
           .last()
           .isInstanceOf(UpgradeProtocol.Prepare.class);
     }
@@ -288,7 +288,7 @@ class GovernorTest extends RestartedActorTest {
                     message instanceof UpgradeProtocol.Supported
                         ? FishingOutcomes.complete()
                         : FishingOutcomes.continueAndIgnore()))
-        .containsExactly(new UpgradeProtocol.Supported(SOURCE.id(), List.of()));
+        .containsExactly(new UpgradeProtocol.Supported(SOURCE.id(), List.of(), List.of()));
   }
 
   @Test
