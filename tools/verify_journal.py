@@ -492,7 +492,7 @@ class Table:
             number, end = varint(footer, end)
             numbers.append(number)
         follows = numbers[0] + numbers[1] + BLOCK_TRAILER == numbers[2]
-        if not follows or numbers[2] + numbers[3] + BLOCK_TRAILER != at or any(footer[end:40]):
+        if not follows or numbers[2] + numbers[3] + BLOCK_TRAILER != at or any(footer[end:40]) or not footer[end - 1]:
             raise Damage(self.path, at, "a footer that does not name the two blocks before it")
         return (numbers[0], numbers[1]), (numbers[2], numbers[3])
 

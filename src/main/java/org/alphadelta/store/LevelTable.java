@@ -144,6 +144,7 @@ final class LevelTable {
     boolean asWritten =
         meta.end() == index.offset()
             && index.end() == footer
+            && end[in.position() - 1] != 0 // or the last number has taken in a byte of the padding
             && file.isZero(footer + in.position(), file.size() - Long.BYTES);
     return new Index(
         meta,

@@ -118,6 +118,25 @@ class StoppedJournalTest {
     assertThat(flips).isGreaterThanOrEqualTo(75);
   }
 
+  /** It has no checksum, and a number that takes in the padding behind it keeps its value. */
+  @Test
+  void findsEachChangedBitInTheFooterOfATable() throws IOException {
+    Path table =
+        dataFiles(written).stream()
+            .filter(f -> f.toString().endsWith(".sst"))
+            .findFirst()
+            .orElseThrow();
+    int footer = (int) Files.size(table) - 48;
+    for (int bit = 0; bit < 10 * Byte.SIZE; bit++) {
+      int at = footer + bit / Byte.SIZE;
+      byte mask = (byte) (1 << bit % Byte.SIZE);
+      HomeLayout home = spoiled("footer-" + bit, table, bytes -> bytes[at] ^= mask);
+      assertThat(verify(home).verdict())
+          .as("bit " + bit)
+          .isEqualTo(VerificationReport.Verdict.WRONG);
+    }
+  }
+
   @Test
   void namesATornLastRecordAndDoesNotCallItCorruption() throws IOException {
     Path log =
