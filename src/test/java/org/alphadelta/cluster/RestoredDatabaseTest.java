@@ -68,8 +68,8 @@ class RestoredDatabaseTest extends OnPostgres {
     server().save();
     try (Machines first = one.looks("01");
         Machines second = two.looks("02")) {
-      first.await();
-      second.await();
+      seen(first, one);
+      seen(second, one);
       sign(one.signs(one.take()), 2);
       seen(first, one);
       seen(second, one);
@@ -90,9 +90,9 @@ class RestoredDatabaseTest extends OnPostgres {
     one.signs(one.take()).create();
     server().save();
     try (Machines second = two.looks("02")) {
-      second.await();
+      seen(second, one);
       try (Machines first = one.looks("01")) {
-        first.await();
+        seen(first, one);
         sign(one.signs(one.take()), 2);
         one.take(); // a new epoch makes what they see durable
         seen(first, one);
