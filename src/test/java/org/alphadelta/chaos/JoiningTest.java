@@ -203,7 +203,8 @@ class JoiningTest {
     List<SignedAttestation> two = Pairs.attestations(WRONG, 6, 7);
     GenesisPair next =
         Pairs.pair(1, Actors.committee(7, 0), 1000, java.util.Optional.of(RIGHT.id().alpha()));
-    GenesisPeer wrong = peer(attesting(GenesisPeer.honest(WRONG, ALL)));
+    peer(attesting(GenesisPeer.honest(WRONG, ALL)));
+    GenesisPeer wrong = peer(attesting(JoiningTest::neverRight));
     peer(GenesisPeer.honest(WRONG, two));
     peer(GenesisPeer.honest(RIGHT, Pairs.attestations(next, 1, 7)));
     GenesisPeer huge = peer(attesting(JoiningTest::endless));
@@ -216,6 +217,14 @@ class JoiningTest {
     }
     assertThat(wrong.heard(GenesisMessage.GenesisChunkRequest.class)).hasSizeLessThanOrEqualTo(1);
     assertThat(huge.heard(GenesisMessage.GenesisChunkRequest.class)).hasSizeLessThanOrEqualTo(1);
+  }
+
+  /** Another pair may share chunks with the right one, and who sends one is asked for more. */
+  private static void neverRight(PeerMessage message, WireClient joiner) throws IOException {
+    GenesisMessage.GenesisChunkRequest ask = (GenesisMessage.GenesisChunkRequest) message;
+    joiner.send(
+        new GenesisMessage.GenesisChunk(
+            ask.pair().alpha(), ask.chain(), ask.index(), Bytes.utf8("wrong")));
   }
 
   /** A frame that announces 1 GiB, and as much of it as the joiner takes. */
