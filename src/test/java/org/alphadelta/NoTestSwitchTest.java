@@ -29,7 +29,13 @@ class NoTestSwitchTest {
 
   /** Made by Akka and Logback from their configuration, and by picocli from an annotation. */
   private static final List<String> MADE_BY_REFLECTION =
-      List.of("ClusterTls", "DatabaseLease", "GovernorSnapshotStore", "LogLine", "Overrides");
+      List.of(
+          "ClusterTls",
+          "Configurator",
+          "DatabaseLease",
+          "GovernorSnapshotStore",
+          "LogLine",
+          "Overrides");
 
   /** Abstract: what every command, and every journaled actor, shares. Those of a tool do, too. */
   private static final List<String> MADE_TO_BE_EXTENDED =

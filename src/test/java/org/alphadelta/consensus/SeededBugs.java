@@ -142,7 +142,7 @@ enum SeededBugs {
   CERTIFICATES_UNCHECKED(
       "16",
       "signatures of certificates are not verified",
-      edit(MessageProofs.class, "v -> height.driver.holds(v) || genuine(v)", "v -> true")),
+      edit(MessageProofs.class, "verifier, height.driver::holds", "verifier, vote -> true")),
   VOTES_UNCHECKED(
       "13",
       "signatures of votes are not verified",
