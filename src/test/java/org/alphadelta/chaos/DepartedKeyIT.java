@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
@@ -29,13 +31,23 @@ import org.alphadelta.consensus.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainId;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Committee;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.Role;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.PairSnapshot;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.store.ChainDirectory;
+import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.SnapshotFiles;
 import org.alphadelta.testnet.TestnetCommand;
+import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,7 +81,7 @@ class DepartedKeyIT {
     try {
       adn(
           "testnet run --from devnet --to devnet --validators 4 --until split --keep"
-              + " --voting-period 35 --dir "
+              + " --voting-period 35 --set adn.state.snapshot-heights=10 --dir "
               + directory);
       LiveMember departed = member("v1");
       LiveMember stayer = member("v4");
@@ -90,6 +102,7 @@ class DepartedKeyIT {
       for (ChainKind kind : ChainKind.values()) {
         provesItsStateFromTheGenesis(stayer, kind);
       }
+      isJoinedFromASnapshotAfterTheSplit(stayer, pair);
     } finally {
       adn("testnet stop --dir " + directory);
     }
@@ -132,6 +145,49 @@ class DepartedKeyIT {
             + answers
             + " --genesis "
             + directory.resolve("latest/genesis0/genesis.pair"));
+  }
+
+  private void isJoinedFromASnapshotAfterTheSplit(LiveMember stayer, GenesisPairId pair)
+      throws IOException {
+    SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(stayer.home()));
+    BooleanSupplier isOffered =
+        () ->
+            files
+                .offered(pair)
+                .map(offer -> PairSnapshot.CODEC.decode(offer).orThrow().alpha())
+                .filter(alpha -> alpha.header().committee().equals(alpha.header().nextCommittee()))
+                .flatMap(StateSnapshot::split)
+                .isPresent();
+    assertThat(Waiting.until(PATIENCE, isOffered)).as("a snapshot of the stayers").isTrue();
+    Committee founders =
+        new ChainDirectory(new FileDisk(), new HomeLayout(stayer.home()), pair)
+            .genesis()
+            .orElseThrow()
+            .committee();
+    Pins pins = new Pins(pair.network(), pair.generation(), founders.keys(Role.GOVERNOR));
+    try (JoinerProcess joiner =
+        new JoinerProcess(
+            directory, pins, List.of(new ListenAddress("127.0.0.1", stayer.p2pPort())))) {
+      Files.writeString(
+          new HomeLayout(joiner.home()).config(),
+          "\nadn.genesis.follow = chain\nadn.ledger.keep-blocks = 1000\n",
+          StandardOpenOption.APPEND);
+      for (int start = 0; start < 2; start++) {
+        joiner.start();
+        assertThat(Waiting.until(PATIENCE, () -> joiner.phase().equals("running")))
+            .as(joiner.said())
+            .isTrue();
+        for (ChainKind kind : ChainKind.values()) {
+          String block = "/network/" + kind.label() + "/block/";
+          long later = stayer.height(kind) + 3;
+          assertThat(Waiting.until(PATIENCE, () -> joiner.ask(block + later).isPresent()))
+              .as(joiner.said())
+              .isTrue();
+          assertThat(joiner.ask(block + 1)).isEmpty();
+        }
+        joiner.kill();
+      }
+    }
   }
 
   private static void adn(String line) {

@@ -93,7 +93,7 @@ class JoinIT {
 
   private JoinerProcess joiner(GenesisPair pair, GenesisPeer peer) throws IOException {
     Pins pins = new Pins(NetworkId.DEVNET, 0, pair.committee().keys(Role.GOVERNOR));
-    JoinerProcess joiner = new JoinerProcess(directory, pins, List.of(peer));
+    JoinerProcess joiner = new JoinerProcess(directory, pins, List.of(peer.address()));
     open.add(joiner);
     return joiner;
   }

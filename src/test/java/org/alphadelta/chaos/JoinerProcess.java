@@ -1,5 +1,6 @@
 package org.alphadelta.chaos;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -17,6 +18,7 @@ import org.alphadelta.config.PinFile;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.testnet.Launch;
 import org.alphadelta.testnet.Ports;
+import org.alphadelta.wire.ListenAddress;
 
 /**
  * A real node, {@code adn start} in a process of its own with the usual heap, that has keys, pins
@@ -31,7 +33,7 @@ final class JoinerProcess implements AutoCloseable {
   private Optional<Process> process = Optional.empty();
 
   /** Creates the home by the operator's command. */
-  JoinerProcess(Path directory, Pins pins, List<GenesisPeer> peers) throws IOException {
+  JoinerProcess(Path directory, Pins pins, List<ListenAddress> peers) throws IOException {
     this.home = directory.resolve("joiner");
     this.log = directory.resolve("joiner.log");
     Path pinFile = directory.resolve("pins.json");
@@ -42,7 +44,7 @@ final class JoinerProcess implements AutoCloseable {
     init.addAll(List.of("--network", pins.network().label(), "--pins", pinFile.toString()));
     init.addAll(List.of("--p2p-host", "127.0.0.1", "--p2p-port", "" + ports.get(0)));
     init.addAll(List.of("--rest-port", "" + ports.get(1), "--admin-port", "0"));
-    peers.forEach(peer -> init.addAll(List.of("--peer", peer.address().toString())));
+    peers.forEach(peer -> init.addAll(List.of("--peer", peer.toString())));
     OperatorCommands.json(init);
   }
 
@@ -90,13 +92,18 @@ final class JoinerProcess implements AutoCloseable {
     return running.exitValue();
   }
 
+  /** An answer of its public port; empty while it does not answer, and for 404. */
+  Optional<JsonNode> ask(String path) {
+    try {
+      return rest.find(path);
+    } catch (CommandFailure silent) {
+      return Optional.empty();
+    }
+  }
+
   /** The phase of its status; empty while it does not answer. */
   String phase() {
-    try {
-      return rest.find("/v1/node/status").map(s -> s.path("phase").asText()).orElse("");
-    } catch (CommandFailure silent) {
-      return "";
-    }
+    return ask("/v1/node/status").map(s -> s.path("phase").asText()).orElse("");
   }
 
   String said() throws IOException {
