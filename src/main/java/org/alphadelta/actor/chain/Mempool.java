@@ -8,16 +8,19 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -84,6 +87,15 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private record GatherDue() implements Command {}
 
   static final Source OWN = new Source("own", true);
+  static final Source PORT = new Source("port", false);
+
+  /**
+   * The public port is refused while so many transactions wait, and for so long no block has come.
+   * More would make the next block too slow for its round, and each later one slower still.
+   */
+  static final int CONGESTED = 256;
+
+  static final Duration CONGESTED_AFTER = Duration.ofMillis(500);
 
   /** A proposer lingers for half of the time that the last block took, and no longer than this. */
   static final Duration MOST_LINGER = Duration.ofMillis(100);
@@ -100,6 +112,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private Duration rest;
   private long advancedAtMillis;
   private long lingerMillis;
+
+  /** The last block, or the first transaction after it. */
+  private long waitingSinceMillis;
 
   /** The transactions of the last block and those that it left. */
   private int expected;
@@ -146,6 +161,17 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private List<Check> screen(Batch batch) {
+    int waiting = pool.map(TransactionPool::size).orElse(0);
+    if (batch.source().equals(PORT)
+        && waiting >= CONGESTED
+        && clock.millis() - waitingSinceMillis > CONGESTED_AFTER.toMillis()) {
+      Rejection overloaded =
+          Rejection.of(
+              LedgerRejections.MEMPOOL_FULL,
+              waiting + " transactions that wait for a late block",
+              "fewer; try again");
+      return Collections.nCopies(batch.transactions().size(), new Check.Refused(overloaded));
+    }
     return pool.isEmpty() ? List.of() : pool.get().check(batch.transactions(), batch.source());
   }
 
@@ -191,6 +217,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
     if (!fresh.isEmpty()) {
       boolean alone = pool.orElseThrow().size() == fresh.size();
+      waitingSinceMillis = alone ? clock.millis() : waitingSinceMillis;
       listener.ifPresent(to -> to.tell(new Fresh(fresh, source, alone)));
       gathering.ifPresent(this::gather);
     }
@@ -229,6 +256,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     next = Optional.of(advanced.next());
     lingerMillis = Math.min(MOST_LINGER.toMillis(), (clock.millis() - advancedAtMillis) / 2);
     advancedAtMillis = clock.millis();
+    waitingSinceMillis = advancedAtMillis;
     gathering = gathering.filter(g -> g.height() >= advanced.next().height());
     pool.ifPresentOrElse(
         held -> held.advance(advanced.state(), advanced.next(), advanced.included()),

@@ -83,7 +83,7 @@ sealed interface Offer {
 
     @Override
     public Source source() {
-      return new Source("port", false);
+      return Mempool.PORT;
     }
 
     @Override

@@ -313,6 +313,19 @@ class MempoolTest {
   }
 
   @Test
+  void thePortIsRefusedWhileManyWaitForALateBlock() {
+    nanos.addAndGet(Duration.ofHours(1).toNanos());
+    aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
+    assertThat(add(pay(3, 0))).as("after an idle hour").isEqualTo("accepted");
+
+    nanos.addAndGet(Mempool.CONGESTED_AFTER.multipliedBy(2).toNanos());
+    assertThat(add(pay(3, 1))).isEqualTo("mempool-full");
+
+    block();
+    assertThat(add(pay(3, 1))).isEqualTo("accepted");
+  }
+
+  @Test
   void aForgedSignatureEndsTheConnectionThatBroughtIt() {
     Caller from = peer("from");
     SignedTransaction forged =
