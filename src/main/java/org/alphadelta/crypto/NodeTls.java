@@ -27,8 +27,13 @@ public final class NodeTls {
   /** One: a client makes a key for each that it offers, and strangers connect often. */
   private static final String[] NAMED_GROUPS = {"x25519"};
 
+  /**
+   * By preference. The JDK's AES-GCM takes 70 ns a byte until the optimizing compiler has replaced
+   * it, which is more than an answer is charged; ChaCha20 takes 12 ns, and 3 afterwards. The others
+   * are for peers that lack it (RFC 8446, 9.1).
+   */
   private static final String[] CIPHER_SUITES = {
-    "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256"
+    "TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384"
   };
 
   private final SSLContext context;
@@ -117,6 +122,7 @@ public final class NodeTls {
   private static SSLParameters parameters(SSLParameters parameters) {
     parameters.setProtocols(PROTOCOLS);
     parameters.setCipherSuites(CIPHER_SUITES);
+    parameters.setUseCipherSuitesOrder(true);
     parameters.setSignatureSchemes(SIGNATURE_SCHEMES);
     parameters.setNamedGroups(NAMED_GROUPS);
     return parameters;

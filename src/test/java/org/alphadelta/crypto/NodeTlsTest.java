@@ -71,6 +71,20 @@ class NodeTlsTest {
     assertThat(client.protocol()).isEqualTo("TLSv1.3");
   }
 
+  /** The price of an answer's bytes holds for this cipher from a node's first second. */
+  @Test
+  void aServerChoosesChaChaThoughTheClientPrefersAes() throws Exception {
+    SSLEngine stranger = Stranger.honest(CLIENT).engine("TLSv1.3", true);
+    stranger.setEnabledCipherSuites(
+        new String[] {"TLS_AES_128_GCM_SHA256", "TLS_CHACHA20_POLY1305_SHA256"});
+
+    connect(NodeTls.of(SERVER).serverEngine(), stranger, new byte[1], new byte[1])
+        .client()
+        .get(20, TimeUnit.SECONDS);
+
+    assertThat(stranger.getSession().getCipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
+  }
+
   @Test
   void oneNodeServesAndDialsManyConnectionsWithOneContext() throws Exception {
     NodeTls server = NodeTls.of(SERVER);

@@ -8,9 +8,9 @@ import com.typesafe.config.Config;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +43,7 @@ public final class SocketLoop extends AbstractExecutorService {
     }
   }
 
-  /** Runs of mailboxes between two looks at the sockets. */
+  /** Most runs of mailboxes between two looks at the sockets. */
   private static final int MOST_TASKS = 32;
 
   private static final ThreadLocal<SocketLoop> OF_THREAD = new ThreadLocal<>();
@@ -76,7 +76,8 @@ public final class SocketLoop extends AbstractExecutorService {
    * Has the loop of the calling actor watch a channel. {@code ready} runs again and again while an
    * operation of interest to the key is possible, and only sends a message.
    */
-  static SelectionKey watch(SocketChannel channel, Runnable ready) throws ClosedChannelException {
+  static SelectionKey watch(SelectableChannel channel, Runnable ready)
+      throws ClosedChannelException {
     SocketLoop loop = Objects.requireNonNull(OF_THREAD.get(), "not the thread of a socket loop");
     return channel.register(loop.selector, 0, ready);
   }
@@ -97,7 +98,9 @@ public final class SocketLoop extends AbstractExecutorService {
     try (selector) {
       while (!ending || !tasks.isEmpty()) {
         select();
-        for (int done = 0; done < MOST_TASKS && !tasks.isEmpty(); done++) {
+        // Only those that wait now: one that comes again with each piece of a long answer would
+        // keep the votes in other sockets waiting.
+        for (int due = Math.min(tasks.size(), MOST_TASKS); due > 0; due--) {
           tasks.remove().run();
         }
       }

@@ -10,12 +10,17 @@ import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
+import java.nio.channels.SelectionKey;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
@@ -173,14 +178,46 @@ class PeerSocketTest {
     }
   }
 
+  /** As a connection that writes a long answer does, piece by piece. */
+  @Test
+  void aMailboxThatComesAgainAndAgainRunsOnceBetweenTwoLooksAtTheSockets() throws Exception {
+    Pipe pipe = Pipe.open();
+    AtomicInteger looks = new AtomicInteger();
+    CompletableFuture<Integer> looksInTenRuns = new CompletableFuture<>();
+    try (Pipe.SinkChannel alwaysReady = pipe.sink();
+        Pipe.SourceChannel unused = pipe.source()) {
+      alwaysReady.configureBlocking(false);
+      loop()
+          .execute(
+              () -> {
+                try {
+                  SocketLoop.watch(alwaysReady, looks::incrementAndGet)
+                      .interestOps(SelectionKey.OP_WRITE);
+                  comeAgain(10, () -> looksInTenRuns.complete(looks.get()));
+                } catch (IOException e) {
+                  looksInTenRuns.completeExceptionally(e);
+                }
+              });
+
+      assertThat(looksInTenRuns).succeedsWithin(ListeningNode.PATIENCE).isEqualTo(10);
+    }
+  }
+
+  private void comeAgain(int times, Runnable last) {
+    loop().execute(times == 1 ? last : () -> comeAgain(times - 1, last));
+  }
+
+  private Executor loop() {
+    return node.kit
+        .system()
+        .dispatchers()
+        .lookup(DispatcherSelector.fromConfig("adn-members-dispatcher"));
+  }
+
   /** Until the thread of the connection takes next to no time. */
   private void awaitRest() {
     AtomicReference<Thread> loop = new AtomicReference<>();
-    node.kit
-        .system()
-        .dispatchers()
-        .lookup(DispatcherSelector.fromConfig("adn-members-dispatcher"))
-        .execute(() -> loop.set(Thread.currentThread()));
+    loop().execute(() -> loop.set(Thread.currentThread()));
     await().atMost(ListeningNode.PATIENCE).until(() -> loop.get() != null);
     Duration interval = Duration.ofMillis(500);
     long[] before = {Long.MIN_VALUE / 2};
