@@ -56,11 +56,18 @@ final class FloodTrial implements AutoCloseable {
     if (whole) {
       arena.network().start(arena.fourth());
     }
-    if (!Waiting.until(PATIENCE, () -> trial.meter.blocks() >= FIRST_BLOCKS)) {
+    FloodMeter meter = trial.meter;
+    boolean begun =
+        Waiting.until(PATIENCE, () -> meter.blocks() >= FIRST_BLOCKS || !meter.ended().isEmpty());
+    List<String> ended = meter.ended();
+    if (!begun || !ended.isEmpty()) {
       trial.close();
-      throw new IllegalStateException("found no blocks in " + PATIENCE.toSeconds() + " s");
+      throw new IllegalStateException(
+          begun
+              ? "ended before any flood: " + String.join(", ", ended)
+              : "found no blocks in " + PATIENCE.toSeconds() + " s");
     }
-    trial.reference = trial.meter.pace(RECOVERY_STEP);
+    trial.reference = meter.pace(RECOVERY_STEP);
     return trial;
   }
 
