@@ -15,10 +15,10 @@ public final class Passphrase {
   public static final int MAX_LENGTH = 1024;
   private static final long MAX_FILE_BYTES = 8192;
 
-  private final char[] characters;
+  private final byte[] utf8;
 
-  private Passphrase(char[] characters) {
-    this.characters = characters;
+  private Passphrase(String text) {
+    this.utf8 = text.getBytes(StandardCharsets.UTF_8);
   }
 
   /**
@@ -32,7 +32,7 @@ public final class Passphrase {
       throw new IllegalArgumentException(
           "a passphrase is one line of 1 to " + MAX_LENGTH + " characters, found " + text.length());
     }
-    return new Passphrase(text.toCharArray());
+    return new Passphrase(text);
   }
 
   /**
@@ -64,15 +64,15 @@ public final class Passphrase {
           KeyFileProblem.badPassphrase(
               file, line.isEmpty() ? "an empty first line" : line.length() + " characters"));
     }
-    return new Passphrase(line.toCharArray());
+    return new Passphrase(line);
   }
 
   private static boolean isUsable(String text) {
     return !text.isEmpty() && text.length() <= MAX_LENGTH;
   }
 
-  char[] characters() {
-    return characters.clone();
+  byte[] utf8() {
+    return utf8.clone();
   }
 
   @Override
