@@ -837,6 +837,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <excludeGroupIds>org.bouncycastle</excludeGroupIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <silent>true</silent>
             </configuration>
@@ -874,6 +875,49 @@
                 <dependency>org.junit.jupiter:junit-jupiter-engine</dependency>
                 <dependency>com.tngtech.archunit:archunit-junit5-engine</dependency>
               </ignoredUnusedDeclaredDependencies>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <!-- The JVM keeps no class of a signed jar in its class-data archive: a fifth of a node's start (ADR 90). -->
+            <id>unsigned-bouncycastle</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <macrodef name="unsigned">
+                  <attribute name="name"/>
+                  <sequential>
+                    <local name="copy"/>
+                    <property name="copy" value="${project.build.directory}/lib/@{name}-${bouncycastle.version}.jar"/>
+                    <local name="copied"/>
+                    <available property="copied" file="${copy}"/>
+                    <sequential xmlns:unless="ant:unless" unless:set="copied">
+                      <delete file="${copy}.part"/>
+                      <zip destfile="${copy}.part" compress="false" modificationtime="${project.build.outputTimestamp}">
+                        <zipfileset src="${org.bouncycastle:@{name}:jar}" excludes="META-INF/MANIFEST.MF,META-INF/*.SF,META-INF/*.RSA"/>
+                        <mappedresources>
+                          <string value="Manifest-Version: 1.0&#10;Multi-Release: true&#10;"/>
+                          <mergemapper to="META-INF/MANIFEST.MF"/>
+                        </mappedresources>
+                      </zip>
+                      <move file="${copy}.part" tofile="${copy}"/>
+                    </sequential>
+                  </sequential>
+                </macrodef>
+                <unsigned name="bcprov-jdk18on"/>
+                <unsigned name="bcpkix-jdk18on"/>
+                <unsigned name="bcutil-jdk18on"/>
+              </target>
             </configuration>
           </execution>
         </executions>

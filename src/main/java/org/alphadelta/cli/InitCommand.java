@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,6 @@ import picocli.CommandLine.Option;
       ""
     })
 final class InitCommand extends AdnCommand {
-  private static final int PASSPHRASE_BYTES = 32;
 
   private final CliContext context;
 
@@ -210,11 +208,9 @@ final class InitCommand extends AdnCommand {
   }
 
   private Passphrase newPassphrase(Home made) throws IOException {
-    byte[] random = new byte[PASSPHRASE_BYTES];
-    shell().random().nextBytes(random);
-    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
-    HomeFiles.write(made.passphrase(), text + "\n", true);
-    return Passphrase.of(text);
+    Passphrase.Generated generated = Passphrase.generate(shell().random());
+    HomeFiles.write(made.passphrase(), generated.line(), true);
+    return generated.passphrase();
   }
 
   private PublicKey newKey(Path file, Passphrase passphrase) throws KeyFileException {

@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Base64;
 
 /**
  * The secret that decrypts key files: text of 1 to 1024 characters. {@code toString} does not show
@@ -15,10 +17,29 @@ public final class Passphrase {
   public static final int MAX_LENGTH = 1024;
   private static final long MAX_FILE_BYTES = 8192;
 
-  private final byte[] utf8;
+  private static final int RANDOM_BYTES = 32;
 
-  private Passphrase(String text) {
+  private final byte[] utf8;
+  private final boolean guessable;
+
+  private Passphrase(String text, boolean guessable) {
     this.utf8 = text.getBytes(StandardCharsets.UTF_8);
+    this.guessable = guessable;
+  }
+
+  /** A new passphrase of 256 random bits, and the line for its file. */
+  public record Generated(Passphrase passphrase, String line) {
+    @Override
+    public String toString() {
+      return passphrase.toString();
+    }
+  }
+
+  public static Generated generate(SecureRandom random) {
+    byte[] bits = new byte[RANDOM_BYTES];
+    random.nextBytes(bits);
+    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
+    return new Generated(new Passphrase(text, false), text + "\n");
   }
 
   /**
@@ -32,7 +53,7 @@ public final class Passphrase {
       throw new IllegalArgumentException(
           "a passphrase is one line of 1 to " + MAX_LENGTH + " characters, found " + text.length());
     }
-    return new Passphrase(text);
+    return new Passphrase(text, true);
   }
 
   /**
@@ -64,11 +85,16 @@ public final class Passphrase {
           KeyFileProblem.badPassphrase(
               file, line.isEmpty() ? "an empty first line" : line.length() + " characters"));
     }
-    return new Passphrase(line);
+    return new Passphrase(line, true);
   }
 
   private static boolean isUsable(String text) {
     return !text.isEmpty() && text.length() <= MAX_LENGTH;
+  }
+
+  /** False only for one that was generated here; a person may have chosen any other. */
+  boolean isGuessable() {
+    return guessable;
   }
 
   byte[] utf8() {

@@ -32,8 +32,11 @@ import org.bouncycastle.crypto.params.KeyParameter;
 
 /** PBES2 over a PKCS#8 Ed25519 key (RFC 8018, RFC 8410), bytes to bytes. */
 final class Pkcs8Encryption {
-  /** Low enough that decrypting a node's two keys does not delay its start. */
+  /** Against guessing; low enough that decrypting a node's two keys delays its start little. */
   static final int ITERATIONS = 80_000;
+
+  /** The least of RFC 8018, 4.2: no count makes 256 random bits harder to guess than AES's key. */
+  static final int ITERATIONS_UNGUESSABLE = 1_000;
 
   /** Higher counts are refused: a file must not delay a start for minutes. */
   static final int MAX_ITERATIONS = 5_000_000;
@@ -60,7 +63,8 @@ final class Pkcs8Encryption {
   }
 
   static byte[] encrypt(KeyPair key, Passphrase passphrase, SecureRandom random) {
-    return encrypt(plain(key), passphrase, ITERATIONS, random);
+    int iterations = passphrase.isGuessable() ? ITERATIONS : ITERATIONS_UNGUESSABLE;
+    return encrypt(plain(key), passphrase, iterations, random);
   }
 
   static byte[] encrypt(byte[] plain, Passphrase passphrase, int iterations, SecureRandom random) {

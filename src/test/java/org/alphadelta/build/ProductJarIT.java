@@ -45,6 +45,22 @@ class ProductJarIT {
     }
   }
 
+  /** The JVM keeps no class of a signed jar in the archive from which a node starts. */
+  @Test
+  void everyLibraryThatItNamesIsThereAndNotSigned() throws IOException {
+    try (JarFile jar = jar()) {
+      String libraries = jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+      assertThat(libraries).contains("bcprov");
+      for (String name : libraries.split(" ", -1)) {
+        try (JarFile library = new JarFile(Path.of(jar.getName()).resolveSibling(name).toFile())) {
+          assertThat(library.stream().map(e -> e.getName()))
+              .as(name)
+              .noneMatch(e -> e.endsWith(".SF"));
+        }
+      }
+    }
+  }
+
   private static JarFile jar() throws IOException {
     return new JarFile(Path.of(ChildMaven.property("adn.jar")).toFile());
   }

@@ -19,6 +19,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
+import org.bouncycastle.asn1.pkcs.EncryptedPrivateKeyInfo;
+import org.bouncycastle.asn1.pkcs.PBES2Parameters;
+import org.bouncycastle.asn1.pkcs.PBKDF2Params;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +40,29 @@ class KeyFileTest {
   void readsBackWhatItWrote() throws Exception {
     Path file = written();
     assertThat(KeyFile.read(file, PASSPHRASE)).isEqualTo(PAIR);
+  }
+
+  @Test
+  void onlyAPassphraseThatWasGeneratedHereIsNotStretched() throws Exception {
+    Passphrase.Generated generated = Passphrase.generate(RANDOM);
+    Path file = directory.resolve("passphrase");
+    secret(file, generated.line());
+
+    assertThat(Base64.getUrlDecoder().decode(generated.line().strip())).hasSize(32);
+    assertThat(generated.toString()).doesNotContain(generated.line().strip());
+    assertThat(iterations(generated.passphrase())).isEqualTo(1_000);
+    assertThat(iterations(Passphrase.read(file))).isEqualTo(80_000);
+    assertThat(iterations(PASSPHRASE)).isEqualTo(80_000);
+  }
+
+  private static int iterations(Passphrase passphrase) {
+    byte[] content = Pkcs8Encryption.encrypt(PAIR, passphrase, RANDOM);
+    PBES2Parameters scheme =
+        PBES2Parameters.getInstance(
+            EncryptedPrivateKeyInfo.getInstance(content).getEncryptionAlgorithm().getParameters());
+    return PBKDF2Params.getInstance(scheme.getKeyDerivationFunc().getParameters())
+        .getIterationCount()
+        .intValueExact();
   }
 
   @Test
