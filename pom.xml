@@ -33,7 +33,7 @@
       Older JDKs refuse the last option, hence the first. LevelDB's native code and Akka's use of Unsafe would otherwise
       print warnings into every test log on 24 and newer.
     -->
-    <adn.test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</adn.test.jvm>
+    <adn.test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</adn.test.jvm>
     <adn.test.heap>-Xmx1g</adn.test.heap>
     <adn.test.log>WARN</adn.test.log>
     <!-- Processes that run slow test classes; 2 where Maven's own JVM can load our classes to share them out. -->
