@@ -19,11 +19,11 @@ public final class Passphrase {
 
   private static final int RANDOM_BYTES = 32;
 
-  private final byte[] utf8;
+  private final char[] characters;
   private final boolean guessable;
 
   private Passphrase(String text, boolean guessable) {
-    this.utf8 = text.getBytes(StandardCharsets.UTF_8);
+    this.characters = text.toCharArray();
     this.guessable = guessable;
   }
 
@@ -97,8 +97,8 @@ public final class Passphrase {
     return guessable;
   }
 
-  byte[] utf8() {
-    return utf8.clone();
+  char[] characters() {
+    return characters.clone();
   }
 
   @Override

@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.IllegalBlockSizeException;
+import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.alphadelta.core.Bytes;
 import org.bouncycastle.asn1.ASN1OctetString;
@@ -26,9 +27,6 @@ import org.bouncycastle.asn1.pkcs.PBKDF2Params;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.bouncycastle.crypto.digests.SHA256Digest;
-import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
-import org.bouncycastle.crypto.params.KeyParameter;
 
 /** PBES2 over a PKCS#8 Ed25519 key (RFC 8018, RFC 8410), bytes to bytes. */
 final class Pkcs8Encryption {
@@ -85,7 +83,7 @@ final class Pkcs8Encryption {
               PKCSObjectIdentifiers.id_PBES2, new PBES2Parameters(derivation, encryption));
       return new EncryptedPrivateKeyInfo(pbes2, encrypted).getEncoded("DER");
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("every JDK has AES", e);
+      throw new IllegalStateException("every JDK has PBKDF2 and AES", e);
     }
   }
 
@@ -117,7 +115,7 @@ final class Pkcs8Encryption {
     } catch (BadPaddingException | IllegalBlockSizeException e) {
       throw new KeyFileException(KeyFileProblem.wrongPassphrase(file));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has AES", e);
+      throw new IllegalStateException("every JDK has PBKDF2 and AES", e);
     }
   }
 
@@ -182,23 +180,15 @@ final class Pkcs8Encryption {
   private static Cipher cipher(
       int mode, Passphrase passphrase, byte[] salt, int iterations, byte[] iv)
       throws GeneralSecurityException {
-    Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
-    cipher.init(
-        mode,
-        new SecretKeySpec(derive(passphrase, salt, iterations), "AES"),
-        new IvParameterSpec(iv));
-    return cipher;
-  }
-
-  /** PBKDF2 (RFC 8018, 5.2). The JDK's hashes the padded key anew in each round, twice the work. */
-  private static byte[] derive(Passphrase passphrase, byte[] salt, int iterations) {
-    byte[] secret = passphrase.utf8();
+    PBEKeySpec spec = new PBEKeySpec(passphrase.characters(), salt, iterations, KEY_BITS);
     try {
-      PKCS5S2ParametersGenerator generator = new PKCS5S2ParametersGenerator(new SHA256Digest());
-      generator.init(secret, salt, iterations);
-      return ((KeyParameter) generator.generateDerivedParameters(KEY_BITS)).getKey();
+      byte[] key =
+          SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(spec).getEncoded();
+      Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
+      cipher.init(mode, new SecretKeySpec(key, "AES"), new IvParameterSpec(iv));
+      return cipher;
     } finally {
-      Arrays.fill(secret, (byte) 0);
+      spec.clearPassword();
     }
   }
 }

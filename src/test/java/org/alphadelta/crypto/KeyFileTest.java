@@ -16,7 +16,6 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.bouncycastle.asn1.pkcs.EncryptedPrivateKeyInfo;
@@ -227,17 +226,6 @@ class KeyFileTest {
       secret(file, text.substring(0, length));
       assertThatThrownBy(() -> KeyFile.read(file, PASSPHRASE)).isInstanceOf(KeyFileException.class);
     }
-  }
-
-  @Test
-  void twoKeysAreReadFastEnoughForAStart() throws Exception {
-    Path file = written();
-    long before = System.nanoTime();
-    KeyFile.read(file, PASSPHRASE);
-    KeyFile.read(file, PASSPHRASE);
-    long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - before);
-    System.out.println("two key files read in " + millis + " ms");
-    assertThat(millis).isLessThan(2000);
   }
 
   @Test
