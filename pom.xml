@@ -899,18 +899,26 @@
                   <sequential>
                     <local name="copy"/>
                     <property name="copy" value="${project.build.directory}/lib/@{name}-${bouncycastle.version}.jar"/>
+                    <local name="mark"/>
+                    <property name="mark" value="${project.build.directory}/.unsigned-@{name}-${bouncycastle.version}"/>
                     <local name="copied"/>
-                    <available property="copied" file="${copy}"/>
+                    <condition property="copied">
+                      <and>
+                        <available file="${mark}"/>
+                        <available file="${copy}"/>
+                      </and>
+                    </condition>
                     <sequential xmlns:unless="ant:unless" unless:set="copied">
-                      <delete file="${copy}.part"/>
-                      <zip destfile="${copy}.part" compress="false" modificationtime="${project.build.outputTimestamp}">
+                      <delete file="${mark}"/>
+                      <delete file="${copy}"/>
+                      <zip destfile="${copy}" compress="false" modificationtime="2026-01-01T00:00:00">
                         <zipfileset src="${org.bouncycastle:@{name}:jar}" excludes="META-INF/MANIFEST.MF,META-INF/*.SF,META-INF/*.RSA"/>
                         <mappedresources>
                           <string value="Manifest-Version: 1.0&#10;Multi-Release: true&#10;"/>
                           <mergemapper to="META-INF/MANIFEST.MF"/>
                         </mappedresources>
                       </zip>
-                      <move file="${copy}.part" tofile="${copy}"/>
+                      <touch file="${mark}"/>
                     </sequential>
                   </sequential>
                 </macrodef>
