@@ -8,10 +8,10 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.MonotonicClock;
@@ -90,8 +90,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   static final Source PORT = new Source("port", false);
 
   /**
-   * The public port is refused while so many transactions wait, and for so long no block has come.
-   * More would make the next block too slow for its round, and each later one slower still.
+   * New transfers of the public port are refused while so many transactions wait, and for so long
+   * no block has come. More would make the next block too slow for its round, and each later one
+   * slower still.
    */
   static final int CONGESTED = 256;
 
@@ -115,6 +116,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   /** The last block, or the first transaction after it. */
   private long waitingSinceMillis;
+
+  /** Those that an empty block left waiting: no proposer may have them, so they delay no block. */
+  private int passedOver;
 
   /** The transactions of the last block and those that it left. */
   private int expected;
@@ -161,18 +165,31 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private List<Check> screen(Batch batch) {
-    int waiting = pool.map(TransactionPool::size).orElse(0);
-    if (batch.source().equals(PORT)
-        && waiting >= CONGESTED
-        && clock.millis() - waitingSinceMillis > CONGESTED_AFTER.toMillis()) {
-      Rejection overloaded =
-          Rejection.of(
-              LedgerRejections.MEMPOOL_FULL,
-              waiting + " transactions that wait for a late block",
-              "fewer; try again");
-      return Collections.nCopies(batch.transactions().size(), new Check.Refused(overloaded));
+    List<Check> checks =
+        pool.isEmpty() ? List.of() : pool.get().check(batch.transactions(), batch.source());
+    int waiting = pool.map(TransactionPool::size).orElse(0) - passedOver;
+    if (!batch.source().equals(PORT)
+        || waiting < CONGESTED
+        || clock.millis() - waitingSinceMillis <= CONGESTED_AFTER.toMillis()) {
+      return checks;
     }
-    return pool.isEmpty() ? List.of() : pool.get().check(batch.transactions(), batch.source());
+    Check overloaded =
+        new Check.Refused(
+            Rejection.of(
+                LedgerRejections.MEMPOOL_FULL,
+                waiting + " transactions that wait for a late block",
+                "fewer; try again"));
+    return IntStream.range(0, checks.size())
+        .mapToObj(
+            i ->
+                checks.get(i) instanceof Check.Applies && isTransfer(batch.transactions().get(i))
+                    ? overloaded
+                    : checks.get(i))
+        .toList();
+  }
+
+  private static boolean isTransfer(SignedTransaction signed) {
+    return signed.transaction().payload() instanceof Payload.TransferPublic;
   }
 
   /** What the sender of a transaction is told. */
@@ -265,7 +282,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
                 Optional.of(
                     new TransactionPool(maxTransactions, advanced.state(), advanced.next())));
     int included = advanced.included().size();
+    int left = pool.orElseThrow().size();
+    passedOver = included == 0 ? left : Math.min(passedOver, left);
     // What waits after a block of one may be its sender's answer already, and nothing more comes.
-    expected = included > 1 ? included + pool.orElseThrow().size() : 0;
+    expected = included > 1 ? included + left : 0;
   }
 }

@@ -24,6 +24,7 @@ import org.alphadelta.consensus.Timeouts;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
@@ -320,9 +321,31 @@ class MempoolTest {
 
     nanos.addAndGet(Mempool.CONGESTED_AFTER.multipliedBy(2).toNanos());
     assertThat(add(pay(3, 1))).isEqualTo("mempool-full");
+    assertThat(add(pay(3, 0))).as("it waits already").isEqualTo("accepted");
+    assertThat(add(pay(3, 9))).as("no use trying again").isEqualTo("wrong-sequence");
+    Payload proposal =
+        new Payload.SubmitProposal(
+            TermsBuilder.from(chains.alpha.chain(), Actors.committee(4, 0)).activation(40).build());
+    assertThat(add(TestChains.sign(chains.alpha, Actors.pair(1), proposal)))
+        .as("governance")
+        .isEqualTo("accepted");
 
-    block();
+    block(pay(2, 0));
     assertThat(add(pay(3, 1))).isEqualTo("accepted");
+    nanos.addAndGet(Mempool.CONGESTED_AFTER.multipliedBy(2).toNanos());
+    assertThat(add(pay(3, 2))).as("the next block is late too").isEqualTo("mempool-full");
+  }
+
+  /** As on an observer whose transactions have reached no validator. */
+  @Test
+  void whatAnEmptyBlockHasPassedOverDoesNotCloseThePort() {
+    aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
+    block();
+    awaitWaiting(300);
+
+    nanos.addAndGet(Mempool.CONGESTED_AFTER.multipliedBy(2).toNanos());
+
+    assertThat(add(pay(3, 0))).isEqualTo("accepted");
   }
 
   @Test
