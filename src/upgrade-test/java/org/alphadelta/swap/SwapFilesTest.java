@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ import org.alphadelta.store.CertificateStore;
 import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.DiskFailure;
+import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.FileSignState;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.SigningFolder;
@@ -163,6 +165,43 @@ class SwapFilesTest {
   }
 
   @Test
+  void aGenesisThatCannotBeReadBeforeAVoteIsAWarningAndEndsNoNode() {
+    settled(WORLD, 1);
+    Disk unreadable =
+        InterceptedDisk.of(
+            disk,
+            (operation, file) -> {
+              if (operation.equals("open")) {
+                throw new DiskFailure(operation, file, "Too many open files");
+              }
+            });
+
+    RebuiltPair check = foreseen(WORLD.machine(unreadable, HOME, 1));
+
+    assertThat(((RebuiltPair.Obstructed) check).obstacle().kind())
+        .isEqualTo(Obstacle.Kind.DISK_FAILED);
+  }
+
+  @Test
+  void beforeAVoteParametersThatTheHeapCannotHoldAreNotRead(@TempDir Path home) throws IOException {
+    NodeEnvironment environment = WORLD.machine(new FileDisk(), home, 1);
+    WORLD.settle(environment);
+    Path parameters = environment.home().parameters(WORLD.proposal.terms().alphaParams());
+    try (RandomAccessFile sparse = new RandomAccessFile(parameters.toFile(), "rw")) {
+      sparse.setLength(Runtime.getRuntime().maxMemory());
+    }
+
+    RebuiltPair check = foreseen(environment);
+
+    assertThat(((RebuiltPair.Obstructed) check).obstacle().kind())
+        .isEqualTo(Obstacle.Kind.HEAP_TOO_SMALL);
+  }
+
+  private static RebuiltPair foreseen(NodeEnvironment environment) {
+    return new SwapWork(environment, network -> true).foresee(WORLD.sourceId(), WORLD.proposal);
+  }
+
+  @Test
   void aHeapThatCannotHoldBothPairsIsFoundDaysBefore() {
     NodeEnvironment environment = settled(WORLD, 1);
     long both = WORLD.source.canonical().length() + WORLD.target.canonical().length();
@@ -171,8 +210,9 @@ class SwapFilesTest {
 
     assertThat(files.preflight(WORLD.sourceId(), WORLD.proposal.terms(), needed))
         .isInstanceOf(RebuiltPair.Ready.class);
-    assertThat(files.heapShortage(WORLD.sourceId(), WORLD.proposal.terms(), needed)).isEmpty();
-    assertThat(files.heapShortage(WORLD.sourceId(), WORLD.proposal.terms(), needed - 64 * 1024))
+    assertThat(files.obstacleToRebuild(WORLD.sourceId(), WORLD.proposal.terms(), needed)).isEmpty();
+    assertThat(
+            files.obstacleToRebuild(WORLD.sourceId(), WORLD.proposal.terms(), needed - 64 * 1024))
         .isPresent();
     RebuiltPair check = files.preflight(WORLD.sourceId(), WORLD.proposal.terms(), needed - 1);
 

@@ -111,13 +111,17 @@ public final class SwapFiles {
     return HeapShortage.of(genesisBytes(source) + target.canonical().length(), heapBytes);
   }
 
-  /** The same by the sizes of the parameter files, without the heap that a rebuild takes. */
-  Optional<HeapShortage> heapShortage(GenesisPairId source, ProposalTerms terms, long heapBytes) {
+  /** Too little heap by the sizes of the parameter files, found without the heap of a rebuild. */
+  Optional<Obstacle> obstacleToRebuild(GenesisPairId source, ProposalTerms terms, long heapBytes) {
     long files =
         Stream.of(terms.alphaParams(), terms.deltaParams())
             .mapToLong(cid -> environment.home().parameters(cid).toFile().length())
             .sum();
-    return HeapShortage.of(genesisBytes(source) + files, heapBytes);
+    try {
+      return HeapShortage.of(genesisBytes(source) + files, heapBytes).map(Obstacle::heap);
+    } catch (DiskFailure failure) {
+      return Optional.of(Obstacle.disk(failure));
+    }
   }
 
   private long genesisBytes(GenesisPairId pair) {

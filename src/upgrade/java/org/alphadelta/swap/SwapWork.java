@@ -248,8 +248,8 @@ final class SwapWork {
   /** Preflight of what anybody may have proposed, which must not be what exhausts the heap. */
   RebuiltPair foresee(GenesisPairId source, Proposal proposal) {
     return files
-        .heapShortage(source, proposal.terms(), HEAP_BYTES)
-        .<RebuiltPair>map(shortage -> new RebuiltPair.Obstructed(Obstacle.heap(shortage)))
+        .obstacleToRebuild(source, proposal.terms(), HEAP_BYTES)
+        .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> preflight(source, proposal));
   }
 
