@@ -4,9 +4,9 @@ import java.time.Duration;
 import org.alphadelta.actor.BoundedMap;
 
 /**
- * Addresses that are neither accepted nor dialed for a while. One record of TLS can cost ten
- * handshakes before anybody sees what it holds, so its sender must not bring the next at the pace
- * of handshakes. Time comes in as an argument.
+ * Addresses that are not accepted, and hosts that are not dialed, for a while. One record of TLS
+ * can cost ten handshakes before anybody sees what it holds, so its sender must not bring the next
+ * at the pace of handshakes. Time comes in as an argument.
  */
 final class Bans {
   static final long MILLIS = Duration.ofMinutes(1).toMillis();

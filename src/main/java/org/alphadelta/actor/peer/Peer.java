@@ -203,7 +203,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         case PeerSocket.Received received -> reader.received(received.bytes(), socket::askForMore);
         case PeerSocket.Writable now -> writer.writable();
         case PeerSocket.Paused paused -> timers.startSingleTimer(new RecordsPaid(), paused.pause());
-        case PeerSocket.Flooded flooded -> peers.tell(new Peers.Ban(origin.account()));
+        case PeerSocket.Flooded flooded -> peers.tell(new Peers.Ban(origin));
         case PeerSocket.Closed closed -> {
           return gone(closed.reason());
         }

@@ -19,8 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.RarelySaid;
 import org.alphadelta.core.Committee;
 import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GoodbyeReason;
@@ -100,7 +102,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   /** A peer of another chain refused us, with certificates that explain why. */
   record RefusedWith(List<UpgradeCertificate> certificates) implements Command {}
 
-  record Ban(CostAccount address) implements Command {}
+  record Ban(ConnectionOrigin origin) implements Command {}
 
   record Incoming(PeerPort.Accepted connection) implements Command {}
 
@@ -124,6 +126,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final Handshakes<PeerPort.Accepted, ActorRef<Peer.Command>> handshakes;
   private final Dialing dialing = new Dialing();
   private final Bans bans = new Bans();
+  private final RarelySaid banned = new RarelySaid(MonotonicClock.system());
   private final AddressBook book;
   private final KnownHosts hosts;
   private final AddressGossip gossip;
@@ -206,7 +209,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case AddressesChecked(AddressGossip.Checked checked) ->
           gossip.checked(checked, connections(), now());
       case RefusedWith refused -> refusals.accept(refused.certificates());
-      case Ban(CostAccount address) -> bans.add(address, now());
+      case Ban(ConnectionOrigin origin) -> ban(origin);
       case Incoming incoming -> accept(incoming.connection());
       case HandshakeDue due -> beginHandshakes();
       case DialDue due -> {
@@ -298,6 +301,17 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
             hosts.isKnown(range) ? MEMBERS_DISPATCHER : STRANGERS_DISPATCHER,
             Optional.empty());
     handshakes.begun(peer, known, now());
+  }
+
+  private void ban(ConnectionOrigin origin) {
+    bans.add(origin.account(), now());
+    if (banned.isDue()) {
+      getContext()
+          .getLog()
+          .warn(
+              "{} is banned for a minute: it sent TLS without content (said once a minute)",
+              origin.address());
+    }
   }
 
   private void dial(Dialing.Attempt attempt) {

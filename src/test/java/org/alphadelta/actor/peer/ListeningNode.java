@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Committee;
 import org.alphadelta.core.MonotonicClock;
@@ -60,6 +61,11 @@ final class ListeningNode implements AutoCloseable {
   final Map<PeerClass, String> readers = new ConcurrentHashMap<>();
 
   ListeningNode(Path home, HeapShare memory, Patience patience) {
+    this(home, memory, patience, List.of(new ListenAddress("127.0.0.1", 1)));
+  }
+
+  /** {@code named}: by the operator, to be dialed. */
+  ListeningNode(Path home, HeapShare memory, Patience patience, List<ListenAddress> named) {
     this.port = freePort();
     PeerSettings settings =
         new PeerSettings(
@@ -67,7 +73,8 @@ final class ListeningNode implements AutoCloseable {
             NodeTls.of(nodeKey),
             new ListenAddress("127.0.0.1", port),
             Optional.empty(),
-            Map.of(new ListenAddress("127.0.0.1", 1), Optional.empty()),
+            named.stream()
+                .collect(Collectors.toMap(address -> address, address -> Optional.empty())),
             memory,
             patience.handshake(),
             patience.silence(),

@@ -1,0 +1,83 @@
+package org.alphadelta.actor.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.Scope;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a listener can do in TLS to the node that dials it; no time-out of the node helps here. */
+@Tag("slow")
+class DialedListenerTest {
+  /** The beginning of a hello that never ends, a byte behind each ticket. */
+  private static final byte[] HELLO = Bytes.ofHex("000000c8" + "0a" + "00".repeat(95)).toArray();
+
+  @TempDir private Path home;
+
+  @Test
+  void ticketsWithoutEndCloseTheConnectionAndTheirSenderIsNotDialedAgain() throws IOException {
+    Duration endless = Duration.ofMinutes(10);
+    try (ServerSocket hostile = listening("127.0.1.1");
+        ServerSocket other = listening("127.0.2.1");
+        ListeningNode node =
+            new ListeningNode(
+                home,
+                new HeapShare(150L << 20, 40, 64),
+                new ListeningNode.Patience(endless, endless),
+                Stream.of(hostile, other).map(DialedListenerTest::address).toList())) {
+      node.peers.tell(
+          new Peers.Serve(
+              ListeningNode.PAIR.id(), Scope.FULL, true, ListeningNode.MEMBERS, List.of()));
+      try (SSLSocket dialer = NodeTls.of(Actors.pair(9)).serverSocket(hostile.accept())) {
+        dialer.setSoTimeout((int) ListeningNode.PATIENCE.toMillis());
+        dialer.startHandshake();
+        sendTicketsUntilItHangsUp(dialer);
+      }
+
+      // Both are dialed again after the same pauses, unless one is banned.
+      for (int i = 0; i < 4; i++) {
+        other.accept().close();
+      }
+      hostile.setSoTimeout(1);
+      assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(hostile::accept);
+    }
+  }
+
+  /** The JDK sends a new ticket with the next bytes after its session has changed. */
+  private static void sendTicketsUntilItHangsUp(SSLSocket dialer) {
+    try {
+      for (byte next : HELLO) {
+        dialer.getSession().putValue("changed", next);
+        dialer.getOutputStream().write(next);
+      }
+      dialer.getInputStream().readAllBytes();
+    } catch (IOException ended) {
+      assertThat(ended).isNotInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  private static ServerSocket listening(String host) throws IOException {
+    ServerSocket socket = new ServerSocket(0, 8, InetAddress.getByName(host));
+    socket.setSoTimeout((int) ListeningNode.PATIENCE.toMillis());
+    return socket;
+  }
+
+  private static ListenAddress address(ServerSocket socket) {
+    return new ListenAddress(socket.getInetAddress().getHostAddress(), socket.getLocalPort());
+  }
+}
