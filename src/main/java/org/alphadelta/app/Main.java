@@ -31,7 +31,7 @@ public final class Main {
     // To read the options of all commands takes longer than to run most of them.
     String name = args.length == 0 ? "" : args[0];
     if (name.equals("version")) {
-      return Commands.version(shell, build()).execute(args);
+      return Commands.version(shell, build(), args);
     }
     CliContext context = context(shell);
     Optional<CommandLine> named =

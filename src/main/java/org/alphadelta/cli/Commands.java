@@ -44,10 +44,16 @@ public final class Commands {
         .map(command -> of(context, List.of(command.get())));
   }
 
-  /** {@code adn version} alone, which needs no context: that loads every codec. */
-  public static CommandLine version(Shell shell, BuildInfo build) {
-    return configured(
-        new CommandLine(new Root()).addSubcommand(new VersionCommand(shell, build)), shell);
+  /**
+   * Runs {@code adn version}, which needs no context: that loads every codec. Returns its exit
+   * code.
+   */
+  public static int version(Shell shell, BuildInfo build, String... args) {
+    VersionCommand command = new VersionCommand(shell, build);
+    // To make a parser takes half the time of this command.
+    return args.length == 1
+        ? command.run()
+        : configured(new CommandLine(new Root()).addSubcommand(command), shell).execute(args);
   }
 
   /** A tree of these commands alone. */
