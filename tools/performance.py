@@ -181,8 +181,11 @@ def goals(results: dict[str, Result]) -> str:
     def joiner(at: int, figure: str) -> float:
         return results["genesis"]["genesis"][at][figure]
 
-    def resident(run: str) -> list[int]:
-        return results[run]["resident_mb_each_30_s"]
+    def resident(run: str, kind: str = "resident") -> list[int]:
+        return results[run][f"{kind}_mb_each_30_s"]
+
+    def growth(kind: str) -> Callable[[], float]:
+        return lambda: max(resident("soak", kind)[-5:]) - sorted(resident("soak", kind)[:-5])[-1]
 
     least, most = "at least", "at most"
     rows = [
@@ -200,7 +203,8 @@ def goals(results: dict[str, Result]) -> str:
         goal("10^6 accounts over 10^3: start, s", most, 1, lambda: joiner(1, "restart_s") - joiner(0, "restart_s")),
         goal("a joiner with 10^6 accounts, s", most, 10, lambda: joiner(1, "join_s")),
         goal("resident after ten minutes at -Xmx256m, MB", most, 400, lambda: resident("soak")[-1]),
-        goal("its peak in the last 2.5 minutes over that before, MB", most, 0, lambda: max(resident("soak")[-5:]) - sorted(resident("soak")[:-5])[-1]),
+        goal("its peak in the last 2.5 minutes over that before, MB", most, 0, growth("resident")),
+        goal("the same without mapped files, MB", most, 0, growth("anonymous")),
         goal("three times the load: tx/s of the peak", least, 0.9, overloaded("tx_per_second")),
         goal("three times the load: p50 of that at the peak", most, 1, overloaded("p50_ms")),
         goal("start to first vote on one processor, s", most, 4, lambda: results["start"]["first_vote_s"]),

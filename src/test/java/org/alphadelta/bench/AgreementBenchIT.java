@@ -39,6 +39,9 @@ class AgreementBenchIT {
       assertThat(figures.path(figure).asDouble()).as(figure).isPositive();
     }
     assertThat(figures.path("resident_mb")).hasSize(1);
+    assertThat(figures.path("anonymous_mb_each_30_s").path(0).asLong())
+        .isPositive()
+        .isLessThan(figures.path("resident_mb_each_30_s").path(0).asLong());
     assertThat(figures.has("others_busy")).isTrue();
     assertThat(figures.path("syncs_per_block").asDouble()).isBetween(1.0, 10.0);
     assertThat(figures.path("checks_per_tx").asDouble())

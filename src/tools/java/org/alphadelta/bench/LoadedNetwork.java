@@ -101,16 +101,27 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     clients.take();
     Moment from = Moment.of(network);
     List<Long> largest = new ArrayList<>();
+    List<Long> anonymous = new ArrayList<>();
     for (int left = seconds; left > 0; left -= SAMPLE_SECONDS) {
       follow(watch, clients, Math.min(left, SAMPLE_SECONDS));
       largest.add(Collections.max(resident()));
+      anonymous.add(mostAnonymous());
     }
     Clients.Progress progress = clients.take();
     ObjectNode json =
         new LoadResult(from, Moment.of(network), progress).json(network.members().size());
     resident().forEach(json.putArray("resident_mb")::add);
     largest.forEach(json.putArray("resident_mb_each_30_s")::add);
+    anonymous.forEach(json.putArray("anonymous_mb_each_30_s")::add);
     return json.put("warm_up_s", warmUp).put("measured_s", seconds);
+  }
+
+  private long mostAnonymous() throws IOException {
+    long most = 0;
+    for (LiveMember member : network.members()) {
+      most = Math.max(most, Memory.anonymousMib(network.pid(member)));
+    }
+    return most;
   }
 
   private List<Long> resident() throws IOException {
