@@ -911,7 +911,7 @@
                     <sequential xmlns:unless="ant:unless" unless:set="copied">
                       <delete file="${mark}"/>
                       <delete file="${copy}"/>
-                      <zip destfile="${copy}" compress="false" modificationtime="2026-01-01T00:00:00">
+                      <zip destfile="${copy}" compress="false" modificationtime="01/01/2026 12:00 AM">
                         <zipfileset src="${org.bouncycastle:@{name}:jar}" excludes="META-INF/MANIFEST.MF,META-INF/*.SF,META-INF/*.RSA"/>
                         <mappedresources>
                           <string value="Manifest-Version: 1.0&#10;Multi-Release: true&#10;"/>
