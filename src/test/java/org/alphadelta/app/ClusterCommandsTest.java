@@ -2,18 +2,22 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.chaos.PgBouncer;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.OnPostgres;
@@ -107,6 +111,34 @@ class ClusterCommandsTest extends OnPostgres {
     Outcome start = type("start", "--home", home.toString());
     assertThat(start.exitCode()).isEqualTo(ExitCodes.SAFETY_STOP);
     assertThat(start.err()).hasLineCount(1).contains("adn.cluster.machine: found nothing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "options,extra_float_digits,search_path"})
+  void aConnectionPoolerIsRefusedWhateverItIgnores(String ignored) throws IOException {
+    assumeTrue(Files.isExecutable(PgBouncer.PROGRAM), "PgBouncer is installed");
+    Path home = found("one").home();
+    try (PgBouncer pooler = PgBouncer.before(server().port(), ignored)) {
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .ignoreExceptions()
+          .untilAsserted(() -> new Socket("127.0.0.1", pooler.port()).close());
+
+      Outcome refused =
+          type(
+              "cluster",
+              "init",
+              "--home",
+              home.toString(),
+              "--machine",
+              "m1",
+              "--database",
+              "127.0.0.1:" + pooler.port(),
+              "--no-tls");
+
+      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCodes.USAGE);
+      assertThat(refused.err()).hasLineCount(1).contains("connection pooler");
+    }
   }
 
   private SoleValidator found(String name) throws IOException {

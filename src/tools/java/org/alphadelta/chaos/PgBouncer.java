@@ -12,10 +12,19 @@ import org.alphadelta.testnet.Postgres;
  * A connection pooler in transaction mode before a PostgreSQL: consecutive transactions of one
  * client may run in different sessions.
  */
-record PgBouncer(Process process, int port) implements AutoCloseable {
-  static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
+public record PgBouncer(Process process, int port) implements AutoCloseable {
+  public static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
 
-  static PgBouncer before(int server) throws IOException {
+  /** One that lets a node in, by dropping the settings with which its sessions begin. */
+  public static PgBouncer before(int server) throws IOException {
+    return before(server, "options,extra_float_digits,search_path");
+  }
+
+  /**
+   * {@code ignored}: startup parameters that it drops, none by default; it refuses other unknown
+   * ones.
+   */
+  public static PgBouncer before(int server, String ignored) throws IOException {
     int port = Ports.free(1, server).getFirst();
     Path users = Files.writeString(readable("users"), "\"adn\" \"\"\n");
     Path settings =
@@ -31,9 +40,9 @@ record PgBouncer(Process process, int port) implements AutoCloseable {
             auth_type = trust
             auth_file = %s
             pool_mode = transaction
-            ignore_startup_parameters = options,extra_float_digits,search_path
+            ignore_startup_parameters = %s
             """
-                .formatted(server, port, users));
+                .formatted(server, port, users, ignored));
     List<String> command = Postgres.ownersCommand(PROGRAM, List.of("-q", settings.toString()));
     return new PgBouncer(
         new ProcessBuilder(command)
