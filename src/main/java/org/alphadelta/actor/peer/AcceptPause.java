@@ -68,13 +68,15 @@ final class AcceptPause {
     this.said = new RarelySaid(clock);
   }
 
-  /** Returns when the next connection may be accepted. */
-  void awaitDescriptors() throws InterruptedException {
+  /** Whether the next connection may be accepted; if not, it has rested before it says so. */
+  boolean allowsNext() throws InterruptedException {
     long most = descriptors.most();
-    long enough = most - Math.max(KEPT_LEAST, most / KEPT_PART);
-    for (long open = descriptors.open(); open > enough; open = descriptors.open()) {
+    long open = descriptors.open();
+    boolean allowed = open <= most - Math.max(KEPT_LEAST, most / KEPT_PART);
+    if (!allowed) {
       rest(open + " of " + most + " file descriptors are in use");
     }
+    return allowed;
   }
 
   /** The system has refused a connection, and would refuse the next as fast as it is asked. */

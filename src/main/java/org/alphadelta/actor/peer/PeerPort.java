@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import org.alphadelta.wire.ListenAddress;
 
 /** TCP connections of peers: those that come to this node's port, and those that it dials. */
@@ -24,16 +25,16 @@ public final class PeerPort {
   record Accepted(SocketChannel channel, InetSocketAddress from) {}
 
   private final ServerSocketChannel port;
-  private final ActorRef<Peers.Command> peers;
+  private final Consumer<Accepted> taker;
   private final AcceptPause pause;
   private final Thread acceptor;
 
   /** Some wait for a handshake, and no actor closes those when the node ends. */
   private final List<SocketChannel> accepted = new ArrayList<>();
 
-  private PeerPort(ServerSocketChannel port, ActorRef<Peers.Command> peers, AcceptPause pause) {
+  private PeerPort(ServerSocketChannel port, Consumer<Accepted> taker, AcceptPause pause) {
     this.port = port;
-    this.peers = peers;
+    this.taker = taker;
     this.pause = pause;
     this.acceptor = Thread.ofPlatform().daemon().name("adn-peer-port").unstarted(this::accept);
   }
@@ -46,21 +47,31 @@ public final class PeerPort {
   public static void bind(
       ActorSystem<?> system, PeerSettings settings, ActorRef<Peers.Command> peers)
       throws IOException {
+    AcceptPause pause = new AcceptPause(AcceptPause.Descriptors.ofProcess(), settings.ticks());
+    PeerPort port =
+        open(settings.listen(), accepted -> peers.tell(new Peers.Incoming(accepted)), pause);
+    try {
+      system.classicSystem().registerOnTermination(port::end);
+    } catch (RejectedExecutionException ended) {
+      port.end();
+    }
+  }
+
+  /** Listens until {@link #end}; {@code taker} runs on the port's thread. */
+  static PeerPort open(ListenAddress address, Consumer<Accepted> taker, AcceptPause pause)
+      throws IOException {
     ServerSocketChannel channel = ServerSocketChannel.open();
     try {
       // Connections of the previous process may still linger.
       channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-      channel.socket().bind(resolved(settings.listen()), BACKLOG);
-      AcceptPause pause = new AcceptPause(AcceptPause.Descriptors.ofProcess(), settings.ticks());
-      PeerPort port = new PeerPort(channel, peers, pause);
-      port.acceptor.start();
-      system.classicSystem().registerOnTermination(port::end);
-    } catch (RejectedExecutionException ended) {
-      close(channel);
+      channel.socket().bind(resolved(address), BACKLOG);
     } catch (IOException e) {
       close(channel);
       throw e;
     }
+    PeerPort port = new PeerPort(channel, taker, pause);
+    port.acceptor.start();
+    return port;
   }
 
   private static InetSocketAddress resolved(ListenAddress address) {
@@ -70,8 +81,9 @@ public final class PeerPort {
   private void accept() {
     try {
       while (port.isOpen()) {
-        pause.awaitDescriptors();
-        acceptNext();
+        if (pause.allowsNext()) {
+          acceptNext();
+        }
       }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
@@ -85,9 +97,7 @@ public final class PeerPort {
       SocketChannel channel = port.accept();
       accepted.removeIf(earlier -> !earlier.isOpen());
       accepted.add(channel);
-      peers.tell(
-          new Peers.Incoming(
-              new Accepted(channel, (InetSocketAddress) channel.getRemoteAddress())));
+      taker.accept(new Accepted(channel, (InetSocketAddress) channel.getRemoteAddress()));
     } catch (IOException e) {
       if (port.isOpen()) {
         pause.refused(e);
@@ -96,9 +106,9 @@ public final class PeerPort {
   }
 
   /** The port is free on return: a machine of several starts its next node on it. */
-  private void end() {
+  void end() {
+    // No interrupt: the JDK would drop a connection that it accepts just then, and never close it.
     close(port);
-    acceptor.interrupt();
     try {
       acceptor.join();
     } catch (InterruptedException e) {

@@ -1,12 +1,10 @@
 package org.alphadelta.actor.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,35 +35,26 @@ class AcceptPauseTest {
     kit.shutdownTestKit();
   }
 
-  private CompletableFuture<?> next() {
-    CompletableFuture<Boolean> open = new CompletableFuture<>();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            pause.awaitDescriptors();
-            open.complete(true);
-          } catch (InterruptedException e) {
-            open.completeExceptionally(e);
-          }
-        });
-    return open;
-  }
-
   @Test
   void acceptsOnlyWhileDescriptorsAreLeftAndSaysSoOnceAMinute() {
-    assertThat(next()).succeedsWithin(Duration.ofSeconds(30));
+    assertThat(allowsNext()).isTrue();
     open.set(900);
-    CompletableFuture<?> next =
+
+    List<Boolean> allowed =
         LoggingTestKit.warn("900 of 1000 file descriptors")
             .withOccurrences(1)
-            .expect(
-                kit.system(),
-                () -> {
-                  CompletableFuture<?> waiting = next();
-                  await().pollDelay(Duration.ofMillis(700)).until(() -> !waiting.isDone());
-                  return waiting;
-                });
+            .expect(kit.system(), () -> List.of(allowsNext(), allowsNext()));
+
+    assertThat(allowed).containsOnly(false);
     open.set(800);
-    await().atMost(Duration.ofSeconds(30)).until(next::isDone);
+    assertThat(allowsNext()).isTrue();
+  }
+
+  private boolean allowsNext() {
+    try {
+      return pause.allowsNext();
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
   }
 }

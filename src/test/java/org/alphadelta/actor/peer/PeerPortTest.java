@@ -1,0 +1,53 @@
+package org.alphadelta.actor.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.testnet.Ports;
+import org.alphadelta.wire.ListenAddress;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class PeerPortTest {
+  private static final String HERE = "127.0.3.1";
+
+  /** A machine of several ends its node and keeps its process, which would keep the connection. */
+  @Test
+  void aConnectionThatComesAsThePortEndsIsClosed() throws IOException {
+    AcceptPause pause =
+        new AcceptPause(AcceptPause.Descriptors.ofProcess(), MonotonicClock.system());
+    int port = Ports.free(1, (int) ProcessHandle.current().pid()).getFirst();
+    for (int round = 0; round < 500; round++) {
+      PeerPort open = PeerPort.open(new ListenAddress(HERE, port), accepted -> {}, pause);
+      List<Socket> dialers = new ArrayList<>();
+      for (int i = 0; i <= round % 4; i++) {
+        dialers.add(new Socket());
+        dialers.getLast().connect(new InetSocketAddress(HERE, port));
+      }
+
+      open.end();
+
+      for (Socket dialer : dialers) {
+        awaitEnd(dialer);
+      }
+    }
+  }
+
+  private static void awaitEnd(Socket dialer) throws IOException {
+    try (dialer) {
+      dialer.setSoTimeout((int) ListeningNode.PATIENCE.toMillis());
+      // The system forgets without a word a connection whose last step it has not seen.
+      dialer.getOutputStream().write(0);
+      assertThat(dialer.getInputStream().read()).isEqualTo(-1);
+    } catch (SocketException reset) {
+      // It has ended, too.
+    }
+  }
+}
