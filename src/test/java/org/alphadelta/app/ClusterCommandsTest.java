@@ -87,6 +87,22 @@ class ClusterCommandsTest extends OnPostgres {
   }
 
   @Test
+  void aDatabaseThatDoesNotAnswerIsOneLineAndExitCode5() throws IOException {
+    String home = found("one").home().toString();
+    init(Path.of(home), "m1");
+    assertThat(type("cluster", "seat", "show", "--home", home).out()).startsWith("epoch");
+    server().kill();
+    try {
+      Outcome status = type("cluster", "status", "--home", home);
+
+      assertThat(status.exitCode()).as(status.err()).isEqualTo(ExitCodes.UNREACHABLE);
+      assertThat(status.err()).hasLineCount(1);
+    } finally {
+      server().begin();
+    }
+  }
+
+  @Test
   void theOnlyMachineGetsEverythingBackAndNoOtherOneSignsAgain() throws IOException {
     Path home = found("one").home();
     init(home, "m1");

@@ -106,6 +106,12 @@ class ClusteredValidatorIT extends OnPostgres {
             first.log().contains("has lost the seat")
                 && (first.log() + second.log()).contains("joins it again"));
     until(() -> reachesTheGovernor(sole));
+    until(
+        () ->
+            sole.get(first, "/v1/journal/streams/node/events?from=1&limit=500")
+                .body()
+                .findValuesAsText("manifest")
+                .contains("node.seat-lost.1"));
   }
 
   @Test
@@ -129,9 +135,15 @@ class ClusteredValidatorIT extends OnPostgres {
       try (Adn.RunningNode node = holding(sole)) {
         until(() -> sql("SELECT count(*) FROM adn.machine WHERE doubted > 0").equals("1"));
         shows(sole, node, "adn_database_in_order 0", "adn_seat_held 0");
+        isReady(sole, node, false);
         SoleValidator.command("cluster", "recover", "--complete", "--home", home);
         signsOn(sole, node);
-        shows(sole, node, "adn_database_in_order 1", "adn_seat_held 1");
+        shows(sole, node, "adn_database_in_order 1", "adn_seat_held 1", "adn_database_machines 1");
+        assertThat(sole.metrics(node))
+            .containsPattern("adn_seat_takeovers_total [1-9]")
+            .containsPattern("adn_database_answer_seconds [0-9]")
+            .contains("adn_seat_epoch " + sql("SELECT epoch FROM adn.seat") + ".");
+        isReady(sole, node, true);
       }
       SoleValidator.command("cluster", "migrate", "--back", "--home", home);
       assertThat(Adn.run("journal", "show", "--home", home, "-o", "json").out())
@@ -155,6 +167,15 @@ class ClusteredValidatorIT extends OnPostgres {
 
   private static void shows(SoleValidator sole, Adn.RunningNode node, String... metrics) {
     until(() -> Stream.of(metrics).allMatch(sole.metrics(node)::contains));
+  }
+
+  private static void isReady(SoleValidator sole, Adn.RunningNode node, boolean ready) {
+    until(
+        () -> {
+          SoleValidator.Answer answer = sole.get(node, "/readyz?verbose");
+          return answer.status() == (ready ? 200 : 503)
+              && answer.body().toString().contains("{\"name\":\"seat\",\"ok\":" + ready);
+        });
   }
 
   private static void signsOn(SoleValidator sole, Adn.RunningNode node) {

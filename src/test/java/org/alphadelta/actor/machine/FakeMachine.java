@@ -29,6 +29,10 @@ final class FakeMachine implements MachinePort {
     return others.stream().map(MachineView::name).toList();
   }
 
+  Map<String, String> leases() {
+    return tables.leases();
+  }
+
   @Override
   public MachineView view() {
     return new MachineView(name, Optional.of("one"), 1, false, Optional.empty());

@@ -96,6 +96,21 @@ class MembershipTest {
     awaitRoster(start(3, key, seeded(3)), "m1", "m3");
   }
 
+  /** Otherwise the first that anybody hears of a lease that cannot be had is a partition. */
+  @Test
+  void oneOfTwoMachinesTriesALeaseAtItsStart() {
+    FakeMachine first =
+        start(
+            1,
+            key,
+            new MembershipSettings(
+                host(1), port, 0, 2, List.of(), Optional.empty(), Optional.empty()));
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(first.leases()).containsKey("trial of m1"));
+  }
+
   @Test
   void twoOfThreeFindEachOtherByDnsAndTheirHttpChangesNothing() throws Exception {
     try (DatagramSocket dns = new DatagramSocket(0, InetAddress.getLoopbackAddress());
