@@ -15,6 +15,7 @@ final class UpgradeMatrixResult {
   private int cases;
   private int blocked;
   private double seconds;
+  private double slowestSeconds;
 
   /** {@code available}: how many cases there are. */
   UpgradeMatrixResult(int available) {
@@ -23,6 +24,7 @@ final class UpgradeMatrixResult {
 
   synchronized void add(UpgradeCase one, UpgradeTrial.Outcome outcome) {
     cases++;
+    slowestSeconds = Math.max(slowestSeconds, outcome.seconds());
     byKind.merge(one.fault().label(), 1, Integer::sum);
     if (outcome.blocked()) {
       blocked++;
@@ -47,6 +49,7 @@ final class UpgradeMatrixResult {
     ObjectNode kinds = json.putObject("by_kind");
     byKind.forEach(kinds::put);
     json.put("seconds", Math.round(seconds));
+    json.put("slowest_case_seconds", Math.round(slowestSeconds));
     failures.forEach(json.putArray("failures")::add);
     return json;
   }
