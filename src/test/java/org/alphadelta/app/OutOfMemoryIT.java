@@ -41,7 +41,7 @@ class OutOfMemoryIT {
             .redirectOutput(log.toFile());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("ADN_BUILD", build());
-    builder.environment().put("ADN_JAVA_OPTS", "-Xmx16m");
+    builder.environment().put("ADN_JAVA_OPTS", "-Xmx4m");
     return builder.start();
   }
 
