@@ -107,12 +107,13 @@ public final class Caller {
     }
   }
 
-  /**
-   * How many of its messages were handled, as far as {@link #takesLater} and {@link #hearsNothing}
-   * noticed.
-   */
-  public int handled() {
-    return handled;
+  /** So many of its messages are handled in all, and it hears nothing. */
+  public void isHandled(int messages) {
+    for (; handled < messages; handled++) {
+      assertThat(heard.receiveMessage(Life.PATIENCE)).isInstanceOf(Peer.Handled.class);
+    }
+    hearsNothing();
+    assertThat(handled).isEqualTo(messages);
   }
 
   /** That its messages were handled is nothing that it hears. */

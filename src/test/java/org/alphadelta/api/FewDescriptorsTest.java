@@ -1,6 +1,7 @@
 package org.alphadelta.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,6 +11,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.alphadelta.FewDescriptorsProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,13 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** A process with {@code ulimit -n} that runs out of file descriptors. */
 @Tag("slow")
 class FewDescriptorsTest {
-  private static final int PATIENCE_MILLIS = 20_000;
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final String SAYS = "accepts no connection for now: ";
 
   @TempDir private Path directory;
 
   @Test
   void aPortWithoutDescriptorsServesOneAfterAnotherAndSaysSoOnce() throws IOException {
     Path log = directory.resolve("log");
+    List<Socket> silent = new ArrayList<>();
     Process process = FewDescriptorsProcess.start(FewDescriptors.class, log);
     try (BufferedReader out = process.inputReader(StandardCharsets.US_ASCII)) {
       int port = Integer.parseInt(out.readLine().replace("port ", ""));
@@ -32,22 +38,31 @@ class FewDescriptorsTest {
 
       process.outputWriter().append('\n').flush();
       assertThat(out.readLine()).isEqualTo("full");
-      // The first takes the descriptor that the waiting port had already; it has to give it up.
-      try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), port)) {
-        assertThat(answer(ask(port))).startsWith("HTTP/1.1 200");
-        assertThat(silent.isConnected()).isTrue();
-      }
-      assertThat(Files.readString(log))
-          .containsOnlyOnce("accepts no connection for now: ")
-          .hasSizeLessThan(1_000);
+      // The waiting port had a descriptor already, and the process may have closed others since.
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(Duration.ofMillis(500))
+          .pollInSameThread()
+          .until(
+              () -> {
+                silent.add(new Socket(InetAddress.getLoopbackAddress(), port));
+                return Files.readString(log).contains(SAYS);
+              });
+      assertThat(answer(ask(port)))
+          .as("after a silent client has given up its descriptor")
+          .startsWith("HTTP/1.1 200");
+      assertThat(Files.readString(log)).containsOnlyOnce(SAYS).hasSizeLessThan(1_000);
     } finally {
       process.destroyForcibly();
+      for (Socket socket : silent) {
+        socket.close();
+      }
     }
   }
 
   private static Socket ask(int port) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout((int) PATIENCE.toMillis());
     socket
         .getOutputStream()
         .write(

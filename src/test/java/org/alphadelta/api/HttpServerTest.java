@@ -29,6 +29,7 @@ class HttpServerTest {
       new HttpConnection.Deadlines(Duration.ofSeconds(30), SHORT, SHORT, SHORT, 16 << 20);
   private static final String TOKEN = "secret";
   private static final int LARGE = 8 << 20;
+  private static final CompletableFuture<Answer> LARGE_ANSWER = done("x".repeat(LARGE));
 
   private final CompletableFuture<Answer> never = new CompletableFuture<>();
   private final List<Socket> clients = new ArrayList<>();
@@ -38,7 +39,7 @@ class HttpServerTest {
               List.of(
                   Operation.get("/livez", "", call -> done("alive")).vital(),
                   Operation.get("/small", "", call -> done("small")),
-                  Operation.get("/large", "", call -> done("x".repeat(LARGE))),
+                  Operation.get("/large", "", call -> LARGE_ANSWER),
                   Operation.get("/never", "", call -> never),
                   Operation.post(
                       "/never", "", new Operation.Body(List.of("text/plain"), 100), call -> never),
@@ -125,7 +126,10 @@ class HttpServerTest {
     }
     // Four have their fair time; the others are told to come again.
     assertThat(refused).isPositive();
-    await().atMost(PATIENCE).until(() -> get("127.0.0.1", "/large").length() > LARGE);
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(() -> get("127.0.0.1", "/large").length() > LARGE);
     assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(PATIENCE);
   }
 

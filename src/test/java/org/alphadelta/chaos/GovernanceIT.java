@@ -1,18 +1,23 @@
 package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.store.AtomicFile;
+import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -81,13 +86,32 @@ class GovernanceIT {
 
     Files.delete(file);
     assertThat(preflight(31)).containsPattern("not.yet +delta parameters");
-    Files.writeString(file, "something else");
-    assertThat(preflight(30)).containsPattern("fails +delta parameters");
-    Files.write(file, right);
+    // The node's own preflight may put the damaged file aside first.
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInSameThread()
+        .untilAsserted(
+            () -> {
+              replace(file, Bytes.utf8("something else").toArray());
+              assertThat(preflight(30)).containsPattern("fails +delta parameters");
+            });
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInSameThread()
+        .untilAsserted(
+            () -> {
+              replace(file, right);
+              preflight(0);
+            });
     assertThat(preflight(0)).contains("home", "disk", "clock", "build", "genesis", "heap", "split");
     assertThat(adn(0, "upgrade", "preflight", "--home", node.home(), "-o", "json"))
         .as("without an id")
         .contains(id);
+  }
+
+  /** The node never reads half of it. */
+  private static void replace(Path file, byte[] content) {
+    new AtomicFile(new FileDisk(), file).replace(Bytes.of(content));
   }
 
   @Test
@@ -102,7 +126,7 @@ class GovernanceIT {
     assertThat(node.ask("/readyz")).isPresent();
     assertThat(node.upgradeStep()).isEmpty();
 
-    Files.write(file, right);
+    replace(file, right);
     vote("no");
     ProposedUpgrade.await("end of the warning", () -> !warnings().contains("would be blocked"));
   }

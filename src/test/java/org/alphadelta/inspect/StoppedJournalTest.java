@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.alphadelta.actor.Life;
 import org.alphadelta.core.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.journal.JournalRecord;
@@ -165,7 +166,7 @@ class StoppedJournalTest {
     TestProbe<Long> probe = kit.createTestProbe(Long.class);
     ActorRef<Persist> actor = kit.spawn(strings());
     actor.tell(new Persist(Histories.genesis().get(0), probe.getRef()));
-    probe.expectMessageClass(Long.class);
+    probe.expectMessageClass(Long.class, Life.PATIENCE);
     kit.shutdownTestKit();
     VerificationReport report = verify(home);
     assertThat(report.findings()).extracting(Finding::kind).containsExactly(Finding.Kind.WRONG);

@@ -90,13 +90,11 @@ class BlockServerTest {
     Caller honest = peer("honest");
     honest.says(request(3));
     assertThat(honest.hears(BlocksResponse.class).decode().orThrow()).isEqualTo(blocks(3));
-    silent.hearsNothing();
-    assertThat(silent.handled()).as("requests that make room for others").isZero();
+    silent.isHandled(0); // none makes room for others
     rest();
     first.run();
     silent.takesLater(BlocksResponse.class);
-    silent.hearsNothing();
-    assertThat(silent.handled()).isOne();
+    silent.isHandled(1);
   }
 
   @Test
@@ -121,7 +119,6 @@ class BlockServerTest {
     gone.hangsUp();
     taken.run();
     gone.says(request(1));
-    gone.hearsNothing();
-    assertThat(gone.handled()).as("requests that hold memory no longer").isEqualTo(3);
+    gone.isHandled(3); // they hold memory no longer
   }
 }

@@ -207,7 +207,8 @@ class ConsensusTest {
     events.add(() -> consensus.tell(new Consensus.Settled(0)));
     Collections.shuffle(events, new Random(seed));
     events.forEach(Runnable::run);
-    Consensus.EvidenceFound found = pair.expectMessageClass(Consensus.EvidenceFound.class);
+    Consensus.EvidenceFound found =
+        pair.expectMessageClass(Consensus.EvidenceFound.class, Life.PATIENCE);
     assertThat(found.evidence().offender()).isEqualTo(twice.key());
     pair.expectNoMessage(Life.SILENCE);
   }

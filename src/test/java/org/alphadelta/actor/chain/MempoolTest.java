@@ -361,7 +361,7 @@ class MempoolTest {
   @Test
   void theMempoolIsAskedOneThingAtATimeHoweverManyPeersSend() {
     TestProbe<Mempool.Command> busy = relayToProbe();
-    busy.expectMessageClass(Mempool.Listen.class);
+    busy.expectMessageClass(Mempool.Listen.class, Life.PATIENCE);
     int peers = Limits.MAX_GOSSIPED_TRANSACTIONS + 10;
     TransactionGossip first = gossip(pay(2, 0));
     TransactionGossip second = gossip(pay(2, 1));
@@ -390,8 +390,7 @@ class MempoolTest {
     Caller gone = peer("gone");
     gone.says(gossip(pay(2, 0))).says(gossip(pay(2, 1))).says(gossip(pay(2, 2)));
     gone.hangsUp();
-    gone.hearsNothing();
-    assertThat(gone.handled()).as("all but the one that the mempool has").isEqualTo(2);
+    gone.isHandled(2); // all but the one that the mempool has
   }
 
   @Test

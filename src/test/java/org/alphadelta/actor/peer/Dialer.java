@@ -42,11 +42,12 @@ final class Dialer implements AutoCloseable {
   private Phase phase = Phase.DIALING;
 
   private Dialer(String from, int port) throws IOException {
+    NodeTls tls = NodeTls.of(nodeKey); // before the time for a handshake runs
     plain.setTcpNoDelay(true);
     plain.setSoTimeout(PATIENCE_MILLIS);
     plain.bind(new InetSocketAddress(from, 0));
     plain.connect(new InetSocketAddress("127.0.0.1", port), PATIENCE_MILLIS);
-    this.socket = NodeTls.of(nodeKey).clientSocket(plain);
+    this.socket = tls.clientSocket(plain);
   }
 
   /** A TCP connection, and nothing more. */

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FewDescriptorsPeerPortTest {
   private static final String HERE = "127.0.0.1";
+  private static final String SAYS = "the peer port accepts no connections";
 
   @TempDir private Path directory;
 
@@ -41,11 +42,10 @@ class FewDescriptorsPeerPortTest {
         process.outputWriter().append('\n').flush();
         assertThat(out.readLine()).isEqualTo("full");
         await().atMost(ListeningNode.PATIENCE).until(() -> restsWhileOneWaits(process, port));
+        await().atMost(ListeningNode.PATIENCE).until(() -> Files.readString(log).contains(SAYS));
         assertThat(first.nodeKey).isNotNull();
       }
-      assertThat(Files.readString(log))
-          .containsOnlyOnce("the peer port accepts no connections")
-          .hasSizeLessThan(2_000);
+      assertThat(Files.readString(log)).containsOnlyOnce(SAYS).hasSizeLessThan(2_000);
 
       process.outputWriter().append('\n').flush();
       assertThat(out.readLine()).isEqualTo("free");

@@ -5,8 +5,6 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -23,6 +21,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.testnet.Ports;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerClass;
@@ -66,7 +65,7 @@ final class ListeningNode implements AutoCloseable {
 
   /** {@code named}: by the operator, to be dialed. */
   ListeningNode(Path home, HeapShare memory, Patience patience, List<ListenAddress> named) {
-    this.port = freePort();
+    this.port = Ports.free(1, (int) ProcessHandle.current().pid()).getFirst();
     PeerSettings settings =
         new PeerSettings(
             nodeKey,
@@ -110,14 +109,6 @@ final class ListeningNode implements AutoCloseable {
       readers.put(event.connection().peerClass(), Thread.currentThread().getName());
     }
     return event;
-  }
-
-  private static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new IllegalStateException("no free port", e);
-    }
   }
 
   List<PeerConnection> connections() {

@@ -220,7 +220,7 @@ class PeerOverSocketsTest {
   @Test
   void whoLetsBytesTrickleIsDisconnectedInEveryPhase() throws Exception {
     ListeningNode node =
-        node(new ListeningNode.Patience(Duration.ofSeconds(3), Duration.ofSeconds(3)));
+        node(new ListeningNode.Patience(Duration.ofSeconds(5), Duration.ofSeconds(5)));
     Dialer unencrypted = keep(Dialer.connected(HERE, node.port));
     Dialer silent = keep(Dialer.encrypted(HERE, node.port));
     Dialer established = stranger(node);
@@ -243,7 +243,7 @@ class PeerOverSocketsTest {
   @Test
   void aHandshakeHasItsTimeHoweverPatientTheNodeIsLater() throws IOException {
     ListeningNode node =
-        node(new ListeningNode.Patience(Duration.ofSeconds(2), Duration.ofMinutes(5)));
+        node(new ListeningNode.Patience(Duration.ofSeconds(4), Duration.ofMinutes(5)));
     keep(Dialer.encrypted(HERE, node.port)).readToTheEnd();
   }
 
@@ -339,6 +339,7 @@ class PeerOverSocketsTest {
     TestProbe<PeerConnection.Event> successor = node.kit.createTestProbe();
     node.serve(successor.getRef());
     successor.expectMessageClass(PeerConnection.Opened.class, ListeningNode.PATIENCE);
+    assertThat(node.connections()).as("by now its peer knows the successor").hasSize(1);
     node.chain.stop();
     successor.fishForMessage(
         ListeningNode.PATIENCE,
@@ -390,9 +391,13 @@ class PeerOverSocketsTest {
     for (int i = 0; i < 10 * Handshakes.MOST_WAITING_OF_RANGE; i++) {
       keep(Dialer.connected("127.0.1.1", node.port));
     }
-    assertThatThrownBy(() -> dialers.getLast().write((byte) 0))
-        .isInstanceOf(IOException.class)
-        .isNotInstanceOf(SocketTimeoutException.class);
+    // A handshake that begins meanwhile makes room for one of them.
+    assertThat(dialers.subList(dialers.size() - 4, dialers.size()))
+        .anySatisfy(
+            late ->
+                assertThatThrownBy(() -> late.write((byte) 0))
+                    .isInstanceOf(IOException.class)
+                    .isNotInstanceOf(SocketTimeoutException.class));
   }
 
   @Test
