@@ -83,7 +83,8 @@ final class ClusteredNode {
   private volatile Runnable stop = () -> {};
 
   /** What is journaled at the start of the next node that follows. */
-  private volatile Optional<NodeEvent> change = Optional.empty();
+  private final AtomicReference<Optional<NodeEvent>> change =
+      new AtomicReference<>(Optional.empty());
 
   private ClusteredNode(
       CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, Disk disk)
@@ -215,7 +216,10 @@ final class ClusteredNode {
                 NodeStorage.local(disk, own, following)
                     .among(
                         new NodeStorage.OtherMachines(
-                            report(change), heights, SharedBlocks.NONE, node -> holder)),
+                            report(change.getAndSet(Optional.empty())),
+                            heights,
+                            SharedBlocks.NONE,
+                            node -> holder)),
                 Ed25519.verifier(),
                 journaling -> (node, environment) -> Optional.empty()));
     onStop(() -> turn.over("told to stop"));
@@ -235,7 +239,6 @@ final class ClusteredNode {
   private Optional<Node.Stop> hold(SeatCandidate.Taken taken) throws IOException {
     HeldSeat seat = taken.seat();
     SharedHome shared = taken.shared();
-    change = Optional.empty();
     try {
       shared.putFollowedAside(keys.validator().orElseThrow().publicKey());
       List<String> recovered =
@@ -255,8 +258,8 @@ final class ClusteredNode {
       end.ifPresent(why -> requireHeld(seat, why));
       seat.giveUp();
       say("has given up the seat");
-      change =
-          Optional.of(new NodeEvent.SeatLost(database.machine(), seat.seat().epoch(), "given up"));
+      change.set(
+          Optional.of(new NodeEvent.SeatLost(database.machine(), seat.seat().epoch(), "given up")));
       return end;
     } catch (DiskFailure failure) {
       if (!seat.lost().toCompletableFuture().isDone()) {
@@ -283,7 +286,7 @@ final class ClusteredNode {
 
   private void lost(long epoch, String why) {
     say("has lost the seat (" + why + ") and follows");
-    change = Optional.of(new NodeEvent.SeatLost(database.machine(), epoch, why));
+    change.set(Optional.of(new NodeEvent.SeatLost(database.machine(), epoch, why)));
   }
 
   private NodeProcess validator(SeatCandidate.Taken taken, MemberHeights heights) {

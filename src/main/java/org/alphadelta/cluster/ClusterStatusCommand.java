@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "status",
     description =
-        "Show which machine signs and which ones run. Exit code 3 when one of them does not, 5 when"
+        "Show which machine signs and which ones run. Exit code 3 when one of them does not or is far behind, 5 when"
             + " the database does not answer.",
     footer = {"Examples:", "  adn cluster status --home node1", ""})
 final class ClusterStatusCommand extends DatabaseCommand {

@@ -63,6 +63,7 @@ public final class Database {
       Seat seen = seat(connection);
       requireOwn(seen, keys.validator().hex());
       ClusterKey.require(seen, home, keys.cluster());
+      new MachineSession(connection, machine(), "").requireNoTwin(home, keys.node());
     } catch (SQLException e) {
       CommandFailure failure = failure(e);
       if (failure.exitCode() == ExitCodes.USAGE) {
@@ -221,9 +222,7 @@ public final class Database {
   }
 
   void requireOwn(Seat seen, String validator) {
-    if (!seen.halted().isEmpty()) {
-      throw new CommandFailure(ExitCodes.SAFETY_STOP, "the seat is halted: " + seen.halted());
-    }
+    seen.requireNotHalted();
     if (seen.validator().isEmpty()) {
       throw CommandFailure.usage(
           "database " + settings.database(),

@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.machine.MachinePort;
+import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.core.ChainId;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.store.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
 import org.postgresql.PGConnection;
 
@@ -40,12 +42,12 @@ record MachineSession(Connection open, String name, String process) implements S
         OR machine.seen_at < clock_timestamp() - interval '3 s'
       """;
 
-  /** An older machine with this node key. */
+  /** An older machine that runs with this node key. */
   private static final String TWIN =
       """
-      SELECT twin.name FROM machine own JOIN machine twin USING (node_key)
-      WHERE own.name = ? AND twin.name <> own.name AND twin.began_at < own.began_at
-        AND twin.seen_at > clock_timestamp() - interval '3 s'
+      SELECT name FROM machine WHERE node_key = ? AND name <> ? AND process <> ''
+        AND seen_at > clock_timestamp() - interval '3 s'
+        AND began_at < coalesce((SELECT began_at FROM machine WHERE process = ? AND process <> ''), 'infinity')
       """;
 
   /** What a running machine tells of itself. */
@@ -104,11 +106,19 @@ record MachineSession(Connection open, String name, String process) implements S
     }
   }
 
-  Optional<String> twin() throws SQLException {
+  /** Exit code 2 when a machine that began earlier has this one's node key. */
+  void requireNoTwin(HomeLayout home, PublicKey nodeKey) throws SQLException {
     try (PreparedStatement query = open.prepareStatement(TWIN)) {
-      query.setString(1, name);
+      query.setString(1, nodeKey.hex());
+      query.setString(2, name);
+      query.setString(3, process);
       try (ResultSet row = query.executeQuery()) {
-        return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
+        if (row.next()) {
+          throw CommandFailure.usage(
+              home.nodeKey().toString(),
+              "the key of machine " + row.getString(1),
+              "one of its own, as 'adn init' makes it");
+        }
       }
     }
   }

@@ -192,12 +192,15 @@ public final class Machines implements MachinePort, AutoCloseable {
 
   private void show(Look look, long answerMillis, Optional<String> second) {
     Seat seat = look.seat();
-    boolean taken = seat.holder().equals(name) && seat.epoch() != heldEpoch;
+    // The row names a holder that was killed until the next one comes.
+    Optional<String> holder =
+        Optional.of(seat.holder()).filter(any -> !any.isEmpty() && look.free().isEmpty());
+    boolean taken = holder.filter(name::equals).isPresent() && seat.epoch() != heldEpoch;
     heldEpoch = taken ? seat.epoch() : heldEpoch;
     show(
         new SeatStatus(
             name,
-            Optional.of(seat.holder()).filter(holder -> !holder.isEmpty()),
+            holder,
             seat.epoch(),
             status.takeovers() + (taken ? 1 : 0),
             look.running(),
@@ -231,13 +234,7 @@ public final class Machines implements MachinePort, AutoCloseable {
   }
 
   private void doChores(MachineSession session) throws SQLException {
-    Optional<String> twin = session.twin();
-    if (twin.isPresent()) {
-      throw CommandFailure.usage(
-          home.nodeKey().toString(),
-          "the key of machine " + twin.get(),
-          "one of its own, as 'adn init' makes it");
-    }
+    session.requireNoTwin(home, identity.node());
     listed = session.listed();
     if (status.held()) {
       session.forgetStoredBlocks();

@@ -33,12 +33,7 @@ final class MoveCommand extends DatabaseCommand {
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
     Overview now = database.overview();
-    if (now.seat().doubt().exists()) {
-      throw CommandFailure.no(
-          "database",
-          "one that may have forgotten signatures",
-          "the end of that; see 'adn cluster recover'");
-    }
+    now.seat().requireMovable();
     if (now.machines().stream().noneMatch(m -> m.name().equals(machine) && m.runs())) {
       throw CommandFailure.no("machine", machine + ", which does not run", "one that runs");
     }

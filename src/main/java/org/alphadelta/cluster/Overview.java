@@ -19,6 +19,9 @@ record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, St
   /** A machine that runs tells it four times a second. Seconds. */
   private static final double SILENCE = 3;
 
+  /** So many blocks a machine fetches in a moment when it takes the seat. */
+  private static final long MOST_LAG = 100;
+
   private static final String MACHINES =
       """
       SELECT name, CASE WHEN isfinite(seen_at) THEN extract(epoch FROM clock_timestamp() - seen_at) ELSE -1 END,
@@ -68,10 +71,11 @@ record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, St
     }
   }
 
-  /** Whether all machines run and have found each other, and one of them signs. */
+  /** Whether all machines run, keep up and have found each other, and one of them signs. */
   boolean complete() {
     return !seat.doubt().exists()
         && machines.stream().allMatch(machine -> machine.joined() && machine.trouble().isEmpty())
+        && machines.stream().allMatch(machine -> machine.lag() <= MOST_LAG)
         && machines.stream().anyMatch(this::signs);
   }
 

@@ -41,6 +41,7 @@ final class RecoverCommand extends DatabaseCommand {
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
     Recollection found = database.recollection();
+    found.seat().requireNotHalted();
     Seat.Doubt doubt = found.seat().doubt();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("doubt", doubt.exists() ? doubt.reason() : null);

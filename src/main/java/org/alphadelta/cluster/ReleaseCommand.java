@@ -22,6 +22,7 @@ final class ReleaseCommand extends DatabaseCommand {
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
     Seat seat = database.overview().seat();
+    seat.requireMovable();
     database.offer(seat.epoch(), ANY);
     print(
         "the seat is free after epoch " + seat.epoch(),

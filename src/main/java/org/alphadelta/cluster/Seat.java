@@ -2,6 +2,8 @@ package org.alphadelta.cluster;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ExitCodes;
 
 /**
  * The right to sign for a validator, as the database's one row says it.
@@ -49,6 +51,24 @@ public record Seat(
         row.getString(5),
         new Doubt(row.getString(6), row.getLong(7), row.getBoolean(8), row.getLong(9)),
         row.getString(10));
+  }
+
+  /** Exit code 10 when the validator has left this database. */
+  void requireNotHalted() {
+    if (!halted.isEmpty()) {
+      throw new CommandFailure(ExitCodes.SAFETY_STOP, "the seat is halted: " + halted);
+    }
+  }
+
+  /** Like {@link #requireNotHalted}, and exit code 3 while no machine may take it. */
+  void requireMovable() {
+    requireNotHalted();
+    if (doubt.exists()) {
+      throw CommandFailure.no(
+          "database",
+          "one that may have forgotten signatures",
+          "the end of that; see 'adn cluster recover'");
+    }
   }
 
   /** What every session of the holder says it holds; the database compares it at each write. */

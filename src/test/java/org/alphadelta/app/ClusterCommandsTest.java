@@ -21,6 +21,7 @@ import org.alphadelta.chaos.PgBouncer;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +115,38 @@ class ClusterCommandsTest extends OnPostgres {
     Outcome again = init(home, "m2");
     assertThat(again.exitCode()).isEqualTo(ExitCodes.SAFETY_STOP);
     assertThat(again.err()).isEqualTo("adn: the seat is halted: the validator runs on m1 alone\n");
+  }
+
+  @Test
+  void aSeatThatNobodyMayTakeIsNeitherFreedNorCalledWhole() throws IOException {
+    Path home = found("one").home();
+    init(home, "m1");
+    server().sql("adn", "-c", "UPDATE adn.seat SET epoch = 98, doubt = 'restored'");
+    assertThat(at(home, "cluster seat release").exitCode()).isEqualTo(ExitCodes.NO);
+    server().sql("adn", "-c", "UPDATE adn.seat SET epoch = 99, doubt = '', halted = 'gone'");
+
+    for (String command : List.of("seat release", "seat move m1", "recover")) {
+      assertThat(at(home, "cluster " + command))
+          .as(command)
+          .isEqualTo(new Outcome(ExitCodes.SAFETY_STOP, "", "adn: the seat is halted: gone\n"));
+    }
+    assertThat(server().sql("adn", "-c", "SELECT epoch FROM adn.seat")).isEqualTo("99");
+  }
+
+  @Test
+  void aMachineWithTheNodeKeyOfAnotherOneDoesNotStart() throws IOException {
+    Path home = found("one").home();
+    init(home, "m1");
+    String key = KeyFile.publicKey(home.resolve("keys/node.key")).orElseThrow().hex();
+    server()
+        .sql(
+            "adn",
+            "-c",
+            "INSERT INTO adn.machine (name, process, node_key, seen_at) VALUES ('m2', 'p', '"
+                + key
+                + "', now() + '1 hour')");
+
+    refusesToStart(home, "found the key of machine m2");
   }
 
   @Test
@@ -416,6 +449,12 @@ class ClusterCommandsTest extends OnPostgres {
     assertThat(at(home, "cluster status").exitCode()).as("two of three").isEqualTo(ExitCodes.NO);
     server().sql("adn", "-c", runs + "generate_series(3, 3) n");
     assertThat(at(home, "cluster status").exitCode()).isZero();
+    server()
+        .sql(
+            "adn",
+            "-c",
+            "UPDATE adn.machine SET heights = jsonb_build_object('a', CASE name WHEN 'm3' THEN 1 ELSE 102 END)");
+    assertThat(at(home, "cluster status").exitCode()).as("far behind").isEqualTo(ExitCodes.NO);
 
     CompletableFuture<Outcome> move =
         CompletableFuture.supplyAsync(() -> at(home, "cluster seat move m2"));
