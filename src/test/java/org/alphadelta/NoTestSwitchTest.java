@@ -43,7 +43,7 @@ class NoTestSwitchTest {
 
   /** What a user or the launcher sets, or the JDK tells. */
   private static final List<String> READERS_OF_PROPERTIES =
-      List.of("Commands", "LevelEngine", "ProgressLine", "VersionCommand");
+      List.of("Commands", "Launcher", "LevelEngine", "ProgressLine", "VersionCommand");
 
   @Test
   void noTestOrToolExtendsAClassOfTheProduct() throws URISyntaxException {

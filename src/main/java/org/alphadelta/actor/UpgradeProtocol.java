@@ -121,14 +121,22 @@ public final class UpgradeProtocol {
   /** The upgrade lacks this parameter file: fetch it from peers, then {@link Retry}. */
   public record FetchParameters(Cid cid) implements Notification {}
 
-  /** The upgrade's newest step, for status; {@code blocked}: why it waits for the operator. */
+  /**
+   * The upgrade's newest step, for status; {@code blocked}: why it waits for the operator. {@code
+   * others}: the earlier upgrades, and those that are prepared beside it.
+   */
   public record Progress(
       Hash proposal,
       UpgradeStep step,
       Optional<GenesisPairId> target,
       Optional<String> blocked,
-      String sentence)
-      implements Notification {}
+      String sentence,
+      List<Progress> others)
+      implements Notification {
+    public Progress {
+      others = List.copyOf(others);
+    }
+  }
 
   /** What would block each undecided proposal of a source after a Yes, as sentences. */
   public record Foreseen(GenesisPairId source, List<String> obstacles) implements Notification {

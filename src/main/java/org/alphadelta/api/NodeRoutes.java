@@ -48,7 +48,7 @@ final class NodeRoutes {
 
   private static ObjectNode upgrades(NodeStatus status) {
     ObjectNode json = Json.object();
-    json.set("upgrades", Json.array(status.upgrade().stream().toList(), NodeJson::upgrade));
+    json.set("upgrades", Json.array(status.upgrades(), NodeJson::upgrade));
     return json;
   }
 
@@ -66,9 +66,9 @@ final class NodeRoutes {
         .thenApply(
             status -> {
               UpgradeProgress upgrade =
-                  status
-                      .upgrade()
+                  status.upgrades().stream()
                       .filter(u -> u.proposal().equals(proposal))
+                      .findFirst()
                       .orElseThrow(
                           () ->
                               Problem.of(

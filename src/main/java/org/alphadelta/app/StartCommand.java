@@ -1,9 +1,13 @@
 package org.alphadelta.app;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandFailure;
@@ -28,7 +32,6 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.inspect.StartCheck;
 import org.alphadelta.inspect.Takeover;
-import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
@@ -195,21 +198,32 @@ final class StartCommand extends AdnCommand {
     HomeFiles.requireBuildRuns(config.network(), context.build());
     Pins pinned = HomeFiles.pins(config);
     try (HomeLock lock = HomeFiles.lock(existing)) {
+      Takeover takeover = takeover(layout);
+      Optional<GenesisPairId> served = takeover.archived();
+      served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context.build()));
       List<String> recovered = check(layout);
       Listening.requireFree(config);
-      Pins pins =
-          new ChainPointer(disk, layout)
-              .read()
-              .map(pair -> takeover(layout).pins(pinned, pair))
-              .orElse(pinned);
+      Pins proven = served.map(pair -> takeover.pins(pinned, pair)).orElse(pinned);
+      Optional<GenesisPairId> earlier =
+          takeover
+              .cached()
+              .filter(first -> served.filter(pair -> pair.isLaterThan(first)).isPresent());
+      Pins pins = earlier.map(first -> takeover.pins(pinned, first)).orElse(proven);
       return new NodeProcess(
               new NodeProcess.Definition(context, config, pins),
               new NodeProcess.Keys(KeyPair.generate(context.shell().random()), Optional.empty()),
               NodeStorage.local(disk, layout, config),
               verifier,
-              journaling -> (node, environment) -> Optional.empty())
+              journaling -> (node, environment) -> earlier.map(first -> swappedTo(served, node)))
           .run(recovered);
     }
+  }
+
+  /** In the place of the upgrade, which tells a node how far it has come. */
+  private static Behavior<UpgradeProtocol.Command> swappedTo(
+      Optional<GenesisPairId> pair, ActorRef<UpgradeProtocol.Notification> node) {
+    node.tell(new UpgradeProtocol.Recovered(pair));
+    return Behaviors.ignore();
   }
 
   private List<String> check(HomeLayout layout) {

@@ -1,5 +1,7 @@
 package org.alphadelta.core;
 
+import java.util.Comparator;
+
 /**
  * Identifies the Alpha and Delta genesis of one network and generation by the hashes of their
  * headers.
@@ -16,6 +18,11 @@ public record GenesisPairId(NetworkId network, int generation, Hash alpha, Hash 
           Field.of(4, "delta", FieldType.HASH, GenesisPairId::delta),
           GenesisPairId::new);
 
+  /** The order in which upgrades may follow each other: towards mainnet, then by generation. */
+  public static final Comparator<GenesisPairId> BY_SUCCESSION =
+      Comparator.comparing(GenesisPairId::network, Comparator.reverseOrder())
+          .thenComparing(GenesisPairId::generation);
+
   public ChainId chain(ChainKind kind) {
     return new ChainId(network, generation, kind, hash(kind));
   }
@@ -25,6 +32,11 @@ public record GenesisPairId(NetworkId network, int generation, Hash alpha, Hash 
       case ALPHA -> alpha;
       case DELTA -> delta;
     };
+  }
+
+  /** Whether upgrades may lead from another pair to this one. */
+  public boolean isLaterThan(GenesisPairId other) {
+    return BY_SUCCESSION.compare(this, other) > 0;
   }
 
   /** The directory of this pair's chains: {@code testnet-g0-3f9c21aa}. */

@@ -27,10 +27,20 @@ public record FollowRule(
   public Succession.Line joined(Succession.Line proven, Predicate<GenesisPairId> works) {
     List<UpgradeCertificate> upgrades = proven.certificates();
     int joined = 0;
-    while (joined < upgrades.size() && leaves(upgrades.get(joined), works)) {
-      joined++;
+    for (int i = 0; i < upgrades.size(); i++) {
+      if (leaves(upgrades.get(i), works)) {
+        joined = i + 1;
+      } else if (!hasLeft(upgrades.get(i), works)) {
+        break;
+      }
     }
     return proven.first(joined);
+  }
+
+  /** Its own upgrade has done this step, and so has made sign-states for the successor. */
+  private boolean hasLeft(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
+    return validator.filter(upgrade.stayers()::contains).isEmpty()
+        && works.test(UpgradeCertificates.successor(upgrade.terms()));
   }
 
   private boolean leaves(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {

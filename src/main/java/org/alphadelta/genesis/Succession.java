@@ -23,11 +23,6 @@ public sealed interface Succession {
    */
   int MAX_UPGRADES = 64;
 
-  /** The order in which upgrades may follow each other: towards mainnet, then by generation. */
-  Comparator<GenesisPairId> BY_GENERATION =
-      Comparator.comparing(GenesisPairId::network, Comparator.reverseOrder())
-          .thenComparing(GenesisPairId::generation);
-
   /**
    * Each certificate proves the next generation's governors; the first one is proven by the pinned
    * ones.
@@ -144,12 +139,15 @@ public sealed interface Succession {
       GenesisPairId pair, Collection<UpgradeCertificate> certificates) {
     List<UpgradeCertificate> ordered =
         certificates.stream()
-            .sorted(Comparator.comparing(UpgradeCertificates::source, BY_GENERATION))
+            .sorted(Comparator.comparing(UpgradeCertificates::source, GenesisPairId.BY_SUCCESSION))
             .toList();
     int earlier =
         (int)
             ordered.stream()
-                .filter(c -> BY_GENERATION.compare(UpgradeCertificates.source(c), pair) < 0)
+                .filter(
+                    c ->
+                        GenesisPairId.BY_SUCCESSION.compare(UpgradeCertificates.source(c), pair)
+                            < 0)
                 .count();
     List<UpgradeCertificate> from = new ArrayList<>(ordered.subList(earlier, ordered.size()));
     if (earlier > 0) {

@@ -2,7 +2,6 @@ package org.alphadelta.inspect;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import org.alphadelta.core.Canonical;
 import org.alphadelta.core.GenesisPairId;
@@ -48,7 +47,7 @@ final class GenesisEvents {
     }
     // The pairs after the first one come by upgrades.
     pairs.stream()
-        .min(Comparator.comparingInt(GenesisPairId::generation))
+        .min(GenesisPairId.BY_SUCCESSION)
         .filter(first -> !isAccepted(first))
         .ifPresent(
             first ->

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.SignatureVerifier;
@@ -70,6 +72,15 @@ public final class JournalVerifier {
     return all.report(source);
   }
 
+  /** An upgrade leads on from the accepted genesis, and one accepted later from the upgrade. */
+  private static Set<GenesisPairId> running(
+      Set<GenesisPairId> accepted, Set<GenesisPairId> upgraded) {
+    return Stream.concat(
+            upgraded.stream(),
+            accepted.stream().filter(pair -> upgraded.stream().allMatch(pair::isLaterThan)))
+        .collect(Collectors.toSet());
+  }
+
   /** One pass over all streams. */
   private final class Verification implements MeaningCheck.Objections {
     private final Findings findings = new Findings();
@@ -94,12 +105,12 @@ public final class JournalVerifier {
     }
 
     private void pointer(HomeLayout home) {
-      // The check of a later stream knows more: an upgrade comes after the first genesis.
+
       Set<GenesisPairId> running =
           fresh.stream()
               .map(MeaningCheck::running)
               .filter(pairs -> !pairs.isEmpty())
-              .reduce(Set.of(), (earlier, later) -> later);
+              .reduce(Set.of(), JournalVerifier::running);
       try {
         new ChainPointer(new ReadingDisk(), home)
             .read()

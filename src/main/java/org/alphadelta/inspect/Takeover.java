@@ -48,7 +48,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     return disk.exists(home.upgradeInfo())
         ? GenesisFiles.read(disk, home).pairs().stream()
             .map(GenesisSummary::pair)
-            .min(Comparator.comparing(GenesisPairId::network))
+            .max(GenesisPairId.BY_SUCCESSION)
         : Optional.empty();
   }
 
@@ -75,6 +75,26 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
       disk.syncDirectory(home.home());
     }
     return proven;
+  }
+
+  /**
+   * The pair that an archive of this home serves: the one that it points to, or the one that it has
+   * left as long as no takeover has begun.
+   */
+  public Optional<GenesisPairId> archived() {
+    return handedOver(disk, home)
+        .filter(pair -> !disk.exists(unfinished().home()))
+        .flatMap(pair -> earlier(genesis(pair)).reversed().stream().findFirst())
+        .map(GenesisPair::id)
+        .or(() -> handedOver(disk, home))
+        .or(() -> new ChainPointer(disk, home).read());
+  }
+
+  /** The pair in the cache, which is not the newest one after an upgrade of the validator. */
+  public Optional<GenesisPairId> cached() {
+    return cache(home).read() instanceof GenesisCache.Valid valid
+        ? Optional.of(valid.genesis().pair().id())
+        : Optional.empty();
   }
 
   /**

@@ -6,7 +6,7 @@ import org.alphadelta.core.Bytes;
 
 /**
  * A small file that is replaced as a whole: written beside, synced, renamed over, directory synced.
- * Readers check the content.
+ * Readers check the content. It has one writer at a time.
  */
 public record AtomicFile(Disk disk, Path path) {
   private static final String BESIDE = ".new";

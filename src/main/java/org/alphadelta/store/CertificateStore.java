@@ -21,6 +21,9 @@ public final class CertificateStore {
 
   private static final String SUFFIX = ".certificate";
 
+  /** The store of genesis and the upgrade keep the same one, each on its own thread. */
+  private static final Object ONE_WRITER = new Object();
+
   private final Disk disk;
   private final Path directory;
 
@@ -35,8 +38,10 @@ public final class CertificateStore {
    */
   public void keep(UpgradeCertificate certificate) {
     Path path = path(certificate);
-    if (!disk.exists(path)) {
-      file(path).replace(certificate.canonical());
+    synchronized (ONE_WRITER) {
+      if (!disk.exists(path)) {
+        file(path).replace(certificate.canonical());
+      }
     }
   }
 

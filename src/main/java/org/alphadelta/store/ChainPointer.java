@@ -1,6 +1,7 @@
 package org.alphadelta.store;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.GenesisPairId;
@@ -13,6 +14,9 @@ import org.alphadelta.core.NetworkId;
  */
 public final class ChainPointer {
   private static final int LIMIT = 512;
+
+  /** A node that starts and its upgrade both move the pointer, each on its own thread. */
+  private static final Object ONE_WRITER = new Object();
 
   private final AtomicFile file;
 
@@ -30,7 +34,18 @@ public final class ChainPointer {
 
   /** Durable on return; after a crash the pointer is the old or the new one. */
   public void pointAt(GenesisPairId pair) {
-    file.replace(Bytes.utf8(line(pair)));
+    synchronized (ONE_WRITER) {
+      file.replace(Bytes.utf8(line(pair)));
+    }
+  }
+
+  /** Like {@link #pointAt}, unless the pair that it names stays; nobody moves it in between. */
+  public void pointAtUnless(Predicate<GenesisPairId> stays, GenesisPairId pair) {
+    synchronized (ONE_WRITER) {
+      if (read().filter(stays).isEmpty()) {
+        pointAt(pair);
+      }
+    }
   }
 
   private static String line(GenesisPairId pair) {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 
 /**
  * A failed disk operation: full, forbidden, broken. A caller that was about to sign or to report
- * durability must stop; nothing repairs or retries.
+ * durability must not go on as if it had succeeded.
  */
 public final class DiskFailure extends UncheckedIOException {
   private final String operation;
@@ -39,6 +39,13 @@ public final class DiskFailure extends UncheckedIOException {
 
   public String operation() {
     return operation;
+  }
+
+  /**
+   * Whether a sync has failed: then nobody knows what is durable, and nothing may be tried again.
+   */
+  public boolean isOfSync() {
+    return operation.startsWith("sync");
   }
 
   /** Why, without the operation and the file. */

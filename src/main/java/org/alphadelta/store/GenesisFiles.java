@@ -91,7 +91,7 @@ public final class GenesisFiles {
   private String again(Disk writable, Path file) {
     if (file.equals(home.genesisCache())) {
       return pairs.values().stream()
-          .min(Comparator.comparingInt(pair -> pair.pair().generation()))
+          .min(Comparator.comparing(GenesisSummary::pair, GenesisPairId.BY_SUCCESSION))
           .map(first -> copy(writable, home.genesis(first.pair()), file))
           .orElse("it will be fetched again");
     }

@@ -44,7 +44,7 @@ final class FakeStatus {
                 world.pair.id().directory(),
                 false)),
         Optional.of(new NodeStatus.ScheduledUpgrade(40, false)),
-        Optional.of(
+        List.of(
             new NodeStatus.UpgradeProgress(
                 world.proposal.id(),
                 UpgradeStep.PREFLIGHTED,
@@ -73,7 +73,7 @@ final class FakeStatus {
         List.of(),
         List.of(),
         Optional.empty(),
-        Optional.empty(),
+        List.of(),
         0,
         List.of(),
         List.of(),

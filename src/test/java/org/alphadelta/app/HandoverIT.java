@@ -43,6 +43,7 @@ import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.GenesisFiles;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.StoreDamage;
 import org.alphadelta.testnet.Postgres;
@@ -116,8 +117,12 @@ class HandoverIT {
     JsonNode info = JSON.readTree(home.resolve("upgrade-info.json").toFile());
     assertThat(info.path("build").asText()).isEqualTo("mainnet");
     assertThat(start(upgrades, home).exitCode()).isEqualTo(OTHER_BUILD);
-
     SoleValidator asked = SoleValidator.of(home);
+    String[] serve = {"start", "--archive", "--home", home.toString()};
+    try (Adn.RunningNode node =
+        Adn.RunningNode.start(upgrades, List.of(serve), directory.resolve("early.log"))) {
+      asked.until(node, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
+    }
     List<LinkChain> last = anchor(home).newest();
     try (Adn.RunningNode node = run(mainnet, home, "mainnet")) {
       asked.until(node, "/network/delta/height/latest", a -> a.body().path("height").asInt() > 0);
@@ -141,6 +146,9 @@ class HandoverIT {
     assertThat(verified.exitCode()).as(verified.out() + verified.err()).isZero();
     assertThat(start(upgrades, home).exitCode()).isEqualTo(OTHER_BUILD);
 
+    assertThat(Adn.run(Optional.of(upgrades), serve).exitCode())
+        .as("mainnet is no archive")
+        .isEqualTo(WRONG_BUILD);
     Path archive = home.resolve("archive");
     assertThat(
             Adn.run(Optional.of(mainnet), "start", "--archive", "--home", archive.toString())
@@ -167,6 +175,23 @@ class HandoverIT {
       SoleValidator.of(late)
           .until(joiner, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
     }
+  }
+
+  @Test
+  void aHomeThatWasHandedOverVerifiesAndGetsTheCacheOfTestnetBack() throws IOException {
+    Path home = copy("verified");
+    Adn.Outcome verified =
+        Adn.run(Optional.of(upgrades), "journal", "verify", "--home", home.toString());
+    assertThat(verified.exitCode()).as(verified.out() + verified.err()).isZero();
+
+    HomeLayout layout = new HomeLayout(home);
+    Files.delete(layout.genesisCache());
+    GenesisFiles.read(new FileDisk(), layout).restore(new FileDisk());
+    assertThat(
+            new Takeover(new FileDisk(), layout, Ed25519.verifier())
+                .cached()
+                .map(GenesisPairId::network))
+        .contains(NetworkId.TESTNET);
   }
 
   @Test

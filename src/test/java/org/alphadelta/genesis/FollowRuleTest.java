@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.alphadelta.core.Committee;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.governance.Actors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,5 +54,25 @@ class FollowRuleTest {
     assertThat(rule.joined(LINE, pair -> signedIn.equals(String.valueOf(pair.generation()))))
         .as(promise)
         .isEqualTo(LINE.first(joined));
+  }
+
+  @Test
+  void whoHasLeftByItsOwnUpgradeFollowsALaterOneInWhichItHadNoVote() {
+    TestGenesis.Upgrade out =
+        TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, NEXT, List.of(1, 2, 3, 4));
+    TestGenesis.Upgrade later =
+        TestGenesis.upgrade(out.target(), NetworkId.TESTNET, 2, NEXT, List.of(1, 2, 3, 5));
+    Succession.Line line =
+        new Succession.Line(
+            TestGenesis.pins(SOURCE), List.of(out.certificate(), later.certificate()));
+    FollowRule rule = new FollowRule(true, Optional.of(Actors.pair(4).publicKey()), any -> true);
+
+    assertThat(rule.joined(line, pair -> pair.generation() == 0))
+        .as("before it")
+        .isEqualTo(line.first(0));
+    assertThat(rule.joined(line.first(1), pair -> true))
+        .as("its own step")
+        .isEqualTo(line.first(0));
+    assertThat(rule.joined(line, pair -> pair.generation() < 2)).isEqualTo(line);
   }
 }

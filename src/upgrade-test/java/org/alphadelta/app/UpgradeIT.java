@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real validator, alone on its chains, approves their upgrade and loses a parameter file that
- * nobody else has: it is blocked, says so everywhere, and goes on once the file is back.
+ * A real validator, alone on its chains, approves their upgrade and loses a folder and a parameter
+ * file that nobody else has: it is blocked, says so everywhere, and goes on once the file is back.
  */
 class UpgradeIT {
 
@@ -41,9 +41,15 @@ class UpgradeIT {
       assertThat(sole.get("/readyz").status()).isEqualTo(200);
 
       Path lost = Files.move(params, directory.resolve("lost"));
-      missingParametersAreReportedInStatusAndMetrics(sole);
-
+      // Not even root can write into a folder that is a file.
+      Path certificates = new HomeLayout(sole.home()).certificates();
+      Files.deleteIfExists(certificates);
+      Files.createFile(certificates);
+      sole.until("/readyz", a -> a.status() == 503);
       sole.until(SUCCESSION, a -> a.body().toString().contains("succession.activated"));
+      sole.until("/readyz?verbose", a -> a.body().toString().contains("blocked: disk-failed"));
+      Files.delete(certificates);
+      missingParametersAreReportedInStatusAndMetrics(sole);
       sole.until("/v1/upgrades", a -> step(a.body()).equals("blocked"));
       assertThat(sole.get("/network/alpha/height/latest").body().path("height").asLong())
           .as("nobody stays, so the old chain ends at H")
@@ -62,14 +68,26 @@ class UpgradeIT {
       sole.stop();
       theCertificateIsVerifiedOfflineFromThePinFileAlone(sole);
       agreeWithTheSecondVerifier(sole.home(), steps);
+      anArchiveServesBothGenerations(sole);
+    }
+  }
+
+  private void anArchiveServesBothGenerations(SoleValidator sole) throws IOException {
+    List<String> start = List.of("start", "--archive", "--home", sole.home().toString());
+    Path nothing = Files.createDirectory(directory.resolve("nothing"));
+    try (Adn.RunningNode archive =
+        Adn.RunningNode.start(nothing, start, directory.resolve("archive.log"))) {
+      sole.until(archive, "/network/delta/block/1?generation=0", a -> a.status() == 200);
+      sole.until(archive, "/network/delta/block/1?generation=1", a -> a.status() == 200);
+      assertThat(archive.log()).doesNotContain("damaged");
     }
   }
 
   private static void missingParametersAreReportedInStatusAndMetrics(SoleValidator sole)
       throws IOException, InterruptedException {
-    sole.until("/readyz", a -> a.status() == 503);
-    assertThat(sole.get("/readyz?verbose").body().toString())
-        .contains("blocked: parameters-missing at alpha parameters");
+    String missing = "blocked: parameters-missing at alpha parameters";
+    assertThat(sole.until("/readyz?verbose", a -> a.body().toString().contains(missing)).status())
+        .isEqualTo(503);
     assertThat(sole.metrics()).contains("adn_upgrade_blocked 1.0");
     sole.until("/v1/node/status", a -> a.body().path("phase").asText().equals("blocked"));
   }

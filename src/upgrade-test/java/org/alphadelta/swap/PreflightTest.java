@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
@@ -31,6 +32,8 @@ import org.alphadelta.swap.Preflight.Check;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PreflightTest {
   private static final SwapWorld WORLD = new SwapWorld();
@@ -81,11 +84,31 @@ class PreflightTest {
 
   @Test
   void aBuildThatCannotRunTheTargetFails() {
-    assertThat(Preflight.build(BuildInfo.Kind.DEV::runs, WORLD.proposal.terms()).answer())
+    assertThat(
+            Preflight.build(BuildInfo.Kind.DEV::runs, Optional.empty(), WORLD.proposal.terms())
+                .answer())
         .isEqualTo(Answer.FAILS);
     assertThat(
-            Preflight.build(BuildInfo.Kind.NETWORK_UPGRADES::runs, WORLD.proposal.terms()).answer())
+            Preflight.build(
+                    BuildInfo.Kind.NETWORK_UPGRADES::runs, Optional.empty(), WORLD.proposal.terms())
+                .answer())
         .isEqualTo(Answer.OK);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mainnet/adn.jar", "pom.xml"})
+  void aHandoverFailsUntilTheLauncherHasTheMainnetBuild(String installed) throws Exception {
+    ProposalTerms terms = new SwapWorld(NetworkId.MAINNET, List.of(1, 2, 3, 5)).proposal.terms();
+    Optional<Launcher> launcher = Optional.of(new Launcher(home.resolve("adn")));
+
+    Check without = Preflight.build(BuildInfo.Kind.NETWORK_UPGRADES::runs, launcher, terms);
+    assertThat(without.answer()).isEqualTo(Answer.FAILS);
+    assertThat(without.detail()).contains("found no " + home.resolve("mainnet/adn.jar"));
+
+    Files.createDirectories(home.resolve(installed).getParent());
+    Files.createFile(home.resolve(installed));
+    assertThat(Preflight.build(BuildInfo.Kind.NETWORK_UPGRADES::runs, launcher, terms))
+        .isEqualTo(new Check("build", Answer.OK, "hands over to the build for mainnet"));
   }
 
   @Test

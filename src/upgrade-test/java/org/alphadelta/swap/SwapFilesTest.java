@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.Records;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.UpgradeProtocol.HandOver;
 import org.alphadelta.actor.UpgradeProtocol.NoUpgrade;
 import org.alphadelta.actor.UpgradeProtocol.Occasion;
@@ -45,6 +47,8 @@ import org.alphadelta.store.SigningFolder;
 import org.alphadelta.store.StoreDamage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SwapFilesTest {
   private static final Path HOME = Path.of("/home/v");
@@ -380,6 +384,36 @@ class SwapFilesTest {
 
     assertThatThrownBy(() -> new Saga(WORLD, environment, beforeTheStart).run())
         .isInstanceOf(StoreDamage.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"preflight.new, true", "upgrade-info.json.new, false"})
+  void aHandoverThatTheDiskRefusesIsBlockedAndGoesOn(String refused, boolean journaled) {
+    SwapWorld world = new SwapWorld(NetworkId.MAINNET, List.of(1, 2, 3, 5));
+    settled(world, 1);
+    AtomicBoolean repaired = new AtomicBoolean();
+    Disk refusing =
+        InterceptedDisk.of(
+            disk,
+            (operation, file) -> {
+              if (operation.equals("create")
+                  && file.equals(HOME.resolve(refused))
+                  && !repaired.get()) {
+                throw new DiskFailure(operation, file, "Permission denied");
+              }
+            });
+
+    Saga saga = new Saga(world, world.machine(refusing, HOME, 1), journal).run();
+
+    assertThat(saga.orders).noneMatch(HandOver.class::isInstance);
+    assertThat(((UpgradeProtocol.Progress) saga.orders.getLast()).blocked().orElseThrow())
+        .contains(refused);
+    assertThat(saga.upgrade().obstacle().isPresent()).isEqualTo(journaled);
+    repaired.set(true);
+    saga.deliver(new UpgradeProtocol.Retry(UpgradeProtocol.Occasion.TIME));
+    assertThat(saga.orders).contains(new HandOver(world.proposal.id()));
+    assertThat(((UpgradeProtocol.Progress) saga.orders.getLast()).blocked()).isEmpty();
+    assertThat(disk.exists(LAYOUT.upgradeInfo())).isTrue();
   }
 
   @Test

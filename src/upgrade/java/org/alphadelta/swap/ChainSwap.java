@@ -139,7 +139,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       case Activate activate -> SwapWork.answer(state, activate).ifPresent(node::tell);
       case Prepare prepare -> {}
       case Supported supported -> {
-        node.tell(SwapWork.shown(state));
+        node.tell(work.shown(state));
         foresight.look(supported).ifPresent(this::warn);
       }
       case ChainAdvanced advanced -> {}

@@ -52,12 +52,17 @@ public final class ChainSwapState {
 
   /** The upgrade to show: one that is blocked and still needed, else the one that advanced last. */
   public Optional<Upgrade> shown() {
-    return Stream.concat(line().stream(), pending())
+    return known().stream()
         .filter(u -> u.obstacle().isPresent())
         .findFirst()
         .or(() -> newest.flatMap(this::upgrade))
         .or(() -> pending().findFirst())
         .or(() -> line().reversed().stream().findFirst());
+  }
+
+  /** The activated upgrades, and those that may still be. */
+  List<Upgrade> known() {
+    return Stream.concat(line().stream(), pending()).toList();
   }
 
   private Stream<Upgrade> pending() {

@@ -3,6 +3,8 @@ package org.alphadelta.swap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.alphadelta.config.BuildInfo;
+import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Canonical;
 import org.alphadelta.core.ChainKind;
@@ -179,6 +181,16 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
                 "build",
                 "this one",
                 "one that runs " + target.network() + ", started on this home"));
+  }
+
+  /** Like {@link #ofBuild}, and whether the build that has to take over is not installed. */
+  static Optional<Obstacle> ofBuilds(
+      Predicate<NetworkId> runs, Optional<Launcher> launcher, GenesisPairId target) {
+    return Upgrade.isHandover(target)
+        ? launcher
+            .flatMap(script -> script.lacks(BuildInfo.Kind.MAINNET))
+            .map(jar -> of(Kind.OTHER_BUILD, "build", "no " + jar, "the mainnet build"))
+        : ofBuild(runs, target);
   }
 
   @Override

@@ -5,9 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.GenesisPairId;
@@ -70,11 +72,13 @@ record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong hea
     }
   }
 
-  /** Whether this build can run the target. */
-  static Check build(Predicate<NetworkId> runs, ProposalTerms terms) {
-    return Obstacle.ofBuild(runs, UpgradeCertificates.successor(terms))
+  /** Whether this build can run the target, or the one that takes over is installed. */
+  static Check build(Predicate<NetworkId> runs, Optional<Launcher> launcher, ProposalTerms terms) {
+    NetworkId target = terms.targetNetwork();
+    String good = runs.test(target) ? "runs " + target : "hands over to the build for " + target;
+    return Obstacle.ofBuilds(runs, launcher, UpgradeCertificates.successor(terms))
         .map(obstacle -> new Check("build", Answer.FAILS, obstacle.sentence()))
-        .orElseGet(() -> new Check("build", Answer.OK, "runs " + terms.targetNetwork()));
+        .orElseGet(() -> new Check("build", Answer.OK, good));
   }
 
   /** Parameter files first, because a genesis cannot be rebuilt without them. */

@@ -22,6 +22,7 @@ import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
+import org.alphadelta.config.Launcher;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.GenesisPairId;
@@ -141,7 +142,7 @@ final class PreflightCommand extends AdnCommand {
     List<Check> checks = new ArrayList<>();
     checks.add(
         new Check("proposal", Answer.OK, "due at height " + proposal.terms().activationHeight()));
-    checks.add(Preflight.build(context::runs, proposal.terms()));
+    checks.add(Preflight.build(context::runs, Launcher.ofProcess(), proposal.terms()));
     checks.addAll(preflight.genesisChecks(source, proposal.terms()));
     return checks;
   }

@@ -246,17 +246,22 @@ public final class SwapFiles {
 
   /**
    * Writes what the other build needs to go on: pointer and {@code upgrade-info.json}, durable on
-   * return.
+   * return; or returns the obstacle.
    */
-  public void handOver(Upgrade upgrade) {
-    keep(upgrade.proof());
-    AtomicFile info = new AtomicFile(environment.disk(), environment.home().upgradeInfo());
-    Bytes content = UpgradeInfo.text(upgrade);
-    if (info.read(INFO_LIMIT).filter(content::equals).isEmpty()) {
-      info.replace(content);
+  public Optional<Obstacle> handOver(Upgrade upgrade) {
+    try {
+      keep(upgrade.proof());
+      AtomicFile info = new AtomicFile(environment.disk(), environment.home().upgradeInfo());
+      Bytes content = UpgradeInfo.text(upgrade);
+      if (info.read(INFO_LIMIT).filter(content::equals).isEmpty()) {
+        info.replace(content);
+      }
+      // Last: without the file beside it this build would refuse a pointer to what it cannot run.
+      pointAt(upgrade.target());
+      return Optional.empty();
+    } catch (DiskFailure failure) {
+      return Optional.of(obstacle(failure));
     }
-    // Last: without the file beside it this build would refuse a pointer to what it cannot run.
-    pointAt(upgrade.target());
   }
 
   private Optional<Obstacle> place(Upgrade upgrade, GenesisPair pair) {
@@ -271,16 +276,17 @@ public final class SwapFiles {
     environment.validator().ifPresent(key -> signing.makeSignStates(upgrade, key));
     directory(upgrade.target()).ensure(pair);
     environment.disk().syncDirectory(environment.home().pair(upgrade.target()));
-    if (!upgrade.isHandover()) {
+    if (upgrade.isHandover()) {
+      // Its last files follow its last event, after which the journal takes no obstacle.
+      probe.run(1);
+    } else {
       pointAt(upgrade.target());
     }
     return Optional.empty();
   }
 
   private void pointAt(GenesisPairId pair) {
-    if (pointer.read().filter(pair::equals).isEmpty()) {
-      pointer.pointAt(pair);
-    }
+    pointer.pointAtUnless(pair::equals, pair);
     environment.disk().syncDirectory(environment.home().chains());
   }
 
@@ -293,7 +299,7 @@ public final class SwapFiles {
    * the node stops.
    */
   private static Obstacle obstacle(DiskFailure failure) {
-    if (failure.operation().startsWith("sync")) {
+    if (failure.isOfSync()) {
       throw failure;
     }
     return Obstacle.disk(failure);

@@ -29,6 +29,7 @@ import org.alphadelta.actor.UpgradeProtocol.StartAlpha;
 import org.alphadelta.actor.UpgradeProtocol.StartDelta;
 import org.alphadelta.actor.UpgradeProtocol.Supported;
 import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.config.Launcher;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -77,6 +78,9 @@ final class SwapWork {
   private Duration lastPreflight = Duration.ZERO;
   private Occasion occasion = Occasion.TIME;
 
+  /** What keeps the files of a journaled handover from being written. */
+  private Optional<Obstacle> notHandedOver = Optional.empty();
+
   SwapWork(NodeEnvironment environment, Predicate<NetworkId> runs) {
     this.environment = environment;
     this.runs = runs;
@@ -105,7 +109,7 @@ final class SwapWork {
         }
       }
       if (upgrade.step() == UpgradeStep.HANDED_OVER) {
-        orders.add(handOver(upgrade));
+        handOver(upgrade).ifPresent(orders::add);
       }
     }
     orders.add(shown(state));
@@ -124,7 +128,7 @@ final class SwapWork {
       } else if (upgrade.step() == UpgradeStep.DELTA_STARTED) {
         orders.add(new StartDelta(upgrade.target()));
       } else if (upgrade.step() == UpgradeStep.HANDED_OVER) {
-        orders.add(handOver(upgrade));
+        handOver(upgrade).ifPresent(orders::add);
       }
     }
     state.unfinished().forEach(u -> orders.addAll(lacking(u)));
@@ -138,8 +142,13 @@ final class SwapWork {
   }
 
   /** What the node shows. */
-  static Notification shown(ChainSwapState state) {
-    return state.shown().map(SwapWork::progress).orElseGet(NoUpgrade::new);
+  Notification shown(ChainSwapState state) {
+    List<Progress> all =
+        state.known().stream().map(upgrade -> progress(upgrade, List.of())).toList();
+    return state
+        .shown()
+        .<Notification>map(upgrade -> progress(upgrade, all))
+        .orElseGet(NoUpgrade::new);
   }
 
   /** Everything that was prepared and may still be needed, to be checked again. */
@@ -206,7 +215,7 @@ final class SwapWork {
         case Activated e -> orders.add(retire(upgrade));
         case AlphaStarted e -> orders.add(startAlpha(upgrade));
         case DeltaStarted e -> orders.add(new StartDelta(e.target()));
-        case HandedOver e -> orders.add(handOver(upgrade));
+        case HandedOver e -> handOver(upgrade).ifPresent(orders::add);
         case Preflighted e -> {}
         case AlphaGenesisVerified e -> {}
         case AlphaStable e -> {}
@@ -254,7 +263,8 @@ final class SwapWork {
   }
 
   private RebuiltPair preflight(GenesisPairId source, Proposal proposal) {
-    return Obstacle.ofBuild(runs, UpgradeCertificates.successor(proposal.terms()))
+    return Obstacle.ofBuilds(
+            runs, Launcher.ofProcess(), UpgradeCertificates.successor(proposal.terms()))
         .or(clocks::obstacle)
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> files.preflight(source, proposal.terms(), HEAP_BYTES));
@@ -281,9 +291,11 @@ final class SwapWork {
     return new StartAlpha(files.stored(upgrade.target()), files.attestation(upgrade));
   }
 
-  private Notification handOver(Upgrade upgrade) {
-    files.handOver(upgrade);
-    return new HandOver(upgrade.proposal());
+  private Optional<Notification> handOver(Upgrade upgrade) {
+    notHandedOver = files.handOver(upgrade);
+    return notHandedOver.isPresent()
+        ? Optional.empty()
+        : Optional.of(new HandOver(upgrade.proposal()));
   }
 
   private static Notification retire(Upgrade upgrade) {
@@ -296,12 +308,16 @@ final class SwapWork {
         .toList();
   }
 
-  private static Notification progress(Upgrade upgrade) {
+  private Progress progress(Upgrade upgrade, List<Progress> all) {
     return new Progress(
         upgrade.proposal(),
         upgrade.step(),
         Optional.of(upgrade.target()),
-        upgrade.obstacle().map(Obstacle::sentence),
-        Sentences.of(upgrade));
+        upgrade
+            .obstacle()
+            .or(() -> notHandedOver.filter(any -> upgrade.step() == UpgradeStep.HANDED_OVER))
+            .map(Obstacle::sentence),
+        Sentences.of(upgrade),
+        all.stream().filter(other -> !other.proposal().equals(upgrade.proposal())).toList());
   }
 }

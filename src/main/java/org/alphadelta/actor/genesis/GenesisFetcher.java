@@ -52,6 +52,9 @@ public final class GenesisFetcher
   /** A governor's double attestation found elsewhere, unverified. */
   public record Accuse(DoubleAttestation evidence) implements Command {}
 
+  /** This validator's own upgrade has started a pair, from which certificates may lead on. */
+  public record Swapped() implements Command {}
+
   private record Begin() implements Command {}
 
   private record TickDue() implements Command {}
@@ -190,6 +193,10 @@ public final class GenesisFetcher
     return switch (command) {
       case Begin begin -> begin(journal);
       case TickDue due -> verified || judging ? Effect().none() : found(journal, search.tick());
+      case Swapped swapped -> {
+        askCertificates();
+        yield Effect().none();
+      }
       case Certified held -> certified(journal, held.certificates());
       case Event event -> onEvent(journal, event.event());
       case Checked(CheckedAttestations checked) -> checked(journal, checked);

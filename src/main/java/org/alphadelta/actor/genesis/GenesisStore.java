@@ -18,6 +18,7 @@ import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.RarelySaid;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
@@ -25,11 +26,14 @@ import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.store.DiskFailure;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
@@ -120,6 +124,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private final ParameterFetches parameters;
   private final HeldCertificates certificates;
   private final AttestationPool pool;
+  private final RarelySaid refusal = new RarelySaid(MonotonicClock.system());
   private final ActorRef<GenesisServer.Command> server;
   private final ActorRef<StateFetcher.Command> fetcher;
 
@@ -203,8 +208,12 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       }
       case FollowContradictions follow -> follow(contradictionFollowers, follow.replyTo());
       case Pin pin -> pin.replyTo().tell(parameters.pin(pin.content()));
-      case Served served -> served.replyTo().tell(pool.served(served.pair(), certificates.all()));
-      case FetchDue due -> ask(parameters.tick()); // a peer may have got them meanwhile
+      case Served served ->
+          served.replyTo().tell(pool.served(served.pair(), certificates.proven()));
+      case FetchDue due -> {
+        writeCertificates();
+        ask(parameters.tick()); // a peer may have got them meanwhile
+      }
     }
     return this;
   }
@@ -242,12 +251,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         case GenesisMessage.Attestations attestations ->
             check(received, attestations.attestations());
         case GenesisMessage.ParametersResponse answer -> {
-          if (!parameters.take(answer)) {
-            received
-                .connection()
-                .peer()
-                .tell(new Peer.Close(GoodbyeReason.MISBEHAVED, "another parameter file"));
-          }
+          unlessRefused(() -> take(received.connection(), answer));
           received.done();
         }
         case GenesisMessage.Certificates found -> {
@@ -257,6 +261,32 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         case StateMessage answer -> fetcher.tell(new StateFetcher.Answered(received, answer));
         case GenesisMessage.GenesisChunk chunk -> received.done();
         case GenesisMessage.Endpoints endpoints -> received.done();
+      }
+    }
+  }
+
+  private void take(PeerConnection from, GenesisMessage.ParametersResponse answer) {
+    if (!parameters.take(answer)) {
+      from.peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, "another parameter file"));
+    }
+  }
+
+  /**
+   * A full or forbidden folder is no reason to leave the chains: the file is written at a later
+   * tick, and an upgrade that needs it is blocked meanwhile.
+   */
+  private void unlessRefused(Runnable writing) {
+    try {
+      writing.run();
+    } catch (DiskFailure failure) {
+      if (failure.isOfSync()
+          || UpgradeCertificates.contradiction(certificates.proven()).isPresent()) {
+        throw failure;
+      }
+      if (refusal.isDue()) {
+        getContext()
+            .getLog()
+            .warn("{}; it is tried again (said once a minute)", failure.getMessage());
       }
     }
   }
@@ -290,7 +320,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   /** Tells the server what there is now. */
   private void offer() {
-    server.tell(new GenesisServer.Offer(pool.files(), pool.attestations(), certificates.all()));
+    server.tell(new GenesisServer.Offer(pool.files(), pool.attestations(), certificates.proven()));
   }
 
   private void accuse(SignedAttestation attestation) {
@@ -341,9 +371,19 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private void certified(List<UpgradeCertificate> found) {
     for (UpgradeCertificate certificate : found) {
       if (certificates.keep(certificate, pool)) {
-        announceCertificates();
+        offer();
+        writeCertificates();
       }
     }
+  }
+
+  private void writeCertificates() {
+    unlessRefused(
+        () -> {
+          if (certificates.write()) {
+            announceCertificates();
+          }
+        });
   }
 
   private void announceCertificates() {

@@ -3,6 +3,7 @@ package org.alphadelta.actor.genesis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Role;
@@ -13,6 +14,7 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.store.CertificateStore;
+import org.alphadelta.store.DiskFailure;
 
 /**
  * The upgrade certificates of this home. One is kept when the governors of a held pair prove it, or
@@ -23,25 +25,49 @@ final class HeldCertificates {
   private final CertificateStore files;
   private List<UpgradeCertificate> held;
 
+  /** Proven ones that the disk has refused so far. */
+  private final List<UpgradeCertificate> unwritten = new ArrayList<>();
+
   HeldCertificates(NodeEnvironment environment) {
     this.environment = environment;
     this.files = new CertificateStore(environment.disk(), environment.home());
     this.held = files.all();
   }
 
+  /** The durable ones. */
   List<UpgradeCertificate> all() {
     return held;
   }
 
-  /** Keeps a certificate, durably; false when it is known or nothing here proves it. */
+  /** Also those that are not durable yet: the upgrade journals its own, and peers verify them. */
+  List<UpgradeCertificate> proven() {
+    return Stream.concat(held.stream(), unwritten.stream()).toList();
+  }
+
+  /**
+   * Keeps a certificate, to be written by {@link #write}; false when it is known or nothing here
+   * proves it.
+   */
   boolean keep(UpgradeCertificate certificate, AttestationPool pairs) {
     // A replayed one costs a look-up and no signature check.
-    boolean known = held.stream().anyMatch(h -> UpgradeCertificates.isSame(h, certificate));
-    if (known || !(isOfHeldPair(certificate, pairs) || isOnLine(certificate, pairs))) {
+    boolean known = proven().stream().anyMatch(h -> UpgradeCertificates.isSame(h, certificate));
+    return !known
+        && (isOfHeldPair(certificate, pairs) || isOnLine(certificate, pairs))
+        && unwritten.add(certificate);
+  }
+
+  /**
+   * Makes all of them durable; false when they were.
+   *
+   * @throws DiskFailure when the disk refuses one; it is tried again with the next call
+   */
+  boolean write() {
+    if (unwritten.isEmpty()) {
       return false;
     }
-    files.keep(certificate);
+    unwritten.forEach(files::keep);
     held = files.all();
+    unwritten.clear();
     return true;
   }
 
@@ -63,7 +89,7 @@ final class HeldCertificates {
 
   /** Whether the certificate continues the line from the pins, or contradicts one on it. */
   private boolean isOnLine(UpgradeCertificate certificate, AttestationPool pairs) {
-    List<UpgradeCertificate> all = new ArrayList<>(held);
+    List<UpgradeCertificate> all = new ArrayList<>(proven());
     all.add(certificate);
     Pins pins = environment.pins();
     Optional<GenesisPairId> source = pairs.ids().stream().filter(pins::areOf).findFirst();

@@ -245,7 +245,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case UpgradeProtocol.StartAlpha start -> {
         hold(start.pair(), start.attestation().stream().toList());
         open(start.pair(), false);
-        run(start.pair().id());
+        if (pairs.current().filter(now -> now.isLaterThan(start.pair().id())).isEmpty()) {
+          run(start.pair().id());
+        }
+        children.fetcher().tell(new GenesisFetcher.Swapped());
       }
       case UpgradeProtocol.StartDelta start ->
           pairs.of(start.pair()).ifPresent(pair -> pair.tell(new ChainPair.StartDelta()));
@@ -283,11 +286,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         getContext().getLog().info("fetching the genesis from peers: {}", needs.why());
       }
       case GenesisFetcher.Progress progress -> board.genesis(progress);
-      case GenesisFetcher.Verified now -> {
-        board.verified(now);
-        start(gate.genesisVerified(now));
-      }
-      case GenesisFetcher.Followed(GenesisFetcher.Verified later) -> follow(later);
+      case GenesisFetcher.Verified now -> verified(now);
+      case GenesisFetcher.Followed(GenesisFetcher.Verified later) -> verified(later);
       case GenesisFetcher.AttestedTwice twice -> board.contradicted(twice.evidence());
       case GenesisFetcher.TooLarge large ->
           setup.stop().accept(new Stop(MISCONFIGURED, large.shortage().sentence()));
@@ -296,14 +296,13 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     }
   }
 
+  private void verified(GenesisFetcher.Verified now) {
+    board.verified(now);
+    start(gate.genesisVerified(now));
+  }
+
   /** Goes on with a later generation; the earlier pair stays open beside it. */
   private void follow(GenesisFetcher.Verified later) {
-    board.verified(later);
-    gate = gate.genesisVerified(later);
-    if (pairs.current().isEmpty()) {
-      start(gate);
-      return;
-    }
     GenesisPairId id = later.pair().id();
     getContext().getLog().info("certificates lead to {}, which runs from now on", id);
     new ChainDirectory(environment.disk(), environment.home(), id).ensure(later.pair());
@@ -336,17 +335,22 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   /** No chain runs before every journaled actor has recovered. */
   private void start(StartGate now) {
     gate = now;
-    if (!gate.isOpen() || pairs.current().isPresent()) {
-      return;
+    if (gate.isOpen() && pairs.current().isEmpty()) {
+      start();
     }
+    // Certificates may lead further than this validator's own upgrade did.
+    gate.verified()
+        .filter(later -> pairs.current().filter(later.pair().id()::isLaterThan).isPresent())
+        .ifPresent(this::follow);
+  }
+
+  private void start() {
     StartGate.Start start = gate.start(ChainDirectory.all(environment.disk(), environment.home()));
     GenesisPairId id = start.pair().id();
     new ChainDirectory(environment.disk(), environment.home(), id).ensure(start.pair());
     ChainPointer pointer = new ChainPointer(environment.disk(), environment.home());
     Optional<PublicKey> self = environment.validator().map(Signer::publicKey);
-    if (pointer.read().filter(to -> start.keepsPointer(to, self)).isEmpty()) {
-      pointer.pointAt(id);
-    }
+    pointer.pointAtUnless(to -> start.keepsPointer(to, self), id);
     for (GenesisPair pair : start.predecessors()) {
       hold(pair, gate.attestations(pair.id()));
       open(pair, true);

@@ -27,6 +27,7 @@ import org.alphadelta.governance.ScheduledActivation;
 record NodeChildren(
     ActorRef<NodeJournal.Command> journal,
     ActorRef<GenesisStore.Command> genesisStore,
+    ActorRef<GenesisFetcher.Command> fetcher,
     ActorRef<CertificateAssembler.Command> assembler,
     ActorRef<Peers.Command> peers,
     OpenRelays relays,
@@ -56,7 +57,9 @@ record NodeChildren(
             node,
             GenesisStore.create(environment, peers, listeners.genesisStore()),
             "genesis-store");
-    spawnFetcher(node, setup, new GenesisFetcher.Links(listeners.fetcher(), peers, genesisStore));
+    ActorRef<GenesisFetcher.Command> fetcher =
+        spawnFetcher(
+            node, setup, new GenesisFetcher.Links(listeners.fetcher(), peers, genesisStore));
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade =
         setup
             .upgrades()
@@ -71,6 +74,7 @@ record NodeChildren(
         new NodeChildren(
             onDisk(node, NodeJournal.create(setup), "node-journal"),
             genesisStore,
+            fetcher,
             assembler,
             peers,
             new OpenRelays(),
@@ -88,9 +92,9 @@ record NodeChildren(
     return all;
   }
 
-  private static void spawnFetcher(
+  private static ActorRef<GenesisFetcher.Command> spawnFetcher(
       ActorContext<?> node, NodeSetup setup, GenesisFetcher.Links links) {
-    onDisk(
+    return onDisk(
         node,
         GenesisFetcher.create(
             new GenesisFetcher.Joiner(

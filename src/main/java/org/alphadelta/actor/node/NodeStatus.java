@@ -15,10 +15,11 @@ import org.alphadelta.core.Role;
 import org.alphadelta.wire.Scope;
 
 /**
- * A node's report on itself. {@code upgrade} is the newest upgrade. {@code evidence}: how many
- * offences are journaled; {@code offenders}: by whom. {@code divergent}: Yes voters on open
- * proposals that computed another genesis than the expected one. A peer is {@code stale} that does
- * not know of the scheduled upgrade. {@code seat}: of a validator with several machines.
+ * A node's report on itself. {@code upgrades}: the one that matters now comes first. {@code
+ * evidence}: how many offences are journaled; {@code offenders}: by whom. {@code divergent}: Yes
+ * voters on open proposals that computed another genesis than the expected one. A peer is {@code
+ * stale} that does not know of the scheduled upgrade. {@code seat}: of a validator with several
+ * machines.
  */
 public record NodeStatus(
     NetworkId network,
@@ -33,7 +34,7 @@ public record NodeStatus(
     List<ChainProgress> chains,
     List<ConnectedPeer> peers,
     Optional<ScheduledUpgrade> scheduled,
-    Optional<UpgradeProgress> upgrade,
+    List<UpgradeProgress> upgrades,
     int evidence,
     List<PublicKey> offenders,
     List<PublicKey> divergent,
@@ -46,6 +47,12 @@ public record NodeStatus(
     offenders = List.copyOf(offenders);
     divergent = List.copyOf(divergent);
     warnings = List.copyOf(warnings);
+    upgrades = List.copyOf(upgrades);
+  }
+
+  /** One that is blocked, else the one that advanced last. */
+  public Optional<UpgradeProgress> upgrade() {
+    return upgrades.stream().findFirst();
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.actor.chain.ChainPair;
@@ -44,7 +45,7 @@ final class StatusBoard {
   private final Map<GenesisPairId, List<String>> foreseen = new LinkedHashMap<>();
   private GenesisProgress genesis;
   private NodePhase phase = NodePhase.UNKNOWN;
-  private Optional<UpgradeProgress> upgrade = Optional.empty();
+  private List<UpgradeProgress> upgrades = List.of();
   private final Map<ChainKind, List<Evidence>> evidence = new EnumMap<>(ChainKind.class);
   private DoubleAttestations contradictions = DoubleAttestations.NONE;
 
@@ -87,14 +88,13 @@ final class StatusBoard {
   }
 
   void upgrade(UpgradeProtocol.Progress progress) {
-    upgrade =
-        Optional.of(
-            new UpgradeProgress(
-                progress.proposal(),
-                progress.step(),
-                progress.target(),
-                progress.blocked(),
-                progress.sentence()));
+    upgrades =
+        Stream.concat(Stream.of(progress), progress.others().stream())
+            .map(
+                one ->
+                    new UpgradeProgress(
+                        one.proposal(), one.step(), one.target(), one.blocked(), one.sentence()))
+            .toList();
   }
 
   void foreseen(UpgradeProtocol.Foreseen now) {
@@ -102,12 +102,16 @@ final class StatusBoard {
   }
 
   void noUpgrade() {
-    upgrade = Optional.empty();
+    upgrades = List.of();
+  }
+
+  private Optional<UpgradeProgress> shown() {
+    return upgrades.stream().findFirst();
   }
 
   /** The proposal of the newest upgrade. */
   Optional<Hash> upgrade() {
-    return upgrade.map(UpgradeProgress::proposal);
+    return shown().map(UpgradeProgress::proposal);
   }
 
   void kept(EvidenceKeeper.Notification notification) {
@@ -143,7 +147,7 @@ final class StatusBoard {
         connections
             .upgrade()
             .flatMap(u -> u.activation().map(height -> new ScheduledUpgrade(height, u.isStale()))),
-        upgrade,
+        upgrades,
         offences().size(),
         offences().stream().map(Offence::offender).distinct().sorted().toList(),
         divergences(current).values().stream().flatMap(Set::stream).distinct().toList(),
@@ -156,7 +160,7 @@ final class StatusBoard {
     if (current.isEmpty()) {
       return phase;
     }
-    return upgrade
+    return shown()
         .filter(u -> u.step().isActivated() && u.step() != UpgradeStep.COMPLETED)
         .map(u -> u.blocked().isPresent() ? NodePhase.BLOCKED : NodePhase.SWITCHING)
         .orElse(NodePhase.RUNNING);
@@ -238,7 +242,7 @@ final class StatusBoard {
 
   private List<String> warnings(Optional<GenesisPairId> current) {
     List<String> warnings = new ArrayList<>(setup.room().warning().stream().toList());
-    upgrade
+    shown()
         .flatMap(UpgradeProgress::blocked)
         .ifPresent(why -> warnings.add("upgrade blocked: " + why));
     divergences(current)

@@ -8,12 +8,14 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 
 /** Three generations of a network, and the certificates of both upgrades. */
-final class Generations {
-  static final GenesisPair FIRST = Pairs.testnet(Actors.committee(4, 0), 1000);
-  static final GenesisPair SECOND = after(FIRST, 1, 1000);
-  static final GenesisPair THIRD = after(SECOND, 2, 1000);
-  static final UpgradeCertificate ONE = Pairs.certificate(FIRST, SECOND, 40, List.of(1, 2, 3));
-  static final UpgradeCertificate TWO = Pairs.certificate(SECOND, THIRD, 40, List.of(1, 2, 3));
+public final class Generations {
+  public static final GenesisPair FIRST = Pairs.testnet(Actors.committee(4, 0), 1000);
+  public static final GenesisPair SECOND = after(FIRST, 1, 1000);
+  public static final GenesisPair THIRD = after(SECOND, 2, 1000);
+  public static final UpgradeCertificate ONE =
+      Pairs.certificate(FIRST, SECOND, 40, List.of(1, 2, 3));
+  public static final UpgradeCertificate TWO =
+      Pairs.certificate(SECOND, THIRD, 40, List.of(1, 2, 3));
 
   private Generations() {}
 

@@ -139,6 +139,22 @@ class GenesisStoreTest {
   }
 
   @Test
+  void aFileThatItsFolderRefusesIsFetchedAgain() throws IOException {
+    Path folder = Files.createFile(environment.home().parameters());
+    Caller peer = peer("having");
+    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
+    peer.hears(ParametersRequest.class);
+    peer.says(new ParametersResponse(CID, FILE)).isHandled(1);
+
+    Files.delete(folder);
+    life.time.timePasses(TICK);
+    peer.hears(ParametersRequest.class);
+    peer.says(new ParametersResponse(CID, FILE));
+
+    stored.expectMessage(Life.PATIENCE, new GenesisStore.Stored(CID, FILE.length()));
+  }
+
+  @Test
   void aFileThatTheJournalNamesIsFetchedAgainWheneverItIsGoneOrCut() throws IOException {
     Path file = environment.home().parameters(CID);
     Caller peer = peer("having");
@@ -179,8 +195,7 @@ class GenesisStoreTest {
     Caller gone = peer("gone");
     gone.hangsUp();
     gone.says(new ParametersRequest(CID));
-    gone.hearsNothing();
-    assertThat(gone.handled()).isOne();
+    gone.isHandled(1);
   }
 
   @Test
@@ -434,12 +449,10 @@ class GenesisStoreTest {
     }
     greedy.hearsNothing();
     greedy.says(new GenesisChunkRequest(HELD.id(), ChainKind.DELTA, 0));
-    greedy.hearsNothing();
-    assertThat(greedy.handled()).as("requests that make room for others").isZero();
+    greedy.isHandled(0); // none makes room for others
     left.run();
     greedy.takesLater(GenesisChunk.class);
-    greedy.hearsNothing();
-    assertThat(greedy.handled()).isOne();
+    greedy.isHandled(1);
   }
 
   @Test

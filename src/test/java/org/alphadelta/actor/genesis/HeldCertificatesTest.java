@@ -58,6 +58,7 @@ class HeldCertificatesTest {
     assertThat(held.keep(TWO, pool())).as("nothing proves its governors yet").isFalse();
     assertThat(held.keep(ONE, pool())).isTrue();
     assertThat(held.keep(TWO, pool())).isTrue();
+    held.write();
     assertThat(new HeldCertificates(environment()).all()).containsExactlyInAnyOrder(ONE, TWO);
   }
 
@@ -77,7 +78,7 @@ class HeldCertificatesTest {
         Pairs.certificate(other, after(other, 1, 1000), 40, List.of(1, 2, 3));
     HeldCertificates held = new HeldCertificates(environment());
     assertThat(held.keep(foreign, pool(FIRST))).isFalse();
-    assertThat(held.all()).isEmpty();
+    assertThat(held.proven()).isEmpty();
   }
 
   @Test
@@ -87,8 +88,10 @@ class HeldCertificatesTest {
         Pairs.certificate(other, after(other, 1, 1000), 40, List.of(1, 2, 3));
     HeldCertificates held = new HeldCertificates(environment());
     held.keep(ONE, pool());
+    held.write();
     assertThat(held.contradiction()).isEmpty();
     assertThat(held.keep(rival, pool())).isTrue();
+    held.write();
     assertThat(held.contradiction()).isPresent();
   }
 
@@ -100,6 +103,7 @@ class HeldCertificatesTest {
     held.keep(ONE, pool());
     assertThat(held.keep(forged, pool())).isFalse();
     assertThat(held.keep(rival, pool())).isTrue();
+    held.write();
     String sentence = held.contradiction().orElseThrow();
     List<Path> named =
         Stream.of(sentence.split("[ ;,]+", -1))

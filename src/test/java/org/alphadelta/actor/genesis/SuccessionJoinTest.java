@@ -10,6 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -162,6 +166,27 @@ class SuccessionJoinTest extends RestartedActorTest {
     tells(honest, THIRD);
     serve(honest, THIRD);
     assertThat(next(GenesisFetcher.Followed.class).genesis().pair()).isEqualTo(THIRD);
+  }
+
+  @Test
+  void followsACertificateOnlyWhenItIsDurable() throws IOException {
+    searches();
+    Caller concealing = peer("concealing");
+    tells(concealing, FIRST);
+    serve(concealing, FIRST);
+    next(GenesisFetcher.Verified.class);
+    Files.createDirectories(environment.home().signing());
+    Path folder = Files.createFile(environment.home().certificates());
+    TestProbe<GenesisStore.CertificatesHeld> follower = life.probe();
+
+    store.tell(new GenesisStore.Certified(List.of(ONE)));
+    store.tell(new GenesisStore.FollowCertificates(follower.getRef()));
+    assertThat(follower.receiveMessage(Life.PATIENCE).certificates()).isEmpty();
+    Files.delete(folder);
+    life.time.timePasses(Duration.ofSeconds(1));
+
+    assertThat(next(GenesisFetcher.NeedsPeers.class).why()).contains("certificates lead to");
+    assertThat(kept()).containsExactly(ONE);
   }
 
   @Test

@@ -90,7 +90,8 @@ class UpgradeOrdersTest {
             UpgradeStep.ACTIVATED,
             Optional.of(NEW.id()),
             Optional.of("no file"),
-            "Blocked."));
+            "Blocked.",
+            List.of()));
     assertThat(node.status().phase()).isEqualTo(NodePhase.BLOCKED);
     assertThat(retry()).isEqualTo(new CommandResult.Accepted(OLD.alpha().hash()));
     hears(new UpgradeProtocol.Retry(UpgradeProtocol.Occasion.OPERATOR));

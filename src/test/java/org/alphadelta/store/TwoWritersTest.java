@@ -1,0 +1,61 @@
+package org.alphadelta.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import org.alphadelta.actor.Life;
+import org.alphadelta.actor.genesis.Generations;
+import org.alphadelta.chaos.InterceptedDisk;
+import org.alphadelta.core.GenesisPairId;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Files that a node and its upgrade both write: the second comes while the first is not done. */
+class TwoWritersTest {
+  @TempDir private Path directory;
+
+  @Test
+  void aNodeThatFindsNoPointerLeavesItToTheUpgradeThatIsWritingIt() throws Exception {
+    HomeLayout home = new HomeLayout(directory);
+    GenesisPairId next = Generations.SECOND.id();
+
+    meet(
+        disk -> new ChainPointer(disk, home).pointAt(next),
+        disk -> new ChainPointer(disk, home).pointAtUnless(next::equals, Generations.FIRST.id()));
+
+    assertThat(new ChainPointer(new FileDisk(), home).read()).contains(next);
+  }
+
+  @Test
+  void aCertificateIsWrittenOnce() throws Exception {
+    HomeLayout home = new HomeLayout(directory);
+    Consumer<Disk> keep = disk -> new CertificateStore(disk, home).keep(Generations.ONE);
+
+    meet(keep, keep);
+
+    assertThat(new CertificateStore(new FileDisk(), home).all()).containsExactly(Generations.ONE);
+  }
+
+  private static void meet(Consumer<Disk> first, Consumer<Disk> second) throws Exception {
+    FutureTask<Boolean> task = new FutureTask<>(() -> second.accept(new FileDisk()), true);
+    Thread other = new Thread(task);
+    first.accept(
+        InterceptedDisk.of(
+            new FileDisk(),
+            (operation, file) -> {
+              if (operation.equals("rename")) {
+                other.start();
+                await()
+                    .atMost(Life.PATIENCE)
+                    .until(
+                        other::getState,
+                        List.of(Thread.State.BLOCKED, Thread.State.TERMINATED)::contains);
+              }
+            }));
+    assertThat(task.get()).isTrue();
+  }
+}
