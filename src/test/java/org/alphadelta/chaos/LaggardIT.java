@@ -62,9 +62,9 @@ class LaggardIT {
       ProposedUpgrade.await("upgrade of the laggard", goal::isReached);
       assertThat(goal.wrong()).isEmpty();
       // The two others have no quorum unless the laggard signs.
-      ProposedUpgrade.await("answer", () -> newHeight(others.getFirst()) > 0);
-      long later = newHeight(others.getFirst()) + 3;
-      ProposedUpgrade.await("signature of the laggard", () -> newHeight(laggard) >= later);
+      ProposedUpgrade.await("answer", () -> others.getFirst().newestHeight() > 0);
+      long later = others.getFirst().newestHeight() + 3;
+      ProposedUpgrade.await("signature of the laggard", () -> laggard.newestHeight() >= later);
       assertThat(others.getFirst().status().orElseThrow().path("evidence").asInt(-1)).isZero();
       network.members().forEach(network::kill);
       assertThat(goal.wrongOnDisk()).isEmpty();
@@ -105,12 +105,5 @@ class LaggardIT {
         () -> laggard.status().orElseThrow().toString().contains("parameters-missing"));
     Files.delete(fullDisk);
     others.subList(0, 2).forEach(network::start);
-  }
-
-  private static long newHeight(LiveMember member) {
-    return member
-        .ask("/network/alpha/height/latest")
-        .map(latest -> latest.path("height").asLong())
-        .orElse(-1L);
   }
 }

@@ -1,6 +1,7 @@
 package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
+import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.UpgradeCase.Start;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +57,19 @@ class UpgradeMatrixTest {
     all.add(rare);
 
     assertThat(UpgradeMatrix.inTurn(all, 7).subList(0, 2)).contains(rare);
+  }
+
+  @Test
+  void aStepThatNoRunPassesIsMissed() {
+    List<FaultPoint> passed =
+        Stream.of(UpgradeStep.values())
+            .skip(1)
+            .map(step -> FaultPoint.parse("ChainSwap persist succession." + step + ".1 1"))
+            .toList();
+
+    UpgradeMatrix.requireEveryStep(passed);
+    assertThatThrownBy(() -> UpgradeMatrix.requireEveryStep(passed.subList(0, passed.size() - 1)))
+        .hasMessageContaining("[handed-over]");
   }
 
   @Test

@@ -63,6 +63,13 @@ public record LiveMember(
     return status().flatMap(s -> chain(s, kind)).map(c -> c.path("height").asLong(-1)).orElse(-1L);
   }
 
+  /** The height of the newest generation's Alpha; -1 while the node does not answer. */
+  long newestHeight() {
+    return ask("/network/alpha/height/latest")
+        .map(latest -> latest.path("height").asLong())
+        .orElse(-1L);
+  }
+
   /** The step of the newest upgrade, {@code blocked} while it is; empty when there is none. */
   String upgradeStep() {
     return status().map(s -> s.path("upgrade").path("step").asText("")).orElse("");

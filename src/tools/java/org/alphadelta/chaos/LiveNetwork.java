@@ -33,7 +33,6 @@ public final class LiveNetwork implements AutoCloseable {
 
   private static final int MOST_NAMED_ACCOUNTS = 5_000;
   private static final long CREDITS = 1_000_000_000_000L;
-  private static final String NETWORK = NetworkId.DEVNET.label();
 
   private final Path directory;
   private final List<LiveMember> members;
@@ -74,15 +73,27 @@ public final class LiveNetwork implements AutoCloseable {
   static LiveNetwork found(
       Path directory, int validators, List<PublicKey> accounts, List<String> numbers)
       throws IOException {
+    return found(directory, NetworkId.DEVNET, validators, accounts, numbers);
+  }
+
+  /** Like the other, of any network. */
+  static LiveNetwork found(
+      Path directory,
+      NetworkId network,
+      int validators,
+      List<PublicKey> accounts,
+      List<String> numbers)
+      throws IOException {
     Files.createDirectories(directory);
     List<Integer> ports =
         Ports.free(2 * validators, (int) (ProcessHandle.current().pid() * 2 * validators));
     List<LiveMember> members = new ArrayList<>();
     for (int i = 0; i < validators; i++) {
-      members.add(home(directory, i, ports));
+      members.add(home(directory, network, i, ports));
     }
     Path genesis = directory.resolve("genesis");
-    List<String> create = new ArrayList<>(List.of("genesis", "create", "--network", NETWORK));
+    List<String> create =
+        new ArrayList<>(List.of("genesis", "create", "--network", network.label()));
     create.addAll(List.of("--generation", "0", "--out", genesis.toString()));
     create.addAll(numbers);
     for (LiveMember member : members) {
@@ -108,7 +119,7 @@ public final class LiveNetwork implements AutoCloseable {
     }
     GenesisPairId pair =
         new GenesisPairId(
-            NetworkId.DEVNET,
+            network,
             0,
             Hash.ofHex(made.path("alpha_hash").asText()),
             Hash.ofHex(made.path("delta_hash").asText()));
@@ -125,7 +136,8 @@ public final class LiveNetwork implements AutoCloseable {
     return new Address(NetworkId.DEVNET, account) + "=" + CREDITS;
   }
 
-  private static LiveMember home(Path directory, int index, List<Integer> ports) {
+  private static LiveMember home(
+      Path directory, NetworkId network, int index, List<Integer> ports) {
     List<Integer> peers = new ArrayList<>();
     for (int other = 0; other < ports.size() / 2; other++) {
       if (other != index) {
@@ -133,7 +145,11 @@ public final class LiveNetwork implements AutoCloseable {
       }
     }
     return home(
-        directory, "v" + (index + 1), ports.subList(2 * index, 2 * index + 2), peers, List.of());
+        directory,
+        "v" + (index + 1),
+        ports.subList(2 * index, 2 * index + 2),
+        peers,
+        List.of("--network", network.label()));
   }
 
   private static LiveMember home(
@@ -141,7 +157,7 @@ public final class LiveNetwork implements AutoCloseable {
     Path home = directory.resolve(name);
     int p2p = ports.getFirst();
     int rest = ports.getLast();
-    List<String> init = new ArrayList<>(List.of("init", "--network", NETWORK));
+    List<String> init = new ArrayList<>(List.of("init"));
     init.addAll(List.of("--home", home.toString(), "--p2p-host", "127.0.0.1"));
     init.addAll(List.of("--p2p-port", String.valueOf(p2p), "--rest-port", String.valueOf(rest)));
     init.addAll(List.of("--admin-port", "0"));
@@ -161,8 +177,10 @@ public final class LiveNetwork implements AutoCloseable {
   /** Like the other, with more options of {@code adn init}. */
   LiveMember newcomer(String name, List<String> more) throws IOException {
     List<Integer> ports = Ports.free(2, members.getLast().restPort());
+    List<String> options = new ArrayList<>(List.of("--network", pair.network().label()));
+    options.addAll(more);
     LiveMember newcomer =
-        home(directory, name, ports, members.stream().map(LiveMember::p2pPort).toList(), more);
+        home(directory, name, ports, members.stream().map(LiveMember::p2pPort).toList(), options);
     Files.copy(
         directory.resolve("genesis").resolve("pins.json"),
         newcomer.home().resolve("config").resolve("pins.json"));

@@ -20,12 +20,23 @@ record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
     SortedMap<Path, Hash> hashes = new TreeMap<>();
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        hashes.put(directory.relativize(file), Sha256.plain(Bytes.of(Files.readAllBytes(file))));
+        hashes.put(directory.relativize(file), Sha256.plain(content(file)));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return new OldChainFiles(directory, hashes);
+  }
+
+  /** LevelDB reserves zeros behind its manifest and its log, and cuts them when it is closed. */
+  private static Bytes content(Path file) throws IOException {
+    byte[] content = Files.readAllBytes(file);
+    boolean reserves = String.valueOf(file.getFileName()).matches("MANIFEST-[0-9]+|[0-9]+\\.log");
+    int end = content.length;
+    while (reserves && end > 0 && content[end - 1] == 0) {
+      end--;
+    }
+    return Bytes.between(content, 0, end);
   }
 
   /** The files that were changed, added or removed since. */

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Address;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
@@ -31,29 +31,52 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
   }
 
   /**
-   * The first member submits it; returns when it is on the chain.
+   * The first member submits it; returns when it is on the chain. Devnet goes on as devnet, testnet
+   * as mainnet.
    *
    * @param ahead blocks from now to the activation
    * @param numbers options of {@code adn genesis create} for the new chains
    */
   static ProposedUpgrade submit(LiveNetwork network, long ahead, List<String> numbers) {
+    return submit(network, network.pair(), network.members(), ahead, numbers);
+  }
+
+  /** Like the other, on any pair that the first member runs, and with these governors after it. */
+  static ProposedUpgrade submit(
+      LiveNetwork network,
+      GenesisPairId source,
+      List<LiveMember> governors,
+      long ahead,
+      List<String> numbers) {
     Path parameters = network.directory().resolve("successor");
-    List<String> create = new ArrayList<>(List.of("genesis", "create", "--network", "devnet"));
-    create.addAll(List.of("--generation", "1", "--out", parameters.toString()));
-    create.addAll(List.of("--predecessor", network.pair().alpha().hex()));
-    network.members().forEach(m -> create.addAll(List.of("--governor", m.address())));
+    VictimHome.delete(parameters);
+    boolean isHandover = source.network() == NetworkId.TESTNET;
+    NetworkId target = isHandover ? NetworkId.MAINNET : NetworkId.DEVNET;
+    int generation = isHandover ? 0 : source.generation() + 1;
+    List<String> create =
+        new ArrayList<>(List.of("genesis", "create", "--network", target.label()));
+    create.addAll(
+        List.of("--generation", String.valueOf(generation), "--out", parameters.toString()));
+    create.addAll(List.of("--predecessor", source.alpha().hex()));
+    for (LiveMember member : governors) {
+      create.addAll(
+          List.of(
+              "--governor",
+              new Address(target, Address.parse(source.network(), member.address()).key())
+                  .toString()));
+    }
     create.addAll(numbers);
     JsonNode made = OperatorCommands.json(create);
     LiveMember proposer = network.members().getFirst();
-    await("Alpha that takes proposals", () -> proposer.height(ChainKind.ALPHA) > DELTA_GATE);
-    long activation = proposer.height(ChainKind.ALPHA) + ahead;
+    await("Alpha that takes proposals", () -> proposer.newestHeight() > DELTA_GATE);
+    long activation = proposer.newestHeight() + ahead;
     propose(network, proposer, activation);
     await("proposal", () -> !proposals(proposer).isEmpty());
     return new ProposedUpgrade(
         proposals(proposer).path(0).path("proposal_id").asText(),
         new GenesisPairId(
-            NetworkId.DEVNET,
-            1,
+            target,
+            generation,
             Hash.ofHex(made.path("alpha_hash").asText()),
             Hash.ofHex(made.path("delta_hash").asText())),
         activation);
@@ -62,7 +85,7 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
   /** A member proposes the successor that {@link #submit} has made. */
   static void propose(LiveNetwork network, LiveMember proposer, long activation) {
     Path parameters = network.directory().resolve("successor");
-    Path terms = network.directory().resolve(proposer.name() + ".terms");
+    Path terms = network.directory().resolve(proposer.name() + "-" + activation + ".terms");
     Path home = proposer.home();
     List<Object> draft = new ArrayList<>(List.of("proposal", "draft", terms));
     draft.addAll(List.of("--params", parameters, "--home", home));

@@ -13,20 +13,27 @@ record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
     BEFORE_GENESIS,
 
     /** The only validator of a chain, whose operator is about to vote Yes. */
-    BEFORE_VOTE
+    BEFORE_VOTE,
+    /** The only validator of a testnet that it has voted to replace by mainnet. */
+    BEFORE_HANDOVER
   }
 
   /** Whether the node can reach its goal once the cause is gone. */
   boolean isPossible() {
-    boolean alone = start == Start.BEFORE_VOTE; // no peer has a file that is lost
+    // No peer has a file that is lost.
+    boolean alone = start == Start.BEFORE_VOTE || start == Start.BEFORE_HANDOVER;
     return fault.isPossibleAt(point) && !(alone && fault.losesParameters());
   }
 
-  /** Only the upgrade outlives a disk that fails: it is blocked. */
+  /**
+   * The upgrade outlives a disk that refuses it and is blocked; the store of its files tries again.
+   */
   boolean endsTheNode() {
     return switch (fault) {
       case KILLED_BEFORE, KILLED_AFTER, SYNC_FAILED -> true;
-      case DISK_FULL, PERMISSION_DENIED -> !point.actor().equals("ChainSwap");
+      case DISK_FULL, PERMISSION_DENIED ->
+          !point.actor().equals("ChainSwap")
+              && !(point.actor().equals("GenesisStore") && !point.place().startsWith("chains"));
       case PARAMETERS_GONE, PARAMETERS_DAMAGED -> false;
     };
   }

@@ -19,6 +19,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.alphadelta.actor.UpgradeStep;
 
 /**
  * The crash matrix of an upgrade: every fault at every point that a run without faults has passed.
@@ -45,7 +47,8 @@ final class UpgradeMatrix {
   UpgradeMatrixResult run(long seed, int most) throws IOException {
     long began = System.nanoTime();
     try (UpgradeNetwork network = UpgradeNetwork.found(directory.resolve("upgrade"), talk);
-        VoteNetwork voting = VoteNetwork.found(directory.resolve("vote"))) {
+        SoleNetwork voting = SoleNetwork.beforeVote(directory.resolve("vote"));
+        SoleNetwork leaving = SoleNetwork.beforeHandover(directory.resolve("handover"))) {
       Map<UpgradeCase.Start, UpgradeTrial> trials = new EnumMap<>(UpgradeCase.Start.class);
       for (UpgradeCase.Start start : UpgradeCase.Start.values()) {
         trials.put(
@@ -53,6 +56,7 @@ final class UpgradeMatrix {
             switch (start) {
               case BEFORE_ACTIVATION, BEFORE_GENESIS -> network.trial(start);
               case BEFORE_VOTE -> voting.trial();
+              case BEFORE_HANDOVER -> leaving.trial();
             });
       }
       List<UpgradeCase> all =
@@ -150,8 +154,27 @@ final class UpgradeMatrix {
         }
       }
     }
+    requireEveryStep(known);
     cases.removeIf(one -> !one.isPossible() || !one.toString().contains(matching));
     return cases;
+  }
+
+  /** A new step that no run comes to would have no case. The first has no event of its own. */
+  static void requireEveryStep(List<FaultPoint> passed) {
+    List<UpgradeStep> missing =
+        Stream.of(UpgradeStep.values())
+            .skip(1)
+            .filter(
+                step ->
+                    passed.stream()
+                        .noneMatch(
+                            point ->
+                                point.isEvent()
+                                    && point.place().startsWith("succession." + step + ".")))
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new IllegalStateException("found no run that passes the steps " + missing);
+    }
   }
 
   private static String sentence(UpgradeCase one, UpgradeTrial.Outcome outcome) {

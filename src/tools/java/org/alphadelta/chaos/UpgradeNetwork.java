@@ -141,12 +141,13 @@ final class UpgradeNetwork implements AutoCloseable {
         switch (start) {
           case BEFORE_ACTIVATION -> victim();
           case BEFORE_GENESIS -> newcomer();
-          case BEFORE_VOTE -> throw new IllegalArgumentException("all have voted here");
+          case BEFORE_VOTE, BEFORE_HANDOVER ->
+              throw new IllegalArgumentException("not of this network: " + start);
         };
     GenesisPairId last =
         switch (start) {
           case BEFORE_ACTIVATION -> upgrade.target();
-          case BEFORE_GENESIS, BEFORE_VOTE -> network.pair();
+          case BEFORE_GENESIS, BEFORE_VOTE, BEFORE_HANDOVER -> network.pair();
         };
     Path scratch = network.directory().resolve(node.name() + ".scratch");
     return new UpgradeTrial(network, node, new UpgradeGoal(node, network.pair(), last, scratch));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ChainKind;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 
@@ -164,6 +165,8 @@ final class UpgradeTrial {
    */
   private void resumeBesideOldChains() {
     require("end of the old chains", () -> node.has("succession", "source-closed"));
+    // A restored journal has that event before Delta is open, and LevelDB writes when it opens.
+    require("archived Delta", this::hasArchivedDelta);
     OldChainFiles files = OldChainFiles.of(new HomeLayout(node.home()).pair(network.pair()));
     retry();
     VictimHome.delete(file);
@@ -173,6 +176,13 @@ final class UpgradeTrial {
     if (!changed.isEmpty()) {
       throw new IllegalStateException("found changed files of the old chains: " + changed);
     }
+  }
+
+  private boolean hasArchivedDelta() {
+    return node.status()
+        .flatMap(status -> LiveMember.chain(status, ChainKind.DELTA))
+        .filter(delta -> delta.path("activity").asText().equals("archived"))
+        .isPresent();
   }
 
   /** Refused only when the upgrade has gone on by itself meanwhile. */
@@ -219,8 +229,9 @@ final class UpgradeTrial {
     return condition.getAsBoolean();
   }
 
+  /** Before its goal; that of a handover is an end. */
   private boolean ended() {
-    return network.exitCode(node).isPresent();
+    return network.exitCode(node).filter(code -> code != ExitCodes.OTHER_BUILD).isPresent();
   }
 
   private boolean blocked() {

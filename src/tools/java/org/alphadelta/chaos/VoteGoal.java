@@ -37,7 +37,7 @@ final class VoteGoal extends TrialGoal {
 
   @Override
   boolean isReached() {
-    return member.has(STREAM, "readiness-recorded");
+    return member.has(STREAM, "readiness-recorded") && member.has("succession", "preflighted");
   }
 
   @Override

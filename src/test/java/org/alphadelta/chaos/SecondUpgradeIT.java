@@ -1,0 +1,64 @@
+package org.alphadelta.chaos;
+
+import static org.alphadelta.chaos.ProposedUpgrade.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.alphadelta.NotInMainnetBuild;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two real validators vote for a generation of one of them, and that one upgrades it again. */
+@NotInMainnetBuild
+class SecondUpgradeIT {
+  private static final int VOTING_PERIOD = 80;
+  private static final int NOTICE = 6;
+  private static final int AHEAD = VOTING_PERIOD + NOTICE + 50;
+  private static final List<String> NUMBERS = ProposedUpgrade.numbers(100, VOTING_PERIOD, NOTICE);
+
+  @TempDir private Path directory;
+
+  @Test
+  void whoWasLeftOutByItsOwnYesFollowsTheNextUpgradeAndBothUpgradesStayKnown() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 2, List.of(), NUMBERS)) {
+      LiveMember governor = network.members().getFirst();
+      LiveMember leftOut = network.members().getLast();
+      network.members().forEach(network::start);
+      ProposedUpgrade first =
+          ProposedUpgrade.submit(network, network.pair(), List.of(governor), AHEAD, NUMBERS);
+      network.members().forEach(first::approve);
+      network.members().forEach(member -> await("first upgrade", member::hasUpgraded));
+      ProposedUpgrade second =
+          ProposedUpgrade.submit(network, first.target(), List.of(governor), AHEAD, NUMBERS);
+      await("parameters", () -> rebuilds(governor) == 2);
+      second.approve(governor);
+
+      await("second generation", () -> keepsUp(leftOut, 0));
+      network.kill(leftOut);
+      long height = governor.newestHeight();
+      network.start(leftOut);
+      await("second generation after a restart", () -> keepsUp(leftOut, height));
+
+      assertThat(governor.ask("/v1/upgrades").orElseThrow().findValuesAsText("proposal_id"))
+          .containsExactly(second.id(), first.id());
+      assertThat(governor.ask("/v1/upgrades/" + first.id()).orElseThrow().path("step").asText())
+          .isEqualTo("completed");
+      network.stop(List.of(leftOut));
+      OperatorCommands.run(List.of("journal", "verify", "--home", leftOut.home().toString()));
+    }
+  }
+
+  private static long rebuilds(LiveMember member) {
+    return member.ask("/v1/journal/streams/governor/events?from=1&limit=500").stream()
+        .flatMap(page -> page.findValuesAsText("manifest").stream())
+        .filter(manifest -> manifest.contains("genesis-rebuilt"))
+        .count();
+  }
+
+  private static boolean keepsUp(LiveMember member, long height) {
+    return member.status().filter(status -> status.path("generation").asInt() == 2).isPresent()
+        && member.newestHeight() > height;
+  }
+}
