@@ -2,6 +2,8 @@ package org.alphadelta.cli;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -54,14 +56,18 @@ record AccountsFile(NetworkId network, Path file, List<GenesisAccount> more) {
   }
 
   /** Writes the accounts in chunks to a folder, and returns what proves them. */
-  AccountsRoot divide(ScratchFolder scratch) throws IOException {
+  AccountsRoot divide(ScratchFolder scratch, ProgressLine progress) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw CommandFailure.usage(file.toString(), "a directory", "a file of accounts");
+    }
     try (AccountSorter sorter = new AccountSorter(scratch.path())) {
       for (GenesisAccount account : more) {
         add(account, 0, sorter);
       }
-      read(sorter);
+      read(sorter, progress);
       StateFiles files = new StateFiles(new FileDisk(), scratch.path().resolve(STATE));
-      StateOutline outline = StateDivision.divide(new Leaves(sorter.sorted()), files::write);
+      StateOutline outline =
+          StateDivision.divide(new Leaves(sorter.sorted(), progress), files::write);
       if (outline.entries() == 0) {
         throw CommandFailure.usage(file.toString(), "no accounts", "at least one");
       }
@@ -72,11 +78,15 @@ record AccountsFile(NetworkId network, Path file, List<GenesisAccount> more) {
     }
   }
 
-  private void read(AccountSorter sorter) throws IOException {
-    try (BufferedReader lines = Files.newBufferedReader(file)) {
+  /** A byte that is no UTF-8 is replaced, and its line is named as one that is no account. */
+  private void read(AccountSorter sorter, ProgressLine progress) throws IOException {
+    try (BufferedReader lines =
+        new BufferedReader(
+            new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
       long number = 0;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         number++;
+        progress.count(number, "accounts read");
         add(parse(network, where(number), line), number, sorter);
       }
     }
@@ -94,11 +104,14 @@ record AccountsFile(NetworkId network, Path file, List<GenesisAccount> more) {
   /** The sorted accounts as entries of a state, each owner once and not more than there can be. */
   private final class Leaves implements Iterator<Leaf> {
     private final Iterator<AccountSorter.Account> sorted;
+    private final ProgressLine progress;
     private Optional<AccountSorter.Account> last = Optional.empty();
     private long supply;
+    private long count;
 
-    Leaves(Iterator<AccountSorter.Account> sorted) {
+    Leaves(Iterator<AccountSorter.Account> sorted, ProgressLine progress) {
       this.sorted = sorted;
+      this.progress = progress;
     }
 
     @Override
@@ -123,6 +136,7 @@ record AccountsFile(NetworkId network, Path file, List<GenesisAccount> more) {
       }
       supply += next.balance();
       last = Optional.of(next);
+      progress.count(++count, "accounts written");
       return Leaf.of(
           Bytes.utf8(new Address(network, next.owner()).toString()),
           new Account(next.balance(), 0).canonical());

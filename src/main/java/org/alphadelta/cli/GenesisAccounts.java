@@ -3,12 +3,13 @@ package org.alphadelta.cli;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.genesis.AccountsCheck;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.ledger.StateChunk;
 import org.alphadelta.ledger.StateOutline;
 import org.alphadelta.ledger.StatePart;
@@ -16,7 +17,12 @@ import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.StateFiles;
 
 /** The accounts that a genesis does not hold but names: in a home, or in a folder beside a file. */
-record GenesisAccounts(GenesisPair pair, StateFiles files) {
+record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, Shell shell) {
+  static GenesisAccounts of(GenesisPair pair, StateFiles files, Shell shell) {
+    return new GenesisAccounts(
+        List.of(pair.alpha().parameters(), pair.delta().parameters()), files, shell);
+  }
+
   static StateFiles beside(Path genesis) {
     return new StateFiles(
         new FileDisk(), genesis.toAbsolutePath().resolveSibling(AccountsFile.STATE));
@@ -24,10 +30,7 @@ record GenesisAccounts(GenesisPair pair, StateFiles files) {
 
   /** Both chains may name the same accounts. */
   private List<AccountsRoot> named() {
-    return Stream.of(pair.alpha(), pair.delta())
-        .flatMap(genesis -> genesis.parameters().stored().stream())
-        .distinct()
-        .toList();
+    return chains.stream().flatMap(parameters -> parameters.stored().stream()).distinct().toList();
   }
 
   /**
@@ -48,20 +51,24 @@ record GenesisAccounts(GenesisPair pair, StateFiles files) {
         files
             .outline(accounts.root())
             .orElseThrow(() -> damaged("a damaged outline", accounts.toString()));
-    AccountsCheck check = new AccountsCheck(pair.id().network(), accounts);
-    for (StatePart part : outline.parts()) {
-      StateChunk chunk = chunk(part);
-      require(check.add(chunk));
-      if (part.entries() > 0) {
-        copy.ifPresent(to -> to.write(part, chunk));
+    NetworkId network = chains.getFirst().network();
+    AccountsCheck check = new AccountsCheck(network, accounts);
+    // First, because a running node deletes chunks that no outline has.
+    copy.ifPresent(to -> to.write(outline));
+    try (ProgressLine progress = new ProgressLine(shell)) {
+      long done = 0;
+      for (StatePart part : outline.parts()) {
+        StateChunk chunk = chunk(part);
+        require(check.add(chunk));
+        if (part.entries() > 0) {
+          copy.ifPresent(to -> to.write(part, chunk));
+        }
+        done += part.entries();
+        progress.count(done, "of " + accounts.count() + " accounts checked");
       }
     }
     require(check.end());
-    copy.ifPresent(
-        to -> {
-          to.write(outline);
-          to.checked(pair.id().network(), accounts);
-        });
+    copy.ifPresent(to -> to.checked(network, accounts));
   }
 
   private StateChunk chunk(StatePart part) {

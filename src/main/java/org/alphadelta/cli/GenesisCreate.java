@@ -98,18 +98,25 @@ final class GenesisCreate extends AdnCommand {
   protected int run() throws IOException {
     HomeFiles.requireFree(out);
     if (accountsFile.isEmpty()) {
-      create(Optional.empty());
+      create(Optional.empty(), Optional.empty());
       return ExitCodes.DONE;
     }
-    try (ScratchFolder scratch = ScratchFolder.beside(out)) {
-      AccountsFile file = new AccountsFile(network.id(), accountsFile.get(), accounts());
-      create(Optional.of(file.divide(scratch)));
-      Files.move(scratch.path().resolve(AccountsFile.STATE), out.resolve(AccountsFile.STATE));
+    try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(out)) {
+      AccountsRoot stored;
+      try (ProgressLine progress = new ProgressLine(shell())) {
+        stored =
+            new AccountsFile(network.id(), accountsFile.get(), accounts())
+                .divide(scratch, progress);
+      }
+      create(Optional.of(stored), Optional.of(scratch.path().resolve(AccountsFile.STATE)));
     }
     return ExitCodes.DONE;
   }
 
-  private void create(Optional<AccountsRoot> stored) throws IOException {
+  /**
+   * {@code chunks}: the folder with the stored accounts, which is in place before what names them.
+   */
+  private void create(Optional<AccountsRoot> stored, Optional<Path> chunks) throws IOException {
     Committee committee = committee();
     GenesisParameters alpha = parameters(ChainKind.ALPHA, committee, stored);
     GenesisParameters delta = parameters(ChainKind.DELTA, committee, stored);
@@ -124,6 +131,9 @@ final class GenesisCreate extends AdnCommand {
     GenesisViews.requireSound("parameters", GenesisGenerator.check(tried), ExitCodes.USAGE);
     Pins pins = new Pins(network.id(), generation, new TreeSet<>(committee.keys(Role.GOVERNOR)));
     HomeFiles.directory(out);
+    if (chunks.isPresent()) {
+      Files.move(chunks.get(), out.resolve(AccountsFile.STATE));
+    }
     for (GenesisParameters parameters : List.of(alpha, delta)) {
       byte[] content = parameters.canonical().toArray();
       HomeFiles.write(out.resolve(parameters.kind().label() + ".params"), content, false);

@@ -85,7 +85,7 @@ final class GenesisImport extends AdnCommand {
       HomeLayout layout = HomeFiles.layout(existing);
       requireNoOther(layout, pair, pins);
       List<AccountsRoot> missing =
-          new GenesisAccounts(pair, GenesisAccounts.beside(file))
+          GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell())
               .check(Optional.of(new StateFiles(disk, layout.state())));
       if (validator.isPresent()) {
         signStates(layout, pair, validator.get());

@@ -13,6 +13,7 @@ import org.alphadelta.config.Home;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
@@ -178,7 +179,8 @@ final class GenesisViews {
 
   @Command(
       name = "verify",
-      description = "Check a genesis pair against itself and a pin file; exit code 0 or 3.",
+      description =
+          "Check a genesis pair against itself and a pin file; exit code 0, 3, or 4 without its accounts.",
       footer = {"Examples:", "  adn genesis verify genesis0/genesis.pair --pins pins.json", ""})
   static final class Verify extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Genesis pair.")
@@ -196,9 +198,16 @@ final class GenesisViews {
       Pins pinned = PinFile.read(pins);
       GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
       requireSound(file.toString(), GenesisGenerator.check(pair, pinned));
-      new GenesisAccounts(pair, GenesisAccounts.beside(file))
-          .check(Optional.empty())
-          .forEach(one -> shell().say("note: found no state folder with " + one));
+      List<AccountsRoot> missing =
+          GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell()).check(Optional.empty());
+      if (!missing.isEmpty()) {
+        throw new CommandFailure(
+            ExitCodes.CANNOT_TELL,
+            file
+                + ": found no folder state beside it, expected one with "
+                + missing.getFirst()
+                + "; all else holds");
+      }
       print(
           "verified: " + pair.id() + ", " + pinned.governors().size() + " pinned governors",
           json(pair).put("verified", true));
@@ -230,7 +239,7 @@ final class GenesisViews {
       GenesisPair pair = held(home.existing(), context);
       HomeFiles.write(file, pair.canonical().toArray(), false);
       HomeLayout layout = HomeFiles.layout(home.existing());
-      new GenesisAccounts(pair, new StateFiles(new FileDisk(), layout.state()))
+      GenesisAccounts.of(pair, new StateFiles(new FileDisk(), layout.state()), shell())
           .check(Optional.of(GenesisAccounts.beside(file)))
           .forEach(one -> shell().say("note: this home no longer has " + one));
       print(text(pair), json(pair).put("file", file.toString()));

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.alphadelta.core.MonotonicClock;
 
 /** A line on the terminal that says how far a command is, once it takes longer than a second. */
-final class ProgressLine {
+final class ProgressLine implements AutoCloseable {
   /** Set by the launcher where output goes to a file, and messages still reach a terminal. */
   private static final String WATCHED = "progress.watched";
 
@@ -31,6 +31,18 @@ final class ProgressLine {
     if (clock.nanos() - due >= 0) {
       write(text.get());
     }
+  }
+
+  /** Shows a number and what it counts, if somebody watches. */
+  void count(long number, String what) {
+    if (isWatched) {
+      show(() -> number + " " + what);
+    }
+  }
+
+  @Override
+  public void close() {
+    erase();
   }
 
   /** Makes room for output, if that goes to the terminal too. */

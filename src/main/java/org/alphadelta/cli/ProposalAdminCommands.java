@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +12,12 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.StateFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,6 +47,10 @@ final class ProposalAdminCommands {
       return signer.admin();
     }
 
+    final StateFiles state() {
+      return signer.state();
+    }
+
     /** Prints the transaction that the node made. */
     final int tell(JsonNode accepted) {
       print(
@@ -62,7 +71,8 @@ final class ProposalAdminCommands {
     @Option(
         names = "--params",
         paramLabel = "DIR",
-        description = "Directory with both parameter files (default: where FILE is).")
+        description =
+            "Directory with both parameter files, and their accounts in state (default: where FILE is).")
     private Optional<Path> params = Optional.empty();
 
     Submit(CliContext context) {
@@ -80,6 +90,7 @@ final class ProposalAdminCommands {
         contents.put(cid, ParameterFiles.content(directory, cid));
       }
       NodeHttpClient admin = admin();
+      bringAccounts(directory, contents.values());
       for (Map.Entry<Cid, Bytes> entry : contents.entrySet()) {
         admin.post("/v1/admin/parameters", "application/octet-stream", entry.getValue());
         shell().say("pinned parameters " + entry.getKey());
@@ -87,6 +98,22 @@ final class ProposalAdminCommands {
       ObjectNode body = JsonText.object();
       body.put("terms", terms.canonical().hex());
       return tell(admin.post("/v1/admin/proposals", body));
+    }
+
+    /** The other validators fetch them from this node; nobody can vote Yes without them. */
+    private void bringAccounts(Path directory, Collection<Bytes> files) {
+      List<GenesisParameters> chains =
+          files.stream()
+              .flatMap(content -> GenesisParameters.CODEC.decode(content).toOptional().stream())
+              .toList();
+      Path folder = directory.resolve(AccountsFile.STATE);
+      for (AccountsRoot missing :
+          new GenesisAccounts(chains, new StateFiles(new FileDisk(), folder), shell())
+              .check(Optional.of(state()))) {
+        if (!state().has(chains.getFirst().network(), missing)) {
+          throw CommandFailure.usage(folder.toString(), "no such accounts", missing.toString());
+        }
+      }
     }
   }
 

@@ -15,6 +15,13 @@ public record ScratchFolder(Path path) implements AutoCloseable {
     return new ScratchFolder(Files.createTempDirectory(parent, ".adn"));
   }
 
+  /** A directory that exists may be a mount point. */
+  static ScratchFolder onTheDiskOf(Path directory) throws IOException {
+    return Files.isDirectory(directory)
+        ? new ScratchFolder(Files.createTempDirectory(directory, ".adn"))
+        : beside(directory);
+  }
+
   @Override
   public void close() throws IOException {
     try (Stream<Path> files = Files.walk(path)) {

@@ -4,8 +4,10 @@ import static org.alphadelta.chaos.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +29,8 @@ class SecondUpgradeIT {
       LiveMember leftOut = network.members().getLast();
       network.members().forEach(network::start);
       ProposedUpgrade first =
-          ProposedUpgrade.submit(network, network.pair(), List.of(governor), AHEAD, NUMBERS);
+          ProposedUpgrade.submit(
+              network, network.pair(), List.of(governor), AHEAD, withAccounts(governor));
       network.members().forEach(first::approve);
       network.members().forEach(member -> await("first upgrade", member::hasUpgraded));
       ProposedUpgrade second =
@@ -48,6 +51,12 @@ class SecondUpgradeIT {
       network.stop(List.of(leftOut));
       OperatorCommands.run(List.of("journal", "verify", "--home", leftOut.home().toString()));
     }
+  }
+
+  /** They do not stand in the genesis: the other validator has to fetch them before its Yes. */
+  private List<String> withAccounts(LiveMember owner) throws IOException {
+    Path file = Files.writeString(directory.resolve("accounts"), owner.address() + "=1000");
+    return Stream.concat(NUMBERS.stream(), Stream.of("--accounts", file.toString())).toList();
   }
 
   private static long rebuilds(LiveMember member) {

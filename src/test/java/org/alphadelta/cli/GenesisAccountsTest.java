@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,10 +54,14 @@ class GenesisAccountsTest {
   }
 
   private Cli.Outcome create(String out, List<String> lines, String... more) throws IOException {
-    Path accounts = Files.write(directory.resolve("accounts.txt"), lines);
+    return create(
+        directory.resolve(out), Files.write(directory.resolve("accounts.txt"), lines), more);
+  }
+
+  private Cli.Outcome create(Path out, Path accounts, String... more) {
     List<Object> arguments =
         new ArrayList<>(List.of("genesis", "create", "--network", "testnet", "--generation", 0));
-    arguments.addAll(List.of("--governor", governor, "--out", directory.resolve(out)));
+    arguments.addAll(List.of("--governor", governor, "--out", out));
     arguments.addAll(List.of("--accounts", accounts));
     arguments.addAll(List.of(more));
     return cli.run(arguments.toArray());
@@ -154,6 +159,28 @@ class GenesisAccountsTest {
             directory.resolve("genesis/pins.json")),
         3,
         "found no undamaged chunk " + chunk.getFileName());
+  }
+
+  @Test
+  void aPairWithoutItsAccountsIsNotCalledVerified() throws IOException {
+    create("genesis", lines(10));
+    Path alone = Files.copy(directory.resolve("genesis/genesis.pair"), directory.resolve("alone"));
+
+    refused(
+        cli.run("genesis", "verify", alone, "--pins", directory.resolve("genesis/pins.json")),
+        4,
+        "found no folder state beside it");
+  }
+
+  @Test
+  void whatIsNoTextIsBadInput() throws IOException {
+    Path wide =
+        Files.writeString(directory.resolve("wide"), lines(1).getFirst(), StandardCharsets.UTF_16);
+    Path out = Files.createDirectory(directory.resolve("out"));
+
+    refused(create(out, wide), 2, "wide line 1: found");
+    refused(create(out, directory), 2, "found a directory");
+    assertThat(out).isEmptyDirectory();
   }
 
   @Test
