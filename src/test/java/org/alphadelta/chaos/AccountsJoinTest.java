@@ -10,14 +10,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.core.Address;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
@@ -27,10 +31,13 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.StateChunk;
 import org.alphadelta.ledger.StateDivision;
+import org.alphadelta.ledger.StateNode;
 import org.alphadelta.ledger.StateNode.Leaf;
 import org.alphadelta.ledger.StateOutline;
 import org.alphadelta.ledger.StatePart;
+import org.alphadelta.ledger.StateTree;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.StateFiles;
@@ -115,7 +122,7 @@ class AccountsJoinTest {
         Bytes content = served().encodedOutline(ask.tree()).orElseThrow();
         joiner.send(new StateMessage.OutlineResponse(ask.tree(), content));
       } else if (message instanceof StateMessage.ChunkRequest ask) {
-        Bytes content = served().encodedChunk(ask.part()).orElseThrow();
+        Bytes content = served().encodedChunk(ask.part()).orElse(Bytes.EMPTY);
         joiner.send(new StateMessage.ChunkResponse(ask.tree(), ask.part(), content));
       }
     };
@@ -192,6 +199,54 @@ class AccountsJoinTest {
     assertThat(honest.heard(StateMessage.OutlineRequest.class)).isEmpty();
     assertThat(honest.heard(StateMessage.ChunkRequest.class))
         .hasSize(outline.parts().size() - half);
+  }
+
+  @Test
+  void whoeverGaveAnOutlineOfItsOwnDoesNotSetThePace() throws IOException {
+    GenesisPair pair = pair(NetworkId.TESTNET);
+    Map<StatePart, StateChunk> small = new LinkedHashMap<>();
+    for (StatePart part : served().outline(accounts(pair).root()).orElseThrow().parts()) {
+      halve(
+          part.check(served().chunk(part).orElseThrow()).node().orElseThrow(), part.depth(), small);
+    }
+    joined().write(new StateOutline(List.copyOf(small.keySet())));
+    peer(
+        pair,
+        (message, joiner) -> {
+          if (message instanceof StateMessage.ChunkRequest ask) {
+            LockSupport.parkNanos(Duration.ofMillis(500).toNanos()); // its attack
+            Bytes content =
+                small.entrySet().stream()
+                    .filter(one -> one.getKey().hash().equals(ask.part()))
+                    .map(one -> one.getValue().canonical())
+                    .findAny()
+                    .orElse(Bytes.EMPTY);
+            joiner.send(new StateMessage.ChunkResponse(ask.tree(), ask.part(), content));
+          }
+        });
+    peer(pair, honest());
+
+    try (SocketJoiner joiner = joiner(pair)) {
+      assertThat(joiner.awaits(GenesisFetcher.Verified.class, PATIENCE).pair()).isEqualTo(pair);
+    }
+  }
+
+  /** Down to 256 parts in all, which no honest peer has. */
+  private static void halve(StateNode node, int depth, Map<StatePart, StateChunk> parts) {
+    if (depth < Byte.SIZE && node instanceof StateNode.Branch branch) {
+      halve(branch.zero(), depth + 1, parts);
+      halve(branch.one(), depth + 1, parts);
+      return;
+    }
+    List<StateChunk.Entry> entries = new ArrayList<>();
+    StateTree.stored(node, stored -> node)
+        .leaves()
+        .forEachRemaining(leaf -> entries.add(new StateChunk.Entry(leaf.key(), leaf.value())));
+    byte[] prefix = new byte[Hash.LENGTH];
+    prefix[0] = (byte) parts.size();
+    parts.put(
+        new StatePart(Hash.of(prefix), depth, entries.size(), node.hash()),
+        new StateChunk(entries));
   }
 
   /** Whoever made the genesis is wrong, not the peer that sends its accounts. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.store.SnapshotFiles;
@@ -18,7 +19,8 @@ final class AwaitedState {
   private final NodeEnvironment environment;
   private final SnapshotFiles files;
   private final ActorRef<StateFetcher.Fetched> replyTo;
-  private boolean searches;
+  private final boolean searches;
+  private Optional<GenesisPairId> searched = Optional.empty();
   private Optional<GenesisFetcher.Verified> genesis = Optional.empty();
 
   AwaitedState(
@@ -51,8 +53,8 @@ final class AwaitedState {
     if (begun) {
       return List.of();
     }
-    if (searches) {
-      searches = false;
+    if (searches && searched.filter(pair.id()::equals).isEmpty()) {
+      searched = Optional.of(pair.id());
       return List.of(new StateFetcher.Search(pair, replyTo));
     }
     if (files.begin(pair.id()).isPresent()) {

@@ -20,10 +20,10 @@ import org.alphadelta.wire.StateMessage;
 
 /**
  * The search for a snapshot to begin with: asks peers for theirs, takes the newest that is
- * certified, and downloads its trees. When nobody sends more of them, because there are newer ones,
- * it begins anew; chunks that did not change are kept. Anybody can make a snapshot of the newest
- * blocks and send none of its state, so that a peer whose last one was given up comes after the
- * others.
+ * certified, and downloads its trees. When hardly anything more of them comes, because there are
+ * newer ones, it begins anew; chunks that did not change are kept. Anybody can make a snapshot of
+ * the newest blocks and send none of its state, so that a peer whose last one was given up comes
+ * after the others.
  */
 final class SnapshotSearch {
   /** How long to wait for better offers after the first, and for any at all. */
@@ -31,8 +31,8 @@ final class SnapshotSearch {
 
   private static final int PATIENCE_TICKS = 50;
 
-  /** A download in which nothing arrived for so long is given up. */
-  private static final int STALLED_TICKS = 100;
+  /** A download of which little has arrived for so long is given up. */
+  private static final int STALLED_TICKS = 2 * StateDownload.PERIOD_TICKS;
 
   private final NodeEnvironment environment;
   private final SnapshotFiles files;
@@ -41,7 +41,7 @@ final class SnapshotSearch {
   private Optional<Offer> best = Optional.empty();
   private List<StateDownload> downloads = List.of();
   private int ticks;
-  private int missing;
+  private long arrived;
 
   private record Offer(PairSnapshot snapshot, PublicKey from) {
     long height() {
@@ -88,16 +88,21 @@ final class SnapshotSearch {
 
   /** Advances time; returns whether the search has ended, with or without a snapshot. */
   boolean tick(Collection<PeerConnection> peers) {
+    if (peers.isEmpty() && !isWholeCommittee()) {
+      return false; // nobody was asked; a chain that has begun with its genesis never searches
+                    // again
+    }
     ticks++;
     if (downloads.isEmpty()) {
       return ticks >= PATIENCE_TICKS && !isFound();
     }
     downloads.forEach(download -> download.tick(peers));
-    int left = downloads.stream().mapToInt(StateDownload::missing).sum();
-    if (left != missing) {
-      missing = left;
+    long now = downloads.stream().mapToLong(StateDownload::arrived).sum();
+    if (now - arrived >= StateDownload.LITTLE_BYTES) {
+      arrived = now;
       ticks = 0;
-    } else if (ticks >= STALLED_TICKS) {
+    } else if (ticks >= STALLED_TICKS && !hasAll()) {
+      arrived = 0;
       best.ifPresent(offer -> givenUp.merge(offer.from(), 1, Integer::sum));
       best = Optional.empty();
       downloads = List.of();
@@ -105,6 +110,13 @@ final class SnapshotSearch {
       ask(peers);
     }
     return isComplete();
+  }
+
+  private boolean isWholeCommittee() {
+    return environment
+        .validator()
+        .filter(own -> pair.committee().keys().equals(List.of(own.publicKey())))
+        .isPresent();
   }
 
   private boolean isFound() {

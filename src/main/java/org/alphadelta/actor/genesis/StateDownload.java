@@ -27,23 +27,31 @@ import org.alphadelta.wire.StateMessage;
  * root proves the outline, and that proves each chunk. All of them are stored as they come, so that
  * a download after a restart asks only for what is missing.
  *
- * <p>One tree has many outlines, and peers have the chunks of one of them. When no chunk arrives,
- * another outline is asked for, of somebody else.
+ * <p>One tree has many outlines, and peers have the chunks of one of them: whoever gives another
+ * one is the only source, and sets the pace. So while little arrives, the peers are asked for
+ * theirs in turn.
  */
 final class StateDownload {
-  /** The patience with the first outline; it doubles with each. */
-  private static final int PATIENCE_TICKS = 50;
+  /** Less than so many bytes in a period is little: 400 KB a second. */
+  static final int LITTLE_BYTES = 2 << 20;
+
+  static final int PERIOD_TICKS = 50;
+
+  /** Peers that are asked for their outline after one period. */
+  private static final int ASKED_AT_ONCE = 4;
 
   private final StateFiles files;
   private final Hash tree;
   private Optional<StateOutline> outline;
   private Map<Hash, StatePart> parts = Map.of();
   private ChunkRequests<PeerConnection, Hash> requests;
-  private final Set<PublicKey> misleading = new HashSet<>();
+  private final Set<PeerConnection> askedForAnother = new HashSet<>();
   private final Set<StatePart> proven = new HashSet<>();
   private Optional<PublicKey> author = Optional.empty();
-  private int patience = PATIENCE_TICKS;
-  private int idle;
+  private long arrived;
+  private long arrivedBefore;
+  private int ticks;
+  private int turn;
 
   StateDownload(StateFiles files, Hash tree) {
     this.files = files;
@@ -66,21 +74,23 @@ final class StateDownload {
    * Advances time by {@link ChunkRequests#TICK_MILLIS} and asks these peers for what is missing.
    */
   void tick(Collection<PeerConnection> peers) {
-    idle = peers.isEmpty() ? 0 : idle + 1;
-    if (outline.isPresent() && !requests.complete() && idle >= patience) {
-      author.ifPresent(misleading::add);
-      outline = Optional.empty();
-      requests = requests();
-      patience *= 2;
+    if (++ticks % PERIOD_TICKS == 0) {
+      askedForAnother.clear();
+      if (outline.isPresent() && !requests.complete() && arrived - arrivedBefore < LITTLE_BYTES) {
+        askForAnother(peers);
+      }
+      arrivedBefore = arrived;
     }
-    ask(requests.tick(asked(peers)));
+    ask(requests.tick(List.copyOf(peers)));
   }
 
-  /** For an outline, nobody whose last one led nowhere, while there are others. */
-  private List<PeerConnection> asked(Collection<PeerConnection> peers) {
+  private void askForAnother(Collection<PeerConnection> peers) {
     List<PeerConnection> others =
-        peers.stream().filter(peer -> !misleading.contains(peer.nodeKey())).toList();
-    return outline.isPresent() || others.isEmpty() ? List.copyOf(peers) : others;
+        peers.stream().filter(peer -> author.filter(peer.nodeKey()::equals).isEmpty()).toList();
+    while (askedForAnother.size() < Math.min(ASKED_AT_ONCE, others.size())) {
+      askedForAnother.add(others.get(Math.floorMod(turn++, others.size())));
+    }
+    askedForAnother.forEach(peer -> peer.send(new StateMessage.OutlineRequest(tree)));
   }
 
   private void ask(List<ChunkRequests.Request<PeerConnection, Hash>> now) {
@@ -98,9 +108,9 @@ final class StateDownload {
     return tree.equals(root);
   }
 
-  /** How many chunks are missing, and the outline, if it is. */
-  int missing() {
-    return requests.missing();
+  /** Bytes of all chunks that it has stored. */
+  long arrived() {
+    return arrived;
   }
 
   void closed(PeerConnection connection) {
@@ -141,6 +151,10 @@ final class StateDownload {
               isWanted(from, tree, response.content())
                   ? outline(from, response.content())
                   : Optional.empty();
+          case StateMessage.OutlineResponse response ->
+              askedForAnother.remove(from) && !response.content().isEmpty() && !requests.complete()
+                  ? outline(from, response.content())
+                  : Optional.empty();
           case StateMessage.ChunkResponse response when outline.isPresent() ->
               isWanted(from, response.part(), response.content())
                   ? chunk(from, response.part(), response.content())
@@ -150,9 +164,7 @@ final class StateDownload {
     if (wrong.isPresent()) {
       requests.forget(from);
     }
-    ask(
-        requests.request(
-            asked(peers).stream().filter(p -> wrong.isEmpty() || !p.equals(from)).toList()));
+    ask(requests.request(peers.stream().filter(p -> wrong.isEmpty() || !p.equals(from)).toList()));
     return wrong;
   }
 
@@ -175,11 +187,15 @@ final class StateDownload {
               "an outline of another tree",
               "the one with root " + tree.brief()));
     }
+    if (outline.filter(all::equals).isPresent()) {
+      return Optional.empty();
+    }
     files.write(all);
+    askedForAnother.clear();
     proven.clear();
     outline = Optional.of(all);
     author = Optional.of(from.nodeKey());
-    idle = 0;
+    ticks = 0;
     requests = requests();
     return Optional.empty();
   }
@@ -195,7 +211,7 @@ final class StateDownload {
               if (requests.delivered(from, hash)) {
                 files.write(part, chunk);
                 proven.add(part);
-                idle = 0;
+                arrived += content.length();
               }
               yield Optional.empty();
             }

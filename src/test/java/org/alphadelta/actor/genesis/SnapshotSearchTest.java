@@ -1,0 +1,50 @@
+package org.alphadelta.actor.genesis;
+
+import static org.alphadelta.actor.genesis.Generations.FIRST;
+import static org.alphadelta.actor.genesis.Generations.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A chain that has begun with its genesis stays there where peers delete old blocks. */
+class SnapshotSearchTest {
+  @TempDir private Path home;
+
+  private boolean endsWithoutPeers(GenesisPair pair) {
+    SnapshotSearch search =
+        new SnapshotSearch(
+            Pairs.machine(home, Pairs.pins(pair), Optional.of(Actors.pair(1))), pair);
+    return IntStream.range(0, 1_000).anyMatch(tick -> search.tick(List.of()));
+  }
+
+  @Test
+  void onlyAValidatorThatIsItsWholeCommitteeBeginsWithoutHavingAskedAnybody() {
+    assertThat(endsWithoutPeers(FIRST)).isFalse();
+    assertThat(endsWithoutPeers(Pairs.testnet(Actors.committee(1, 0), 1_000))).isTrue();
+  }
+
+  @Test
+  void eachGenerationIsSearchedForOnce() {
+    AwaitedState state =
+        new AwaitedState(
+            Pairs.machine(home, Pairs.pins(FIRST), Optional.empty()),
+            true,
+            TestInbox.<StateFetcher.Fetched>create().getRef());
+
+    for (GenesisPair pair : List.of(FIRST, SECOND)) {
+      GenesisFetcher.Verified accepted =
+          new GenesisFetcher.Verified(pair, List.of(), GenesisSource.PEERS);
+      assertThat(state.missing(accepted)).singleElement().isInstanceOf(StateFetcher.Search.class);
+      assertThat(state.missing(accepted)).isEmpty();
+    }
+  }
+}
