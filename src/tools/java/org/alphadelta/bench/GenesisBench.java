@@ -105,7 +105,7 @@ final class GenesisBench extends Benchmark {
       for (LiveMember member : started) {
         if (network.exitCode(member).isPresent()
             || clock.millis() - begun > PATIENCE_SECONDS * 1_000L) {
-          throw new IOException("a node has no blocks; see " + network.log(member));
+          throw new IOException(member.name() + " has no blocks: " + network.lastWords(member));
         }
       }
       try {

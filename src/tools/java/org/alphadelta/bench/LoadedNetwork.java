@@ -54,7 +54,7 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     for (LiveMember member : network.members()) {
       while (member.height(ChainKind.DELTA) < 1) {
         if (clock.nanos() - end > 0 || network.exitCode(member).isPresent()) {
-          throw new IOException("a validator made no blocks; see " + network.log(member));
+          throw new IOException(member.name() + " made no blocks: " + network.lastWords(member));
         }
         pause(PAUSE);
       }

@@ -268,6 +268,12 @@ public final class LiveNetwork implements AutoCloseable {
     return directory.resolve(member.name() + ".log");
   }
 
+  /** The end of what a node has said, for a run whose files are deleted. */
+  public String lastWords(LiveMember member) throws IOException {
+    return String.join(
+        "; ", Files.readAllLines(log(member)).reversed().stream().limit(3).toList().reversed());
+  }
+
   synchronized boolean isAlive(LiveMember member) {
     return process(member).filter(Process::isAlive).isPresent();
   }

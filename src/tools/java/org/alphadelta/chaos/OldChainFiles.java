@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +23,11 @@ record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         hashes.put(directory.relativize(file), Sha256.plain(content(file)));
       }
+    } catch (NoSuchFileException merged) {
+      if (!Files.isDirectory(directory)) {
+        throw new UncheckedIOException(merged);
+      }
+      return of(directory); // LevelDB has deleted a table meanwhile
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -17,6 +17,9 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
   /** Blocks of Alpha before the first of Delta. */
   static final int DELTA_GATE = 3;
 
+  /** A proposal that so many blocks have left out will be in none. */
+  private static final long LATE_BLOCKS = 100;
+
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
   /** Options of {@code adn genesis create}; periods are in blocks. */
@@ -69,9 +72,7 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
     JsonNode made = OperatorCommands.json(create);
     LiveMember proposer = network.members().getFirst();
     await("Alpha that takes proposals", () -> proposer.newestHeight() > DELTA_GATE);
-    long activation = proposer.newestHeight() + ahead;
-    propose(network, proposer, activation);
-    await("proposal", () -> !proposals(proposer).isEmpty());
+    long activation = proposeInTime(network, proposer, ahead);
     return new ProposedUpgrade(
         proposals(proposer).path(0).path("proposal_id").asText(),
         new GenesisPairId(
@@ -80,6 +81,26 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
             Hash.ofHex(made.path("alpha_hash").asText()),
             Hash.ofHex(made.path("delta_hash").asText())),
         activation);
+  }
+
+  /** Blocks do not wait for a busy machine: terms that came too late are drafted again. */
+  private static long proposeInTime(LiveNetwork network, LiveMember proposer, long ahead) {
+    for (int attempt = 0; ; attempt++) {
+      long activation = proposer.newestHeight() + ahead + attempt * LATE_BLOCKS;
+      try {
+        propose(network, proposer, activation);
+        long late = proposer.newestHeight() + LATE_BLOCKS;
+        await("blocks", () -> !proposals(proposer).isEmpty() || proposer.newestHeight() > late);
+        if (proposals(proposer).isEmpty()) {
+          throw new IllegalStateException("found no proposal in " + LATE_BLOCKS + " blocks");
+        }
+        return proposals(proposer).path(0).path("activation_height").asLong();
+      } catch (IllegalStateException refused) {
+        if (attempt == 2) {
+          throw refused;
+        }
+      }
+    }
   }
 
   /** A member proposes the successor that {@link #submit} has made. */

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -69,7 +70,8 @@ abstract class TrialGoal {
     for (ChainKind kind : ChainKind.values()) {
       Path files = new HomeLayout(member.home()).blocks(source, kind);
       List<Bytes> blocks = new ArrayList<>();
-      if (files.toFile().isDirectory()) {
+      // A store is there once LevelDB has named its manifest.
+      if (Files.exists(files.resolve("CURRENT"))) {
         VictimHome.delete(scratch);
         VictimHome.copy(files, scratch);
         try (LevelBlockStore store = LevelBlockStore.openReadOnly(scratch)) {

@@ -25,8 +25,8 @@ final class UpgradeNetwork implements AutoCloseable {
   /** Blocks from drafting the proposal to its inclusion, at most. */
   private static final int MARGIN = 35;
 
-  /** The victim ends this many blocks before the activation, when readiness is counted. */
-  private static final int BEFORE_ACTIVATION = 8;
+  /** The victim ends this many blocks before the activation: a late kill still comes before it. */
+  private static final int BEFORE_ACTIVATION = 20;
 
   private static final List<String> NUMBERS = ProposedUpgrade.numbers(150, VOTING_PERIOD, NOTICE);
 

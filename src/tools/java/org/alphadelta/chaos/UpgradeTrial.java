@@ -90,7 +90,16 @@ final class UpgradeTrial {
     try {
       begin(entry.home(), FaultyNode.options(one.fault(), entry.point(), file));
       reached = comesToThePoint();
-      blocked = reached && fail(one);
+      if (!reached) {
+        // The point may still come, in the middle of the checks.
+        return new Outcome(
+            false,
+            entry.home().equals(firstHome),
+            false,
+            Optional.empty(),
+            (System.nanoTime() - began) / 1e9);
+      }
+      blocked = fail(one);
       require("node that reaches its goal", goal::isReached);
       require("parameter files from peers", this::hasItsParameters);
       problem = goal.wrong();
@@ -185,14 +194,17 @@ final class UpgradeTrial {
         .isPresent();
   }
 
-  /** Refused only when the upgrade has gone on by itself meanwhile. */
+  /** Refused until the admin port is open, and when the upgrade has gone on by itself. */
   private void retry() {
+    require("retry that the node takes", () -> isRetried() || !blocked());
+  }
+
+  private boolean isRetried() {
     try {
       OperatorCommands.run(List.of("upgrade", "retry", "--home", node.home().toString()));
+      return true;
     } catch (IllegalStateException refused) {
-      if (blocked()) {
-        throw refused;
-      }
+      return false;
     }
   }
 
@@ -202,8 +214,10 @@ final class UpgradeTrial {
         switch (fault) {
           case KILLED_BEFORE, KILLED_AFTER -> FaultInjector.KILLED;
           case DISK_FULL -> ExitCodes.NO_ROOM;
-          case PERMISSION_DENIED, SYNC_FAILED, PARAMETERS_GONE, PARAMETERS_DAMAGED ->
-              ExitCodes.SAFETY_STOP;
+          case PERMISSION_DENIED, SYNC_FAILED -> ExitCodes.SAFETY_STOP;
+          case PARAMETERS_GONE, PARAMETERS_DAMAGED ->
+              throw new IllegalStateException(
+                  "found exit code " + code + ", expected a node that runs");
         };
     if (code != expected) {
       throw new IllegalStateException("found exit code " + code + ", expected " + expected);

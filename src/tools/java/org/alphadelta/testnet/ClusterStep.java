@@ -242,16 +242,25 @@ final class ClusterStep {
   }
 
   private Participant move(Participant to) {
-    // A busy machine may miss the seconds for which the seat is kept for it.
+    // A busy machine may miss the seconds for which the seat is kept for it, or give it up again.
     watch.untilTrue(
         STEP,
         "a move of the seat to " + to,
-        round ->
-            run.runner()
-                    .type("cluster", "seat", "move", to.name(), "--home", to.home().toString())
-                    .exitCode()
-                == 0);
-    return holder(List.of(to));
+        round -> {
+          if (round.of(to.name()).filter(status -> status.at("/seat/held").asBoolean()).isEmpty()) {
+            run.runner().type("cluster", "seat", "move", to.name(), "--home", to.home().toString());
+            return false;
+          }
+          return signs(round, to);
+        });
+    return to;
+  }
+
+  private static boolean signs(Round round, Participant machine) {
+    return round
+        .of(machine.name())
+        .filter(status -> status.hasNonNull("validator") && !status.path("chains").isEmpty())
+        .isPresent();
   }
 
   /** Waits until one of these runs the validator. */
@@ -259,18 +268,7 @@ final class ClusterStep {
     return watch.until(
         STEP,
         "the seat at one of " + among,
-        round ->
-            among.stream()
-                .filter(
-                    machine ->
-                        round
-                            .of(machine.name())
-                            .filter(
-                                status ->
-                                    status.hasNonNull("validator")
-                                        && !status.path("chains").isEmpty())
-                            .isPresent())
-                .findFirst());
+        round -> among.stream().filter(machine -> signs(round, machine)).findFirst());
   }
 
   private void kill(Participant machine) {
