@@ -13,6 +13,9 @@ import org.alphadelta.wire.Limits;
  * quarantined and absent from then on.
  */
 public final class ParameterStore {
+  /** Several actors read, and whoever finds damage moves the file. */
+  private static final Object ONE_AT_A_TIME = new Object();
+
   private final Disk disk;
   private final HomeLayout home;
 
@@ -32,6 +35,12 @@ public final class ParameterStore {
   }
 
   public Reading read(Cid cid) {
+    synchronized (ONE_AT_A_TIME) {
+      return checked(cid);
+    }
+  }
+
+  private Reading checked(Cid cid) {
     Path path = home.parameters(cid);
     if (!disk.exists(path)) {
       return new Absent();
@@ -64,8 +73,10 @@ public final class ParameterStore {
               + content.length());
     }
     Cid cid = Cid.ofContent(content);
-    if (!(read(cid) instanceof Found)) {
-      new AtomicFile(disk, home.parameters(cid)).replace(content);
+    synchronized (ONE_AT_A_TIME) {
+      if (!(checked(cid) instanceof Found)) {
+        new AtomicFile(disk, home.parameters(cid)).replace(content);
+      }
     }
     return cid;
   }

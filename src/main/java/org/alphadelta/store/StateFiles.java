@@ -23,6 +23,9 @@ public final class StateFiles {
   private static final String OUTLINE = ".outline";
   private static final String CHECKED = ".checked";
 
+  /** A download and a snapshot may have the same file to write. */
+  private static final Object ONE_WRITER = new Object();
+
   private final Disk disk;
   private final Path directory;
 
@@ -63,11 +66,17 @@ public final class StateFiles {
   }
 
   public void write(StateOutline outline) {
-    outlineFile(outline.root()).replace(outline.canonical());
+    replace(outlineFile(outline.root()), outline.canonical());
   }
 
   public void write(StatePart part, StateChunk chunk) {
-    chunkFile(part.hash()).replace(chunk.canonical());
+    replace(chunkFile(part.hash()), chunk.canonical());
+  }
+
+  private static void replace(CheckedFile file, Bytes content) {
+    synchronized (ONE_WRITER) {
+      file.replace(content);
+    }
   }
 
   /** The canonical bytes of a tree's outline, as they were written; empty when it is missing. */

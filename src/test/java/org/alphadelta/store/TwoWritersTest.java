@@ -3,18 +3,24 @@ package org.alphadelta.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.genesis.Generations;
 import org.alphadelta.chaos.InterceptedDisk;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.ledger.StateDivision;
+import org.alphadelta.ledger.StateOutline;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that a node and its upgrade both write: the second comes while the first is not done. */
+/** Files that two actors write: the second comes while the first is not done. */
 class TwoWritersTest {
   @TempDir private Path directory;
 
@@ -38,6 +44,28 @@ class TwoWritersTest {
     meet(keep, keep);
 
     assertThat(new CertificateStore(new FileDisk(), home).all()).containsExactly(Generations.ONE);
+  }
+
+  @Test
+  void aDamagedParameterFileIsPutAsideOnce() throws Exception {
+    HomeLayout home = new HomeLayout(directory);
+    Cid cid = new ParameterStore(new FileDisk(), home).write(Bytes.utf8("parameters"));
+    Files.writeString(home.parameters(cid), "damaged");
+    Consumer<Disk> read = disk -> new ParameterStore(disk, home).read(cid);
+
+    meet(read, read);
+
+    assertThat(home.parameters(cid)).doesNotExist();
+  }
+
+  @Test
+  void anOutlineIsWrittenByOneAfterTheOther() throws Exception {
+    StateOutline outline = StateDivision.divide(Collections.emptyIterator(), (part, chunk) -> {});
+    Consumer<Disk> write = disk -> new StateFiles(disk, directory).write(outline);
+
+    meet(write, write);
+
+    assertThat(new StateFiles(new FileDisk(), directory).outline(outline.root())).contains(outline);
   }
 
   private static void meet(Consumer<Disk> first, Consumer<Disk> second) throws Exception {

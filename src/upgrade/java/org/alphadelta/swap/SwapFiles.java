@@ -286,7 +286,8 @@ public final class SwapFiles {
   }
 
   private void pointAt(GenesisPairId pair) {
-    pointer.pointAtUnless(pair::equals, pair);
+    // Certificates may have led the node further.
+    pointer.pointAtUnless(to -> to.equals(pair) || to.isLaterThan(pair), pair);
     environment.disk().syncDirectory(environment.home().chains());
   }
 

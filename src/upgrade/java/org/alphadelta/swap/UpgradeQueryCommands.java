@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
@@ -153,8 +153,9 @@ final class UpgradeQueryCommands {
     }
     ObjectNode json = JSON.createObjectNode();
     ArrayNode upgrades = json.putArray("upgrades");
-    Optional<Upgrade> newest = state.shown();
-    newest.ifPresent(u -> upgrades.add(json(u)));
+    Stream.concat(state.shown().stream(), state.known().stream())
+        .distinct()
+        .forEach(upgrade -> upgrades.add(json(upgrade)));
     return json;
   }
 

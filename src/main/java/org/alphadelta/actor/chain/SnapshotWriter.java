@@ -39,6 +39,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   /** What a snapshot leaves free on the disk, in MiB; a node stops when there is no room. */
   private static final int SPARE_MIB = 512;
 
+  /** A snapshot that is done deletes every chunk without an outline, also those of another pair. */
+  private static final Object ONE_AT_A_TIME = new Object();
+
   private final GenesisPairId pair;
   private final long every;
   private final boolean prunes;
@@ -90,7 +93,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
         }
         long anchor = head.anchor().map(Anchor::height).orElse(0L);
         if (possible && due.filter(alpha -> alpha.height() <= anchor).isPresent()) {
-          write(due.get(), now.view());
+          synchronized (ONE_AT_A_TIME) {
+            write(due.get(), now.view());
+          }
           due = Optional.empty();
         }
       }

@@ -1,10 +1,10 @@
 package org.alphadelta.actor.genesis;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -63,9 +63,17 @@ final class AttestationPool {
                 pair,
                 StoredGenesis.open(environment.disk(), environment.home(), id),
                 new TreeMap<>()));
-    List<SignedAttestation> offered = new ArrayList<>(file(id).read());
-    offered.addAll(attestations);
-    return offered.stream().filter(this::keep).toList();
+    List<SignedAttestation> stored = file(id).read();
+    List<SignedAttestation> kept =
+        Stream.concat(stored.stream(), attestations.stream())
+            .filter(one -> one.attestation().pair().equals(id) && add(one))
+            .toList();
+    // A start changes no file of a pair that has ended.
+    if (!kept.isEmpty()
+        && (!stored.containsAll(kept) || file(id).damage(environment.verifier()).isPresent())) {
+      write(id);
+    }
+    return kept;
   }
 
   /**
@@ -83,6 +91,18 @@ final class AttestationPool {
 
   /** Keeps an attestation; false when it is refused or known. */
   boolean keep(SignedAttestation attestation) {
+    boolean added = add(attestation);
+    if (added) {
+      write(attestation.attestation().pair());
+    }
+    return added;
+  }
+
+  private void write(GenesisPairId id) {
+    file(id).replace(List.copyOf(Objects.requireNonNull(pairs.get(id)).attestations().values()));
+  }
+
+  private boolean add(SignedAttestation attestation) {
     GenesisPairId id = attestation.attestation().pair();
     Held held = pairs.get(id);
     PublicKey governor = attestation.attestation().governor();
@@ -93,7 +113,7 @@ final class AttestationPool {
       return false;
     }
     held.attestations().put(governor, attestation);
-    file(id).replace(List.copyOf(held.attestations().values()));
+
     return true;
   }
 

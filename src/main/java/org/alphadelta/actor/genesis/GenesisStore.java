@@ -279,8 +279,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     try {
       writing.run();
     } catch (DiskFailure failure) {
-      if (failure.isOfSync()
-          || UpgradeCertificates.contradiction(certificates.proven()).isPresent()) {
+      if (failure.isOfSync()) {
         throw failure;
       }
       if (refusal.isDue()) {
@@ -378,12 +377,22 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   }
 
   private void writeCertificates() {
-    unlessRefused(
+    Runnable writing =
         () -> {
           if (certificates.write()) {
             announceCertificates();
           }
-        });
+        };
+    // A joiner must not pass one over and begin with the generation before; a fork stops the node.
+    boolean urgent =
+        certificates.hasUnwritten()
+            && (!environment.disk().exists(environment.home().current())
+                || UpgradeCertificates.contradiction(certificates.proven()).isPresent());
+    if (urgent) {
+      writing.run();
+    } else {
+      unlessRefused(writing);
+    }
   }
 
   private void announceCertificates() {

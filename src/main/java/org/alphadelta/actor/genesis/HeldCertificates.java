@@ -56,6 +56,10 @@ final class HeldCertificates {
         && unwritten.add(certificate);
   }
 
+  boolean hasUnwritten() {
+    return !unwritten.isEmpty();
+  }
+
   /**
    * Makes all of them durable; false when they were.
    *

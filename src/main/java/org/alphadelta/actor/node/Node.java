@@ -301,13 +301,21 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     start(gate.genesisVerified(now));
   }
 
-  /** Goes on with a later generation; the earlier pair stays open beside it. */
+  /**
+   * Opens a generation that certificates have led to, and goes on with it unless this validator's
+   * own upgrade is further; the earlier pair stays open beside it.
+   */
   private void follow(GenesisFetcher.Verified later) {
     GenesisPairId id = later.pair().id();
-    getContext().getLog().info("certificates lead to {}, which runs from now on", id);
-    new ChainDirectory(environment.disk(), environment.home(), id).ensure(later.pair());
-    new ChainPointer(environment.disk(), environment.home()).pointAt(id);
-    run(id);
+    ChainDirectory directory = new ChainDirectory(environment.disk(), environment.home(), id);
+    if (pairs.current().filter(id::isLaterThan).isPresent()) {
+      getContext().getLog().info("certificates lead to {}, which runs from now on", id);
+      directory.ensure(later.pair());
+      new ChainPointer(environment.disk(), environment.home()).pointAt(id);
+      run(id);
+    } else if (!directory.exists()) {
+      return;
+    }
     hold(later.pair(), later.attestations());
     open(later.pair(), true);
   }
@@ -338,10 +346,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     if (gate.isOpen() && pairs.current().isEmpty()) {
       start();
     }
-    // Certificates may lead further than this validator's own upgrade did.
-    gate.verified()
-        .filter(later -> pairs.current().filter(later.pair().id()::isLaterThan).isPresent())
-        .ifPresent(this::follow);
+    if (pairs.current().isPresent()) {
+      gate.verified()
+          .filter(verified -> !pairs.holds(verified.pair().id()))
+          .ifPresent(this::follow);
+    }
   }
 
   private void start() {

@@ -29,11 +29,12 @@ record StartGate(
 
     /**
      * Whether the home goes on pointing to a pair other than the one that runs: only where this
-     * validator's own upgrade may have moved the pointer.
+     * validator's own upgrade may have moved the pointer, or certificates have led on from that.
      */
     boolean keepsPointer(GenesisPairId to, Optional<PublicKey> self) {
       boolean followed = predecessors.stream().anyMatch(earlier -> earlier.id().equals(to));
       return to.equals(pair.id())
+          || (upgraded && to.isLaterThan(pair.id()))
           || (!followed && self.filter(pair.committee()::contains).isPresent());
     }
   }

@@ -2,7 +2,10 @@ package org.alphadelta.actor.genesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
@@ -13,6 +16,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.ChainDirectory;
+import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +52,17 @@ class AttestationPoolTest {
             Pairs.attestation(PAIR, 2).attestation(), Pairs.attestation(PAIR, 1).signature());
     assertThat(pool.keep(forged)).isFalse();
     assertThat(pool.attestations()).containsExactly(Pairs.attestation(PAIR, 1));
+  }
+
+  @Test
+  void aRestartWritesNothingThatIsThere() throws IOException {
+    pool.hold(PAIR, Pairs.attestations(PAIR, 1, 3));
+    Path file = new HomeLayout(home).attestations(PAIR.id());
+    Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+
+    assertThat(pool().hold(PAIR, Pairs.attestations(PAIR, 1, 2))).hasSize(3);
+
+    assertThat(Files.getLastModifiedTime(file).toMillis()).isZero();
   }
 
   @Test

@@ -28,6 +28,7 @@ import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.store.CertificateStore;
+import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.wire.GenesisMessage.Attestations;
@@ -175,6 +176,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     tells(concealing, FIRST);
     serve(concealing, FIRST);
     next(GenesisFetcher.Verified.class);
+    new ChainPointer(environment.disk(), environment.home()).pointAt(FIRST.id());
     Files.createDirectories(environment.home().signing());
     Path folder = Files.createFile(environment.home().certificates());
     TestProbe<GenesisStore.CertificatesHeld> follower = life.probe();
@@ -187,6 +189,17 @@ class SuccessionJoinTest extends RestartedActorTest {
 
     assertThat(next(GenesisFetcher.NeedsPeers.class).why()).contains("certificates lead to");
     assertThat(kept()).containsExactly(ONE);
+  }
+
+  @Test
+  void aJoinerThatCannotKeepACertificateDoesNotPassItOver() throws IOException {
+    searches();
+    Files.createDirectories(environment.home().signing());
+    Files.createFile(environment.home().certificates());
+
+    store.tell(new GenesisStore.Certified(List.of(ONE)));
+
+    alarms.expectTerminated(store, Life.PATIENCE);
   }
 
   @Test
