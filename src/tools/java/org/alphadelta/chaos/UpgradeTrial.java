@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.store.FileDisk;
@@ -135,7 +136,11 @@ final class UpgradeTrial {
     VictimHome.delete(FaultInjector.backup(file));
     VictimHome.delete(file);
     goal.begin();
-    network.start(node, FaultyNode.class, options);
+    // Without a launcher, so that a mainnet build which is not installed blocks no handover.
+    network.start(
+        node,
+        FaultyNode.class,
+        Stream.concat(options.stream(), Stream.of("-Dadn.launcher=")).toList());
   }
 
   private boolean comesToThePoint() {
