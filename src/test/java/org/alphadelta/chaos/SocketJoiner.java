@@ -57,7 +57,10 @@ final class SocketJoiner implements AutoCloseable {
     kit.spawn(
         GenesisFetcher.create(
             new GenesisFetcher.Joiner(
-                environment, new FollowRule(true, Optional.empty(), network -> true), snapshots),
+                environment,
+                new FollowRule(true, Optional.empty(), network -> true),
+                snapshots,
+                true),
             Life.JOURNALING,
             new GenesisFetcher.Links(node.getRef(), connections, store)),
         "genesis");

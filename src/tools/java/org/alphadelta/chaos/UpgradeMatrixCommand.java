@@ -1,12 +1,8 @@
 package org.alphadelta.chaos;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.alphadelta.cli.ExitCodes;
-import org.alphadelta.config.BuildInfo;
-import org.alphadelta.core.NetworkId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,11 +47,6 @@ final class UpgradeMatrixCommand implements Callable<Integer> {
     if (!cases.equals(ALL) && !cases.matches("[1-9][0-9]{0,8}")) {
       say("--cases: found '" + cases + "', expected a number from 1 or 'all'");
       return 2;
-    }
-    BuildInfo.Kind build = BuildInfo.ofJar(List.of()).kind();
-    if (!build.runs(NetworkId.TESTNET)) {
-      say("found the build " + build + ", expected one that runs testnet");
-      return ExitCodes.WRONG_BUILD;
     }
     int most = cases.equals(ALL) ? Integer.MAX_VALUE : Integer.parseInt(cases);
     long chosen = seed.orElseGet(() -> System.nanoTime() & 0xFFFF_FFFFL);

@@ -19,16 +19,15 @@ final class AwaitedState {
   private final NodeEnvironment environment;
   private final SnapshotFiles files;
   private final ActorRef<StateFetcher.Fetched> replyTo;
-  private final boolean searches;
+  private final GenesisFetcher.Joiner joiner;
   private Optional<GenesisPairId> searched = Optional.empty();
   private Optional<GenesisFetcher.Verified> genesis = Optional.empty();
 
-  AwaitedState(
-      NodeEnvironment environment, boolean snapshots, ActorRef<StateFetcher.Fetched> replyTo) {
-    this.environment = environment;
+  AwaitedState(GenesisFetcher.Joiner joiner, ActorRef<StateFetcher.Fetched> replyTo) {
+    this.joiner = joiner;
+    this.environment = joiner.environment();
     this.files = new SnapshotFiles(environment.disk(), environment.home());
     this.replyTo = replyTo;
-    this.searches = snapshots;
   }
 
   /** The genesis that waits. */
@@ -53,9 +52,9 @@ final class AwaitedState {
     if (begun) {
       return List.of();
     }
-    if (searches && searched.filter(pair.id()::equals).isEmpty()) {
+    if (joiner.snapshots() && searched.filter(pair.id()::equals).isEmpty()) {
       searched = Optional.of(pair.id());
-      return List.of(new StateFetcher.Search(pair, replyTo));
+      return List.of(new StateFetcher.Search(pair, joiner.needsPeers(pair), replyTo));
     }
     if (files.begin(pair.id()).isPresent()) {
       return List.of();

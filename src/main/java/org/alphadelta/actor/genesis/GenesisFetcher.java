@@ -134,8 +134,17 @@ public final class GenesisFetcher
    * The node that looks for a genesis, and where it wants to begin.
    *
    * @param snapshots whether chains begin with a snapshot of peers, when there is one
+   * @param dials whether the operator has named any peer
    */
-  public record Joiner(NodeEnvironment environment, FollowRule rule, boolean snapshots) {}
+  public record Joiner(
+      NodeEnvironment environment, FollowRule rule, boolean snapshots, boolean dials) {
+    /**
+     * Whether it waits for somebody to ask: not if nobody may come, or it is the whole committee.
+     */
+    boolean needsPeers(GenesisPair pair) {
+      return dials && !pair.committee().keys().equals(rule.validator().stream().toList());
+    }
+  }
 
   public static Behavior<Command> create(Joiner joiner, Journaling journaling, Links links) {
     return Behaviors.setup(
@@ -165,9 +174,7 @@ public final class GenesisFetcher
             GenesisStore.CertificatesHeld.class, held -> new Certified(held.certificates()));
     this.state =
         new AwaitedState(
-            environment,
-            joiner.snapshots(),
-            context.messageAdapter(StateFetcher.Fetched.class, StateFetched::new));
+            joiner, context.messageAdapter(StateFetcher.Fetched.class, StateFetched::new));
     links
         .genesisStore()
         .tell(

@@ -3,9 +3,11 @@ package org.alphadelta.actor.genesis;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
@@ -34,9 +36,16 @@ final class SnapshotSearch {
   /** A download of which little has arrived for so long is given up. */
   private static final int STALLED_TICKS = 2 * StateDownload.PERIOD_TICKS;
 
+  /** On a slow link an offer comes after the chunks that were asked for before it. */
+  private static final int BEHIND_CHUNKS_TICKS = 1_200;
+
+  private static final int MOST_DOUBLINGS = 5;
+
   private final NodeEnvironment environment;
   private final SnapshotFiles files;
   private final GenesisPair pair;
+  private final boolean needsPeers;
+  private final Set<PeerConnection> unanswered = new HashSet<>();
   private final Map<PublicKey, Integer> givenUp = new HashMap<>();
   private Optional<Offer> best = Optional.empty();
   private List<StateDownload> downloads = List.of();
@@ -49,18 +58,22 @@ final class SnapshotSearch {
     }
   }
 
-  SnapshotSearch(NodeEnvironment environment, GenesisPair pair) {
+  /** {@code needsPeers}: whether time stands still while there is none. */
+  SnapshotSearch(NodeEnvironment environment, GenesisPair pair, boolean needsPeers) {
+    this.needsPeers = needsPeers;
     this.environment = environment;
     this.files = new SnapshotFiles(environment.disk(), environment.home());
     this.pair = pair;
   }
 
   void ask(Collection<PeerConnection> peers) {
+    unanswered.addAll(peers);
     peers.forEach(peer -> peer.send(new StateMessage.SnapshotRequest(pair.id())));
   }
 
   /** A peer's snapshot; returns why the peer is not to be asked again, if so. */
   Optional<Rejection> offered(PeerConnection from, Bytes content) {
+    unanswered.remove(from);
     if (content.isEmpty() || !downloads.isEmpty()) {
       return Optional.empty();
     }
@@ -72,7 +85,7 @@ final class SnapshotSearch {
         Offer offer = new Offer(snapshot, from.nodeKey());
         if (wrong.isEmpty() && best.filter(other -> !isBetter(offer, other)).isEmpty()) {
           best = Optional.of(offer);
-          ticks = Math.max(ticks, PATIENCE_TICKS - CHOICE_TICKS);
+          ticks = Math.clamp(ticks, PATIENCE_TICKS - CHOICE_TICKS, PATIENCE_TICKS);
         }
         yield wrong;
       }
@@ -88,20 +101,21 @@ final class SnapshotSearch {
 
   /** Advances time; returns whether the search has ended, with or without a snapshot. */
   boolean tick(Collection<PeerConnection> peers) {
-    if (peers.isEmpty() && !isWholeCommittee()) {
+    if (peers.isEmpty() && needsPeers) {
       return false; // nobody was asked; a chain that has begun with its genesis never searches
-                    // again
+      // again
     }
     ticks++;
     if (downloads.isEmpty()) {
-      return ticks >= PATIENCE_TICKS && !isFound();
+      boolean late = best.isEmpty() && !givenUp.isEmpty() && !unanswered.isEmpty();
+      return ticks >= (late ? BEHIND_CHUNKS_TICKS : PATIENCE_TICKS) && !isFound();
     }
     downloads.forEach(download -> download.tick(peers));
     long now = downloads.stream().mapToLong(StateDownload::arrived).sum();
     if (now - arrived >= StateDownload.LITTLE_BYTES) {
       arrived = now;
       ticks = 0;
-    } else if (ticks >= STALLED_TICKS && !hasAll()) {
+    } else if (ticks >= patience(now > arrived) && !hasAll()) {
       arrived = 0;
       best.ifPresent(offer -> givenUp.merge(offer.from(), 1, Integer::sum));
       best = Optional.empty();
@@ -112,11 +126,10 @@ final class SnapshotSearch {
     return isComplete();
   }
 
-  private boolean isWholeCommittee() {
-    return environment
-        .validator()
-        .filter(own -> pair.committee().keys().equals(List.of(own.publicKey())))
-        .isPresent();
+  /** Whoever is chosen again has no better rival: the link itself may be slow. */
+  private int patience(boolean moves) {
+    int before = best.map(offer -> givenUp.getOrDefault(offer.from(), 0)).orElse(0);
+    return moves ? STALLED_TICKS << Math.min(before, MOST_DOUBLINGS) : STALLED_TICKS;
   }
 
   private boolean isFound() {
@@ -160,6 +173,7 @@ final class SnapshotSearch {
   }
 
   void closed(PeerConnection connection) {
+    unanswered.remove(connection);
     downloads.forEach(download -> download.closed(connection));
   }
 }

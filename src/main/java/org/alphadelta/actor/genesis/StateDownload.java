@@ -40,14 +40,23 @@ final class StateDownload {
   /** Peers that are asked for their outline after one period. */
   private static final int ASKED_AT_ONCE = 4;
 
+  /** After so long with one outline all are asked again: the rest may not have the tree at all. */
+  private static final int FORGIVEN_TICKS = 6 * PERIOD_TICKS;
+
   private final StateFiles files;
   private final Hash tree;
   private Optional<StateOutline> outline;
   private Map<Hash, StatePart> parts = Map.of();
   private ChunkRequests<PeerConnection, Hash> requests;
   private final Set<PeerConnection> askedForAnother = new HashSet<>();
+
+  /** Peers that have the outline in use, and those whose own one was replaced. */
+  private final Set<PublicKey> agreeing = new HashSet<>();
+
+  private final Set<PublicKey> slow = new HashSet<>();
+
   private final Set<StatePart> proven = new HashSet<>();
-  private Optional<PublicKey> author = Optional.empty();
+
   private long arrived;
   private long arrivedBefore;
   private int ticks;
@@ -75,7 +84,6 @@ final class StateDownload {
    */
   void tick(Collection<PeerConnection> peers) {
     if (++ticks % PERIOD_TICKS == 0) {
-      askedForAnother.clear();
       if (outline.isPresent() && !requests.complete() && arrived - arrivedBefore < LITTLE_BYTES) {
         askForAnother(peers);
       }
@@ -84,13 +92,24 @@ final class StateDownload {
     ask(requests.tick(List.copyOf(peers)));
   }
 
+  /** Nobody gets a second turn before all others had theirs. */
   private void askForAnother(Collection<PeerConnection> peers) {
     List<PeerConnection> others =
-        peers.stream().filter(peer -> author.filter(peer.nodeKey()::equals).isEmpty()).toList();
-    while (askedForAnother.size() < Math.min(ASKED_AT_ONCE, others.size())) {
-      askedForAnother.add(others.get(Math.floorMod(turn++, others.size())));
+        peers.stream()
+            .filter(
+                peer ->
+                    !agreeing.contains(peer.nodeKey())
+                        && !askedForAnother.contains(peer)
+                        && !slow.contains(peer.nodeKey()))
+            .toList();
+    if (others.isEmpty() || ticks >= FORGIVEN_TICKS) {
+      slow.clear();
     }
-    askedForAnother.forEach(peer -> peer.send(new StateMessage.OutlineRequest(tree)));
+    for (int i = 0; i < Math.min(ASKED_AT_ONCE, others.size()); i++) {
+      PeerConnection next = others.get(Math.floorMod(turn++, others.size()));
+      askedForAnother.add(next);
+      next.send(new StateMessage.OutlineRequest(tree));
+    }
   }
 
   private void ask(List<ChunkRequests.Request<PeerConnection, Hash>> now) {
@@ -114,6 +133,7 @@ final class StateDownload {
   }
 
   void closed(PeerConnection connection) {
+    askedForAnother.remove(connection);
     requests.forget(connection);
   }
 
@@ -188,13 +208,16 @@ final class StateDownload {
               "the one with root " + tree.brief()));
     }
     if (outline.filter(all::equals).isPresent()) {
+      agreeing.add(from.nodeKey());
       return Optional.empty();
     }
     files.write(all);
     askedForAnother.clear();
     proven.clear();
     outline = Optional.of(all);
-    author = Optional.of(from.nodeKey());
+    slow.addAll(agreeing);
+    agreeing.clear();
+    agreeing.add(from.nodeKey());
     ticks = 0;
     requests = requests();
     return Optional.empty();

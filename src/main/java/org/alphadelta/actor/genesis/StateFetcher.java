@@ -47,7 +47,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
    * Find a snapshot to begin a pair with, and fetch it; {@link Fetched} answers when the search has
    * ended, also without one.
    */
-  record Search(GenesisPair pair, ActorRef<Fetched> replyTo) implements Command {}
+  record Search(GenesisPair pair, boolean needsPeers, ActorRef<Fetched> replyTo)
+      implements Command {}
 
   /** An answer of a peer. */
   record Answered(PeerConnection.Received message, StateMessage answer) implements Command {}
@@ -160,7 +161,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void search(Search wanted) {
-    SnapshotSearch begun = new SnapshotSearch(environment, wanted.pair());
+    SnapshotSearch begun = new SnapshotSearch(environment, wanted.pair(), wanted.needsPeers());
     begun.ask(connections);
     snapshot = Optional.of(begun);
     Fetched end = new Fetched(wanted.pair().id().alpha(), Optional.empty());

@@ -98,7 +98,10 @@ record NodeChildren(
         node,
         GenesisFetcher.create(
             new GenesisFetcher.Joiner(
-                setup.environment(), setup.follow(), setup.chains().retention().blocks() > 0),
+                setup.environment(),
+                setup.follow(),
+                setup.chains().retention().blocks() > 0,
+                !setup.peers().peers().isEmpty()),
             setup.journaling(),
             links),
         "genesis");

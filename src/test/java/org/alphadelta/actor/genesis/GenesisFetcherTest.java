@@ -78,7 +78,10 @@ class GenesisFetcherTest extends RestartedActorTest {
         life.kit.spawn(
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
-                    environment, new FollowRule(true, Optional.empty(), network -> true), false),
+                    environment,
+                    new FollowRule(true, Optional.empty(), network -> true),
+                    false,
+                    true),
                 Life.JOURNALING,
                 new GenesisFetcher.Links(node.getRef(), dialer.getRef(), store.getRef())),
             "genesis");

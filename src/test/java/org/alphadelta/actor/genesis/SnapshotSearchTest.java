@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
@@ -19,26 +20,31 @@ import org.junit.jupiter.api.io.TempDir;
 class SnapshotSearchTest {
   @TempDir private Path home;
 
-  private boolean endsWithoutPeers(GenesisPair pair) {
-    SnapshotSearch search =
-        new SnapshotSearch(
-            Pairs.machine(home, Pairs.pins(pair), Optional.of(Actors.pair(1))), pair);
+  private GenesisFetcher.Joiner joiner(GenesisPair pair, boolean dials) {
+    return new GenesisFetcher.Joiner(
+        Pairs.machine(home, Pairs.pins(pair), Optional.empty()),
+        new FollowRule(true, Optional.of(Actors.v(1)), network -> true),
+        true,
+        dials);
+  }
+
+  private boolean endsWithoutPeers(GenesisPair pair, boolean dials) {
+    GenesisFetcher.Joiner joiner = joiner(pair, dials);
+    SnapshotSearch search = new SnapshotSearch(joiner.environment(), pair, joiner.needsPeers(pair));
     return IntStream.range(0, 1_000).anyMatch(tick -> search.tick(List.of()));
   }
 
   @Test
-  void onlyAValidatorThatIsItsWholeCommitteeBeginsWithoutHavingAskedAnybody() {
-    assertThat(endsWithoutPeers(FIRST)).isFalse();
-    assertThat(endsWithoutPeers(Pairs.testnet(Actors.committee(1, 0), 1_000))).isTrue();
+  void whoHasPeersToAskBeginsWithoutThemOnlyAsTheWholeCommittee() {
+    assertThat(endsWithoutPeers(FIRST, true)).isFalse();
+    assertThat(endsWithoutPeers(FIRST, false)).isTrue();
+    assertThat(endsWithoutPeers(Pairs.testnet(Actors.committee(1, 0), 1_000), true)).isTrue();
   }
 
   @Test
   void eachGenerationIsSearchedForOnce() {
     AwaitedState state =
-        new AwaitedState(
-            Pairs.machine(home, Pairs.pins(FIRST), Optional.empty()),
-            true,
-            TestInbox.<StateFetcher.Fetched>create().getRef());
+        new AwaitedState(joiner(FIRST, true), TestInbox.<StateFetcher.Fetched>create().getRef());
 
     for (GenesisPair pair : List.of(FIRST, SECOND)) {
       GenesisFetcher.Verified accepted =

@@ -67,7 +67,10 @@ class SuccessionJoinTest extends RestartedActorTest {
         life.kit.spawn(
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
-                    environment, new FollowRule(follows, Optional.empty(), network -> true), false),
+                    environment,
+                    new FollowRule(follows, Optional.empty(), network -> true),
+                    false,
+                    true),
                 Life.JOURNALING,
                 new GenesisFetcher.Links(node.getRef(), peers, store)),
             "genesis");
