@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.ClusterTls;
 import org.alphadelta.actor.machine.HolderRoute;
@@ -57,10 +57,13 @@ import org.slf4j.LoggerFactory;
  * the others follow the chains without the validator's key.
  */
 final class ClusteredNode {
-  private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+  private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
   /** A holder that is told to stop waits so long for a moment between votes. */
   private static final Duration LULL = Duration.ofSeconds(3);
+
+  /** Less for a move, which somebody waits for. */
+  private static final Duration LULL_OF_MOVE = Duration.ofMillis(400);
 
   private static final Duration ENDING = Duration.ofSeconds(30);
 
@@ -246,13 +249,13 @@ final class ClusteredNode {
       say("holds the seat at epoch " + seat.seat().epoch());
       MemberHeights heights = machines.nextHeights();
       Turn turn = new Turn(validator(taken, heights));
-      Consumer<String> leave =
-          why ->
+      BiConsumer<Duration, String> leave =
+          (patience, why) ->
               heights
                   .nextLull()
-                  .completeOnTimeout(false, LULL.toSeconds(), TimeUnit.SECONDS)
+                  .completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
                   .thenRunAsync(() -> turn.over(why));
-      onStop(() -> leave.accept("told to stop"));
+      onStop(() -> leave.accept(LULL, "told to stop"));
       seat.lost().thenAccept(why -> turn.over("the seat is lost"));
       Optional<Node.Stop> end = turn.run(recovered, () -> watch(seat, leave));
       end.ifPresent(why -> requireHeld(seat, why));
@@ -309,14 +312,15 @@ final class ClusteredNode {
         journaling -> Upgrades.succession(journaling, context::runs));
   }
 
-  private void watch(HeldSeat seat, Consumer<String> leave) throws InterruptedException {
+  private void watch(HeldSeat seat, BiConsumer<Duration, String> leave)
+      throws InterruptedException {
     while (true) {
       machines.requireFit();
       if (machines.secondPrimary().isPresent()) {
         seat.giveUp();
       }
       if (seat.check()) {
-        leave.accept("an operator has moved the seat");
+        leave.accept(LULL_OF_MOVE, "an operator has moved the seat");
       }
       Thread.sleep(LOOK_EVERY);
     }

@@ -147,6 +147,8 @@ final class SeatCandidate {
         Thread.sleep(CATCH_UP);
         if (look % LOOKS_FOR_PEERS == 0) {
           seat.giveUp();
+          say.accept(
+              "has given up the seat: it lacks a genesis or blocks that the validator has had");
           Thread.sleep(OTHERS_FIRST);
           seat.check();
         }

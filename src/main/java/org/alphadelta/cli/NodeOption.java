@@ -2,6 +2,7 @@ package org.alphadelta.cli;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.config.ConfigException;
@@ -35,17 +36,21 @@ public final class NodeOption {
   }
 
   /**
-   * The public port of a home's node: as configured, or, when the configuration leaves it to the
-   * system, as the running node wrote it.
+   * The public port of a home's node: as the running node wrote it, which may have it from its
+   * environment or from the system; else as configured.
    */
-  static NodeHttpClient publicPort(Path home, CliContext context)
+  public static NodeHttpClient publicPort(Path home, CliContext context)
       throws ConfigException, IOException {
     Home existing = HomeFiles.existing(home);
     NodeConfig config = HomeFiles.config(existing, context);
     int port = config.rest().port();
-    if (port == 0) {
-      String rest = AdminFile.ofRunning(existing).map(AdminFile::rest).orElse("");
-      port = rest.isEmpty() ? -1 : URI.create(rest).getPort();
+    if (port == 0 || Files.isReadable(existing.adminFile())) {
+      port =
+          AdminFile.ofRunning(existing)
+              .map(AdminFile::rest)
+              .filter(rest -> !rest.isEmpty())
+              .map(rest -> URI.create(rest).getPort())
+              .orElse(port);
     }
     if (port < 1) {
       throw AdminFile.notRunning(existing);

@@ -2,6 +2,9 @@ package org.alphadelta.cluster;
 
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.inspect.RecordSource;
@@ -13,7 +16,33 @@ import org.alphadelta.store.HomeLayout;
 public final class DatabaseRecords implements SharedRecords {
   @Override
   public RecordSource journal(NodeConfig config) {
-    return new SharedJournal(reader(config));
+    return new Reading(new SharedJournal(reader(config)));
+  }
+
+  /** A session that ends costs a command no seat: the database does not answer. */
+  private record Reading(SharedJournal journal) implements RecordSource {
+    @Override
+    public List<String> streams() {
+      try {
+        return journal.streams();
+      } catch (SeatLost ended) {
+        throw unreachable(ended);
+      }
+    }
+
+    @Override
+    public void read(String stream, long from, Visitor visitor) {
+      try {
+        journal.read(stream, from, visitor);
+      } catch (SeatLost ended) {
+        throw unreachable(ended);
+      }
+    }
+
+    private static CommandFailure unreachable(SeatLost ended) {
+      return new CommandFailure(
+          ExitCodes.UNREACHABLE, "database unreachable: " + ended.getMessage());
+    }
   }
 
   @Override

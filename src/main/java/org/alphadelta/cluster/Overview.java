@@ -29,7 +29,10 @@ record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, St
         (SELECT greatest(0, max(value::bigint - coalesce((own.heights ->> key)::bigint, 0)))
           FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights)
          -- A machine that came later needs nothing of a chain that has ended.
-         WHERE own.heights -> key IS NOT NULL OR EXISTS (SELECT FROM decided WHERE chain = key))
+         WHERE own.heights -> key IS NOT NULL OR EXISTS (SELECT FROM decided WHERE chain = key)),
+        (SELECT max(value::bigint - coalesce((own.heights ->> key)::bigint, 0))
+         FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights)
+         WHERE own.heights -> key IS NOT NULL OR own.heights = '{}')
       FROM machine own ORDER BY name
       """;
 
@@ -42,9 +45,17 @@ record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, St
    * @param joined whether it is in the cluster of machines
    * @param trouble why it must not sign; empty when it may
    * @param lag the most blocks of one chain that it lacks of the holder's
+   * @param keepsUp on the chains that it has; one that came after an upgrade never has the earlier
+   *     ones
    */
   record Machine(
-      String name, double secondsAgo, boolean runs, boolean joined, String trouble, long lag) {}
+      String name,
+      double secondsAgo,
+      boolean runs,
+      boolean joined,
+      String trouble,
+      long lag,
+      boolean keepsUp) {}
 
   static Overview of(Connection open) throws SQLException {
     List<Machine> machines = new ArrayList<>();
@@ -59,7 +70,8 @@ record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, St
                 runs,
                 runs && row.getBoolean(4),
                 row.getString(5),
-                row.getLong(6)));
+                row.getLong(6),
+                row.getLong(7) <= MOST_LAG));
       }
       for (ResultSet row = query.executeQuery(SETTINGS); row.next(); ) {
         settings.put(row.getString(1), row.getString(2));
@@ -75,7 +87,7 @@ record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, St
   boolean complete() {
     return !seat.doubt().exists()
         && machines.stream().allMatch(machine -> machine.joined() && machine.trouble().isEmpty())
-        && machines.stream().allMatch(machine -> machine.lag() <= MOST_LAG)
+        && machines.stream().allMatch(Machine::keepsUp)
         && machines.stream().anyMatch(this::signs);
   }
 

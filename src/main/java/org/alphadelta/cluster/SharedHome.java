@@ -29,6 +29,7 @@ import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.FileConsensusLog;
 import org.alphadelta.store.FileSignState;
 import org.alphadelta.store.GenesisFiles;
+import org.alphadelta.store.GenesisRebuild;
 import org.alphadelta.store.GenesisSummary;
 import org.alphadelta.store.HomeLayout;
 import org.alphadelta.store.Quarantine;
@@ -275,9 +276,7 @@ public final class SharedHome {
       boolean needed = local.exists(signState) && copies.record(signState).lastHeight().isEmpty();
       if (needed
           && !local.exists(home.genesis(pair))
-          && !Stream.of(upgrade.terms().alphaParams(), upgrade.terms().deltaParams())
-              .map(home::parameters)
-              .allMatch(local::exists)) {
+          && !new GenesisRebuild(local, home).hasFiles(upgrade.terms())) {
         return false;
       }
     }

@@ -39,6 +39,12 @@ public final class GenesisRebuild {
     }
   }
 
+  /** Whether both parameter files are here, with the accounts that they name. */
+  public boolean hasFiles(ProposalTerms terms) {
+    return parameters(terms.alphaParams()).isPresent()
+        && parameters(terms.deltaParams()).isPresent();
+  }
+
   private Optional<GenesisParameters> parameters(Cid cid) {
     return store.read(cid) instanceof ParameterStore.Found found
         ? GenesisParameters.CODEC

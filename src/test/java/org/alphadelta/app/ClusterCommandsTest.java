@@ -1,6 +1,7 @@
 package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -18,10 +19,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.chaos.PgBouncer;
+import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.inspect.RecordSource;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,12 +93,21 @@ class ClusterCommandsTest extends OnPostgres {
   }
 
   @Test
-  void aDatabaseThatDoesNotAnswerIsOneLineAndExitCode5() throws IOException {
+  void aDatabaseThatDoesNotAnswerIsOneLineAndExitCode5() throws Exception {
     String home = found("one").home().toString();
     init(Path.of(home), "m1");
     assertThat(type("cluster", "seat", "show", "--home", home).out()).startsWith("epoch");
+    RecordSource open =
+        new DatabaseRecords()
+            .journal(
+                HomeFiles.config(
+                    HomeFiles.existing(Path.of(home)), Main.context(new Typed().shell())));
     server().kill();
     try {
+      assertThatThrownBy(open::streams)
+          .isInstanceOfSatisfying(
+              CommandFailure.class,
+              failure -> assertThat(failure.exitCode()).isEqualTo(ExitCodes.UNREACHABLE));
       Outcome status = type("cluster", "status", "--home", home);
 
       assertThat(status.exitCode()).as(status.err()).isEqualTo(ExitCodes.UNREACHABLE);

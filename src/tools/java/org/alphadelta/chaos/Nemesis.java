@@ -27,6 +27,9 @@ final class Nemesis {
   /** What was sent before a fault has arrived. */
   private static final Duration UNDER_WAY = Duration.ofMillis(200);
 
+  private static final String GIVEN_UP = "has given up the seat";
+  private static final String PUT_OUT = "is out of the cluster of machines";
+
   private final LiveCluster cluster;
   private final ClusterFindings findings;
   private final Random random;
@@ -156,12 +159,12 @@ final class Nemesis {
   /** The resolver puts the holder out of the cluster; it signs on, and is taken in again. */
   private Strike cutMachines(LiveMachine holder) {
     awaitJoined();
-    long before = timesPutOut(holder);
+    long before = timesSaid(holder, PUT_OUT);
     cluster
         .machines()
         .forEach(machine -> machine.fromMachines().cutFrom(holder.fromMachines().host()));
     holder.fromMachines().cut();
-    findings.await("machine outside of the cluster", () -> timesPutOut(holder) > before);
+    findings.await("machine outside of the cluster", () -> timesSaid(holder, PUT_OUT) > before);
     return now(
         () -> {
           cluster.machines().forEach(machine -> machine.fromMachines().heal());
@@ -169,9 +172,9 @@ final class Nemesis {
         });
   }
 
-  private long timesPutOut(LiveMachine machine) {
+  private long timesSaid(LiveMachine machine, String words) {
     try (Stream<String> lines = Files.lines(cluster.network().log(machine.member()))) {
-      return lines.filter(line -> line.contains("is out of the cluster of machines")).count();
+      return lines.filter(line -> line.contains(words)).count();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -222,8 +225,12 @@ final class Nemesis {
   }
 
   private Strike stop(LiveMachine holder) {
+    // Asking the database takes a process each time, and the processors from the next holder.
+    long before = timesSaid(holder, GIVEN_UP);
     signal("TERM", holder);
-    awaitGone(holder);
+    findings.await(
+        "end of the seat of " + holder.name(),
+        () -> timesSaid(holder, GIVEN_UP) > before || !cluster.network().isAlive(holder.member()));
     return now(
         () -> {
           cluster.network().stop(List.of(holder.member()));

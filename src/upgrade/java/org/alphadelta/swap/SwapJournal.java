@@ -23,7 +23,7 @@ sealed interface SwapJournal {
   /** Empty for a stream without records. */
   List<JournalRecord> records(String stream);
 
-  /** The node that was asked, if any. */
+  /** The node that runs, if any. */
   Optional<NodeHttpClient> node();
 
   record OfNode(NodeHttpClient asked) implements SwapJournal {
@@ -62,7 +62,10 @@ sealed interface SwapJournal {
     }
   }
 
-  record OfFiles(RecordSource source) implements SwapJournal {
+  /**
+   * Files or a database; beside the second a node may run, which need not be the one that signs.
+   */
+  record OfFiles(RecordSource source, Optional<NodeHttpClient> node) implements SwapJournal {
     @Override
     public List<JournalRecord> records(String stream) {
       List<JournalRecord> records = new ArrayList<>();
@@ -77,17 +80,13 @@ sealed interface SwapJournal {
       }
       return List.copyOf(records);
     }
-
-    @Override
-    public Optional<NodeHttpClient> node() {
-      return Optional.empty();
-    }
   }
 
   /** No file of the home changes. Exit code 4 when there is no journal. */
   static SwapJournal ofStopped(Home home) {
     return switch (StoppedJournal.read(HomeFiles.layout(home))) {
-      case StoppedJournal.Read(StoppedJournal journal) -> new OfFiles(journal.source());
+      case StoppedJournal.Read(StoppedJournal journal) ->
+          new OfFiles(journal.source(), Optional.empty());
       case StoppedJournal.InUse inUse ->
           throw new CommandFailure(
               ExitCodes.CANNOT_TELL,

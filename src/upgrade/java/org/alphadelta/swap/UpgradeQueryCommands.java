@@ -52,11 +52,7 @@ final class UpgradeQueryCommands {
 
     @Override
     protected int run() throws IOException, ConfigException {
-      SwapJournal journal = where.journal(context);
-      JsonNode json =
-          journal.node().isPresent()
-              ? journal.node().get().get("/v1/upgrades")
-              : stopped(journal, context.codecs());
+      JsonNode json = upgrades(where.journal(context), context.codecs());
       print(text(json), json);
       return ExitCodes.DONE;
     }
@@ -80,17 +76,17 @@ final class UpgradeQueryCommands {
 
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {
-      NodeHttpClient node =
-          where
-              .journal(context)
-              .node()
-              .orElseThrow(
-                  () ->
-                      new CommandFailure(
-                          ExitCodes.UNREACHABLE,
-                          "node unreachable: found a stopped node, expected a running one"));
+      SwapJournal journal = where.journal(context);
+      if (journal.node().isEmpty()) {
+        throw new CommandFailure(
+            ExitCodes.UNREACHABLE,
+            "node unreachable: found a stopped node, expected a running one");
+      }
       watch.until(
-          Watch::isDone, () -> node.get("/v1/upgrades"), UpgradeQueryCommands::text, this::print);
+          Watch::isDone,
+          () -> upgrades(journal, context.codecs()),
+          UpgradeQueryCommands::text,
+          this::print);
       return ExitCodes.DONE;
     }
 
@@ -142,8 +138,11 @@ final class UpgradeQueryCommands {
     }
   }
 
-  /** The document that a running node serves, from a stopped node's journal. */
-  private static JsonNode stopped(SwapJournal journal, EventCodecs codecs) {
+  /** The document that a node serves, or the same from a journal. */
+  private static JsonNode upgrades(SwapJournal journal, EventCodecs codecs) {
+    if (journal instanceof SwapJournal.OfNode(NodeHttpClient node)) {
+      return node.get("/v1/upgrades");
+    }
     ChainSwapState state = ChainSwapState.EMPTY;
     for (JournalRecord record : journal.records(ChainSwap.STREAM)) {
       if (codecs.read(record) instanceof EventReading.Known known

@@ -1,10 +1,7 @@
 package org.alphadelta.swap;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
@@ -14,7 +11,6 @@ import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.store.HomeLock;
 import picocli.CommandLine.Option;
 
@@ -43,27 +39,16 @@ final class Where {
         : journal(HomeFiles.existing(home.orElseThrow()), context);
   }
 
-  /** The journal of a home, through its node while that runs. */
+  /** The journal of a home: from its validator's database, or through its node while that runs. */
   static SwapJournal journal(Home home, CliContext context) throws IOException, ConfigException {
-    if (HomeLock.heldBy(HomeFiles.layout(home)).isPresent()) {
-      return new SwapJournal.OfNode(publicPort(home, context));
-    }
+    Optional<NodeHttpClient> running =
+        HomeLock.heldBy(HomeFiles.layout(home)).isPresent()
+            ? Optional.of(NodeOption.publicPort(home.root(), context))
+            : Optional.empty();
     return SharedRecords.shared(home, context)
-        .<SwapJournal>map(config -> new SwapJournal.OfFiles(context.shared().journal(config)))
+        .<SwapJournal>map(
+            config -> new SwapJournal.OfFiles(context.shared().journal(config), running))
+        .or(() -> running.map(SwapJournal.OfNode::new))
         .orElseGet(() -> SwapJournal.ofStopped(home));
-  }
-
-  /** The running node's address is in {@code run/admin.json}; the configured port may be 0. */
-  private static NodeHttpClient publicPort(Home home, CliContext context)
-      throws IOException, ConfigException {
-    if (Files.isReadable(home.adminFile())) {
-      JsonNode admin = new JsonMapper().readTree(Files.readAllBytes(home.adminFile()));
-      String rest = admin.path("rest").asText("");
-      if (!rest.isEmpty()) {
-        return NodeHttpClient.at(URI.create(rest));
-      }
-    }
-    NodeConfig config = HomeFiles.config(home, context);
-    return NodeHttpClient.at(config.rest().local(config.rest().port()));
   }
 }
