@@ -87,7 +87,7 @@ final class StartCommand extends AdnCommand {
     NodeConfig config = HomeFiles.config(existing, context);
     Optional<GenesisPairId> handedOver = Takeover.handedOver(disk, layout);
     requireBuild(config, handedOver);
-    if (handedOver.isPresent() && config.clustered()) {
+    if (config.clustered() && handedOver.filter(takeover(layout)::isDue).isPresent()) {
       goOnAlone(config);
     }
     return start(HomeFiles.config(existing, context), handedOver);
@@ -101,7 +101,8 @@ final class StartCommand extends AdnCommand {
     try (HomeLock lock = HomeFiles.lock(existing)) {
       if (config.clustered()) {
 
-        return startClustered(config, pinned);
+        return startClustered(
+            config, handedOver.map(pair -> takeover(layout).pins(pinned, pair)).orElse(pinned));
       }
       requireOnlyMachine(layout);
       List<String> recovered = check(layout);
@@ -168,7 +169,8 @@ final class StartCommand extends AdnCommand {
   /** Exit code 20 when the build that goes on with this home is another one, 11 when none does. */
   private void requireBuild(NodeConfig config, Optional<GenesisPairId> handedOver) {
     BuildInfo build = context.build();
-    if (handedOver.isPresent() && build.kind().runs(config.network())) {
+    if (handedOver.filter(pair -> !build.kind().runs(pair.network())).isPresent()
+        && build.kind().runs(config.network())) {
       throw new CommandFailure(
           ExitCodes.OTHER_BUILD,
           "this home was handed over and goes on as "

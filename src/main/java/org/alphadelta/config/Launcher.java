@@ -15,9 +15,9 @@ public record Launcher(Path script) {
         .map(Launcher::new);
   }
 
-  /** The jar of a build, if the script would fail for want of it. */
-  public Optional<Path> lacks(BuildInfo.Kind build) {
-    return Optional.of(script.resolveSibling(build.label()).resolve("adn.jar"))
+  /** The jar of the mainnet build, if the script would fail for want of it. */
+  public Optional<Path> lacksMainnet() {
+    return Optional.of(script.resolveSibling("mainnet").resolve("adn.jar"))
         .filter(jar -> !Files.exists(jar) && !Files.exists(script.resolveSibling("pom.xml")));
   }
 }

@@ -40,7 +40,9 @@ final class GenesisEvents {
       List<SignedAttestation> slots,
       MeaningCheck.Objections objections) {
     for (Told told : accepted) {
-      if (!pairs.contains(told.pair())) {
+      // A joiner may be led on before it has opened what it accepted.
+      boolean passed = accepted.stream().anyMatch(later -> later.pair().isLaterThan(told.pair()));
+      if (!passed && !pairs.contains(told.pair())) {
         objections.wrong(
             told.at(), "it accepts " + told.pair() + ", which this home does not have");
       }

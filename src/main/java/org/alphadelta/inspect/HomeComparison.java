@@ -2,16 +2,15 @@ package org.alphadelta.inspect;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Canonical;
 import org.alphadelta.core.ChainKind;
@@ -171,25 +170,24 @@ final class HomeComparison implements MeaningCheck {
         governance.votes().getOrDefault(chain, List.of());
     List<RecordedGovernance.Told<ProposalApproved>> approvals =
         governance.approvals().stream().filter(a -> a.event().chain().equals(chain)).toList();
-    Map<ChainKind, SortedSet<Long>> heights = new TreeMap<>();
-    for (ChainKind kind : ChainKind.values()) {
-      heights.put(kind, new TreeSet<>());
-    }
-    SortedSet<Long> ofAlpha = Objects.requireNonNull(heights.get(ChainKind.ALPHA));
+    SortedSet<Long> ofAlpha = new TreeSet<>();
     votes.forEach(vote -> ofAlpha.add(vote.event().cast().height()));
     approvals.forEach(approval -> ofAlpha.add(approval.event().height()));
-    List<BlockClaim> own = new ArrayList<>(claims);
-    own.removeIf(claim -> !claim.alpha().equals(chain));
-    own.forEach(claim -> Objects.requireNonNull(heights.get(claim.kind())).add(claim.height()));
-    Map<ChainKind, StoredBlocks> blocks = new TreeMap<>();
-    heights.forEach(
-        (kind, at) -> blocks.put(kind, StoredBlocks.read(home.blocks(pair.pair(), kind), at)));
-    StoredBlocks alphaBlocks = Objects.requireNonNull(blocks.get(ChainKind.ALPHA));
+    Path alpha = home.blocks(pair.pair(), ChainKind.ALPHA);
+    StoredBlocks alphaBlocks = StoredBlocks.read(alpha, ofAlpha);
     votes.forEach(vote -> vote(vote, pair, alphaBlocks, objections));
     approvals.forEach(approval -> approval(approval, alphaBlocks, objections));
-    own.forEach(
-        claim -> claim(claim, Objects.requireNonNull(blocks.get(claim.kind())), objections));
-    Path alpha = home.blocks(pair.pair(), ChainKind.ALPHA);
+    for (ChainKind kind : ChainKind.values()) {
+      List<BlockClaim> own =
+          claims.stream()
+              .filter(claim -> claim.alpha().equals(chain) && claim.kind() == kind)
+              .toList();
+      Map<Long, Hash> hashes =
+          StoredBlocks.hashes(
+              home.blocks(pair.pair(), kind),
+              own.stream().map(BlockClaim::height).collect(Collectors.toSet()));
+      own.forEach(claim -> claim(claim, hashes, objections));
+    }
     GovernanceState state = StoredBlocks.governance(alpha, pair.pair().network());
     ChainFacts facts = Objects.requireNonNull(pairs.get(pair));
     facts.compare(state, StoredBlocks.height(alpha), objections);
@@ -245,12 +243,12 @@ final class HomeComparison implements MeaningCheck {
                     "an approval that block " + approved.height() + " does not hold"));
   }
 
-  private static void claim(BlockClaim claim, StoredBlocks blocks, Objections objections) {
-    Optional<CertifiedBlock> block = Optional.ofNullable(blocks.blocks().get(claim.height()));
+  private static void claim(BlockClaim claim, Map<Long, Hash> hashes, Objections objections) {
+    Optional<Hash> block = Optional.ofNullable(hashes.get(claim.height()));
     String name = claim.kind() + " block " + claim.height();
     if (block.isEmpty()) {
       objections.unknown(claim.at(), "this home has no " + name);
-    } else if (!block.get().block().header().hash().equals(claim.block())) {
+    } else if (!block.get().equals(claim.block())) {
       objections.wrong(
           claim.at(),
           "it names "
@@ -258,7 +256,7 @@ final class HomeComparison implements MeaningCheck {
               + " "
               + claim.block().brief()
               + ", but this home has "
-              + block.get().block().header().hash().brief());
+              + block.get().brief());
     }
   }
 }

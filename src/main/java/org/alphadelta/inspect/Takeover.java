@@ -28,6 +28,7 @@ import org.alphadelta.store.GenesisCache;
 import org.alphadelta.store.GenesisFiles;
 import org.alphadelta.store.GenesisSummary;
 import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.SnapshotFiles;
 import org.alphadelta.store.StoreDamage;
 
 /**
@@ -35,10 +36,10 @@ import org.alphadelta.store.StoreDamage;
  * upgrade certificates lead from the operator's pins to it; nobody edits a file.
  *
  * <p>What belongs to earlier networks becomes {@link HomeLayout#archive}, a home of its own. It is
- * put together beside: copies of configuration and certificates, then the journal, then the chains,
- * the one that was left last at the end. Until then every step is repeated after a crash, and
- * whoever finds the archive finds all of it. {@code signing/} stays. The caller holds the home's
- * lock and has checked its files.
+ * put together beside: copies of configuration, certificates and states for joiners, then the
+ * journal, then the chains, the one that was left last at the end. Until then every step is
+ * repeated after a crash, and whoever finds the archive finds all of it. {@code signing/} stays.
+ * The caller holds the home's lock and has checked its files.
  */
 public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   private static final int CONFIGURATION_LIMIT = 1 << 20;
@@ -88,6 +89,11 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
         .map(GenesisPair::id)
         .or(() -> handedOver(disk, home))
         .or(() -> new ChainPointer(disk, home).read());
+  }
+
+  /** Whether the earlier networks are still to be put aside for the pair that was handed over. */
+  public boolean isDue(GenesisPairId pair) {
+    return !earlier(genesis(pair)).isEmpty();
   }
 
   /** The pair in the cache, which is not the newest one after an upgrade of the validator. */
@@ -176,6 +182,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     copy(home.pins(), archive.pins());
     CertificateStore proofs = new CertificateStore(disk, archive);
     new CertificateStore(disk, home).all().forEach(proofs::keep);
+    earlier.forEach(
+        pair -> new SnapshotFiles(disk, home).copy(pair, new SnapshotFiles(disk, archive)));
     journal(archive);
     cache(archive).write(new CachedGenesis(last, List.of()));
     cache(home).write(new CachedGenesis(now, List.of()));

@@ -5,8 +5,10 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.PairSnapshot;
 
 /**
@@ -65,6 +67,22 @@ public final class SnapshotFiles {
     snapshot(pair, OFFERED).ifPresent(old -> old.trees().forEach(gone::remove));
     begin(pair).ifPresent(old -> old.trees().forEach(gone::remove));
     trees.remove(gone);
+  }
+
+  /** Copies what a joiner of a pair asks for, as far as it is here: accounts and snapshot. */
+  public void copy(GenesisPair pair, SnapshotFiles to) {
+    for (ChainKind kind : ChainKind.values()) {
+      pair.of(kind)
+          .parameters()
+          .stored()
+          .ifPresent(accounts -> trees.copy(accounts.root(), to.trees));
+    }
+    snapshot(pair.id(), OFFERED)
+        .ifPresent(
+            offered -> {
+              offered.trees().forEach(tree -> trees.copy(tree, to.trees));
+              to.file(pair.id(), OFFERED).replace(offered.canonical());
+            });
   }
 
   /** The snapshot that a pair's chains begin with here. */

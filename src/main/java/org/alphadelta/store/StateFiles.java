@@ -119,6 +119,20 @@ public final class StateFiles {
         .toList();
   }
 
+  /** Copies what is here of a tree, and missing there. */
+  void copy(Hash root, StateFiles to) {
+    outline(root)
+        .ifPresent(
+            all -> {
+              to.write(all);
+              for (StatePart part : to.missing(all)) {
+                encodedChunk(part.hash())
+                    .ifPresent(chunk -> replace(to.chunkFile(part.hash()), chunk));
+              }
+              checkedFile(root).read(Codec.SMALL_BYTES).ifPresent(to.checkedFile(root)::replace);
+            });
+  }
+
   /** Removes a damaged chunk, so that it is missing. */
   public void remove(StatePart part) {
     disk.delete(chunkFile(part.hash()).path());

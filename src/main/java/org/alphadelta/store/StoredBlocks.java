@@ -11,6 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Header;
 import org.alphadelta.core.NetworkId;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -43,6 +45,21 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
           .ifPresent(block -> blocks.put(height, block));
     }
     return new StoredBlocks(blocks);
+  }
+
+  /** The hashes of the blocks at these heights, by their headers, which outlast them. */
+  public static Map<Long, Hash> hashes(Path directory, Set<Long> heights) {
+    Map<Long, Hash> hashes = new TreeMap<>();
+    LevelEntries.values(
+            directory, LevelLog.Content.OF_PEERS, heights.stream().map(BlockKeys::header).toList())
+        .values()
+        .forEach(
+            value ->
+                Header.CODEC
+                    .decode(Bytes.of(value))
+                    .toOptional()
+                    .ifPresent(header -> hashes.put(header.height(), header.hash())));
+    return hashes;
   }
 
   /** The state of governance after the newest block of an Alpha chain. */

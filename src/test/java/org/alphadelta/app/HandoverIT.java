@@ -2,6 +2,7 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +33,7 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.inspect.JournalRepair;
 import org.alphadelta.inspect.StartCheck;
 import org.alphadelta.inspect.Takeover;
@@ -136,6 +139,15 @@ class HandoverIT {
           .isEqualTo(new NodeEvent.JournalBegan(last).canonical().hex());
       node.kill();
     }
+    assertThat(start(upgrades, home).exitCode()).isEqualTo(OTHER_BUILD);
+    assertThat(Adn.run(Optional.of(upgrades), serve).exitCode())
+        .as("mainnet is no archive")
+        .isEqualTo(WRONG_BUILD);
+    // An operator may bring configuration and pins up to date.
+    Files.writeString(
+        new HomeLayout(home).config(), "\nadn.network = mainnet\n", StandardOpenOption.APPEND);
+    Files.delete(new HomeLayout(home).pins());
+    SoleValidator.pin(directory.resolve("next"), home);
     try (Adn.RunningNode again = run(mainnet, home, "mainnet-again")) {
       asked.until(again, "/mainnet/alpha/height/latest", a -> a.status() == 200);
     }
@@ -144,11 +156,7 @@ class HandoverIT {
     Adn.Outcome verified =
         Adn.run(Optional.of(mainnet), "journal", "verify", "--home", home.toString());
     assertThat(verified.exitCode()).as(verified.out() + verified.err()).isZero();
-    assertThat(start(upgrades, home).exitCode()).isEqualTo(OTHER_BUILD);
 
-    assertThat(Adn.run(Optional.of(upgrades), serve).exitCode())
-        .as("mainnet is no archive")
-        .isEqualTo(WRONG_BUILD);
     Path archive = home.resolve("archive");
     assertThat(
             Adn.run(Optional.of(mainnet), "start", "--archive", "--home", archive.toString())
@@ -218,21 +226,40 @@ class HandoverIT {
     assumeTrue(Postgres.programs().isPresent(), "no PostgreSQL is installed");
     Path home = copy("machine");
     try (Postgres database = Postgres.start()) {
-      command(
-          "cluster",
-          "init",
-          "--home",
-          home,
-          "--machine",
-          "m1",
-          "--database",
-          "127.0.0.1:" + database.port(),
-          "--no-tls");
-      try (Adn.RunningNode node = run(mainnet, home, "machine")) {
-        SoleValidator.of(home)
-            .until(node, "/mainnet/alpha/height/latest", a -> a.body().path("height").asInt() > 0);
-      }
+      signsWith(database, home);
       assertThat(database.sql("adn", "-c", "SELECT halted FROM adn.seat")).contains("m1 alone");
+
+      database.renew();
+      signsWith(database, home);
+      assertThat(database.sql("adn", "-c", "SELECT halted FROM adn.seat"))
+          .as("of mainnet's own database")
+          .isEmpty();
+    }
+  }
+
+  private static void signsWith(Postgres database, Path home) {
+    command(
+        "cluster",
+        "init",
+        "--home",
+        home,
+        "--machine",
+        "m1",
+        "--database",
+        "127.0.0.1:" + database.port(),
+        "--no-tls");
+    try (Adn.RunningNode node = run(mainnet, home, "machine")) {
+      // A machine opens another port when it takes the seat, and its home names the newest.
+      await()
+          .atMost(SoleValidator.PATIENCE)
+          .ignoreExceptions()
+          .failFast(() -> !node.isAlive())
+          .until(
+              () -> {
+                JsonNode status = SoleValidator.command("status", "--home", home.toString());
+                return status.hasNonNull("validator")
+                    && status.at("/chains/0/signed_height").asLong() > 0;
+              });
     }
   }
 
@@ -314,7 +341,7 @@ class HandoverIT {
   /**
    * A testnet of one governor approves mainnet and ends with exit code 20; returns the proposal.
    */
-  private static JsonNode approve(Path home) {
+  private static JsonNode approve(Path home) throws IOException {
     Path next = directory.resolve("next");
     found(home, next);
 
@@ -343,7 +370,7 @@ class HandoverIT {
     command("proposal", "submit", terms, "--params", next, "--home", home);
   }
 
-  private static void found(Path home, Path next) {
+  private static void found(Path home, Path next) throws IOException {
     Path first = directory.resolve("first");
     String address =
         SoleValidator.initialize(home, NetworkId.TESTNET)
@@ -352,7 +379,17 @@ class HandoverIT {
             .asText();
     String successor =
         new Address(NetworkId.MAINNET, Address.parse(NetworkId.TESTNET, address).key()).toString();
-    JsonNode source = SoleValidator.genesis(first, NetworkId.TESTNET, 0, address, Optional.empty());
+    // Accounts beside the genesis, which a late comer needs of the archive too.
+    Path accounts =
+        Files.writeString(
+            directory.resolve("accounts"), new Address(NetworkId.TESTNET, Actors.v(1)) + "=1");
+    JsonNode source =
+        SoleValidator.genesis(
+            first,
+            NetworkId.TESTNET,
+            address,
+            SoleValidator.VOTING_PERIOD,
+            List.of("--generation", "0", "--accounts", accounts.toString()));
     SoleValidator.genesis(
         next, NetworkId.MAINNET, 0, successor, Optional.of(source.path("alpha_hash").asText()));
     SoleValidator.pin(first, home);

@@ -55,7 +55,7 @@ final class SoleValidator implements AutoCloseable {
   static final long FAR = 900_000;
 
   private static final JsonMapper JSON = new JsonMapper();
-  private static final int VOTING_PERIOD = 80;
+  static final int VOTING_PERIOD = 80;
   private static final int NOTICE = 10;
 
   /** Blocks that a first attempt leaves between drafting a proposal and its inclusion. */
@@ -127,7 +127,7 @@ final class SoleValidator implements AutoCloseable {
     return genesis(out, network, governor, VOTING_PERIOD, lineage);
   }
 
-  private static JsonNode genesis(
+  static JsonNode genesis(
       Path out, NetworkId network, String governor, int votingPeriod, List<String> lineage) {
     List<String> arguments =
         new ArrayList<>(

@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.alphadelta.core.NetworkId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,15 @@ class SupervisorIT {
   void whatMustNotBeStartedAgainIsNot(int code) throws Exception {
     assertThat(run(code, 0)).isEqualTo(code);
     assertThat(starts()).hasSize(1);
+  }
+
+  @Test
+  void aHomeThatWasMadeForMainnetGetsThatBuild() throws Exception {
+    SoleValidator.initialize(directory.resolve("home"), NetworkId.MAINNET);
+
+    assertThat(run(0)).isZero();
+
+    assertThat(starts()).containsExactly("mainnet start --home home");
   }
 
   @Test

@@ -59,6 +59,9 @@ class RetentionTest {
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
       chains.storeAlpha(store);
       assertThat(kept(store)).hasSizeLessThan((int) store.height() / 2).contains((long) ACTIVATION);
+      assertThat(store.block(20)).isEmpty();
+      assertThat(StoredBlocks.hashes(directory.resolve("blocks"), Set.of(20L)))
+          .containsEntry(20L, chains.alphaBlocks.get(19).block().hash());
       UpgradeCertificate certificate =
           UpgradeCertificates.ofChain(
                   chains.alpha, store, proposal, Pairs.attestations(SOURCE, 1, 4))

@@ -433,8 +433,10 @@ class SwapFilesTest {
     assertThat(disk.exists(LAYOUT.genesis(world.targetId()))).isTrue();
     assertThat(new ChainPointer(disk, LAYOUT).read()).contains(world.targetId());
 
+    disk.delete(LAYOUT.genesis(world.targetId())); // as on another machine of the validator
     Saga again = new Saga(world, environment, journal).run();
 
+    assertThat(disk.exists(LAYOUT.genesis(world.targetId()))).isTrue();
     assertThat(again.orders.get(0)).isEqualTo(new Recovered(Optional.empty()));
     assertThat(again.orders).contains(new HandOver(world.proposal.id()));
   }

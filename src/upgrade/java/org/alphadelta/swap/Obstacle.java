@@ -3,7 +3,6 @@ package org.alphadelta.swap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Canonical;
@@ -188,7 +187,7 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
       Predicate<NetworkId> runs, Optional<Launcher> launcher, GenesisPairId target) {
     return Upgrade.isHandover(target)
         ? launcher
-            .flatMap(script -> script.lacks(BuildInfo.Kind.MAINNET))
+            .flatMap(Launcher::lacksMainnet)
             .map(jar -> of(Kind.OTHER_BUILD, "build", "no " + jar, "the mainnet build"))
         : ofBuild(runs, target);
   }

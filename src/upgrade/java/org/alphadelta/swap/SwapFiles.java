@@ -183,18 +183,27 @@ public final class SwapFiles {
   public void ensure(Upgrade upgrade) {
     keep(upgrade.proof());
     environment.validator().ifPresent(key -> signing.requireSignStates(upgrade, key));
-    if (!directory(upgrade.target()).exists()) {
-      switch (rebuild(upgrade.source(), upgrade.terms())) {
-        case RebuiltPair.Ready ready -> directory(upgrade.target()).ensure(ready.pair());
-        case RebuiltPair.Obstructed obstructed ->
-            throw new IllegalStateException(
-                "the genesis of "
-                    + upgrade.target()
-                    + " is gone, "
-                    + obstructed.obstacle().sentence());
-      }
-    }
+    restoreGenesis(upgrade)
+        .ifPresent(
+            obstacle -> {
+              throw new IllegalStateException(
+                  "the genesis of " + upgrade.target() + " is gone, " + obstacle.sentence());
+            });
     pointAt(upgrade.target());
+  }
+
+  /** Another machine of this validator may have placed it, in a home of its own. */
+  private Optional<Obstacle> restoreGenesis(Upgrade upgrade) {
+    if (directory(upgrade.target()).exists()) {
+      return Optional.empty();
+    }
+    return switch (rebuild(upgrade.source(), upgrade.terms())) {
+      case RebuiltPair.Ready ready -> {
+        directory(upgrade.target()).ensure(ready.pair());
+        yield Optional.empty();
+      }
+      case RebuiltPair.Obstructed obstructed -> Optional.of(obstructed.obstacle());
+    };
   }
 
   /**
@@ -251,6 +260,10 @@ public final class SwapFiles {
   public Optional<Obstacle> handOver(Upgrade upgrade) {
     try {
       keep(upgrade.proof());
+      Optional<Obstacle> missing = restoreGenesis(upgrade);
+      if (missing.isPresent()) {
+        return missing;
+      }
       AtomicFile info = new AtomicFile(environment.disk(), environment.home().upgradeInfo());
       Bytes content = UpgradeInfo.text(upgrade);
       if (info.read(INFO_LIMIT).filter(content::equals).isEmpty()) {

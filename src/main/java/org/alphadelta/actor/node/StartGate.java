@@ -32,10 +32,8 @@ record StartGate(
      * validator's own upgrade may have moved the pointer, or certificates have led on from that.
      */
     boolean keepsPointer(GenesisPairId to, Optional<PublicKey> self) {
-      boolean followed = predecessors.stream().anyMatch(earlier -> earlier.id().equals(to));
-      return to.equals(pair.id())
-          || (upgraded && to.isLaterThan(pair.id()))
-          || (!followed && self.filter(pair.committee()::contains).isPresent());
+      boolean swaps = upgraded || self.filter(pair.committee()::contains).isPresent();
+      return to.equals(pair.id()) || (swaps && to.isLaterThan(pair.id()));
     }
   }
 

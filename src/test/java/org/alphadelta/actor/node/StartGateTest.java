@@ -9,6 +9,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisSource;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,16 @@ class StartGateTest {
     StartGate.Start start = new StartGate.Start(THIRD, List.of(SECOND, FIRST), true);
     assertThat(gate.start(home)).isEqualTo(start);
     assertThat(gate.genesisVerified(VERIFIED).start(home)).isEqualTo(start);
+  }
+
+  @Test
+  void aPointerStaysOnlyWhereAnUpgradeHasMovedItAhead() {
+    StartGate.Start start = new StartGate.Start(THIRD, List.of(), false);
+    Optional<PublicKey> member = Optional.of(Actors.v(1));
+
+    assertThat(start.keepsPointer(PREPARED.id(), member)).isTrue();
+    assertThat(start.keepsPointer(PREPARED.id(), Optional.empty())).isFalse();
+    assertThat(start.keepsPointer(FIRST.id(), member)).as("before a gap").isFalse();
   }
 
   @Test
