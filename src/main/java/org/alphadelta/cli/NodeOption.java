@@ -45,12 +45,11 @@ public final class NodeOption {
     NodeConfig config = HomeFiles.config(existing, context);
     int port = config.rest().port();
     if (port == 0 || Files.isReadable(existing.adminFile())) {
-      port =
-          AdminFile.ofRunning(existing)
-              .map(AdminFile::rest)
-              .filter(rest -> !rest.isEmpty())
-              .map(rest -> URI.create(rest).getPort())
-              .orElse(port);
+      Optional<String> running =
+          AdminFile.ofRunning(existing).map(AdminFile::rest).filter(rest -> !rest.isEmpty());
+      if (running.isPresent()) {
+        return NodeHttpClient.at(URI.create(running.get()));
+      }
     }
     if (port < 1) {
       throw AdminFile.notRunning(existing);

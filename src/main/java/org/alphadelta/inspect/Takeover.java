@@ -93,7 +93,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
 
   /** Whether the earlier networks are still to be put aside for the pair that was handed over. */
   public boolean isDue(GenesisPairId pair) {
-    return !earlier(genesis(pair)).isEmpty();
+    return GenesisFiles.read(disk, home).pairs().stream()
+        .anyMatch(one -> one.pair().network() != pair.network());
   }
 
   /** The pair in the cache, which is not the newest one after an upgrade of the validator. */

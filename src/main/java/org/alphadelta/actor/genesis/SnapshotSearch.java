@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
@@ -49,6 +50,10 @@ final class SnapshotSearch {
   private final Map<PublicKey, Integer> givenUp = new HashMap<>();
   private Optional<Offer> best = Optional.empty();
   private List<StateDownload> downloads = List.of();
+
+  /** Of the snapshot given up last: they know who was slow, and may get their turn again. */
+  private List<StateDownload> earlier = List.of();
+
   private int ticks;
   private long arrived;
 
@@ -102,8 +107,8 @@ final class SnapshotSearch {
   /** Advances time; returns whether the search has ended, with or without a snapshot. */
   boolean tick(Collection<PeerConnection> peers) {
     if (peers.isEmpty() && needsPeers) {
-      return false; // nobody was asked; a chain that has begun with its genesis never searches
-      // again
+      // Nobody was asked, and a chain that has begun with its genesis never searches again.
+      return false;
     }
     ticks++;
     if (downloads.isEmpty()) {
@@ -111,12 +116,12 @@ final class SnapshotSearch {
       return ticks >= (late ? BEHIND_CHUNKS_TICKS : PATIENCE_TICKS) && !isFound();
     }
     downloads.forEach(download -> download.tick(peers));
-    long now = downloads.stream().mapToLong(StateDownload::arrived).sum();
+    long now = arrived();
     if (now - arrived >= StateDownload.LITTLE_BYTES) {
       arrived = now;
       ticks = 0;
     } else if (ticks >= patience(now > arrived) && !hasAll()) {
-      arrived = 0;
+      earlier = downloads;
       best.ifPresent(offer -> givenUp.merge(offer.from(), 1, Integer::sum));
       best = Optional.empty();
       downloads = List.of();
@@ -139,10 +144,23 @@ final class SnapshotSearch {
                 offer
                     .snapshot()
                     .trees()
-                    .map(tree -> new StateDownload(files.trees(), tree))
+                    .map(
+                        tree ->
+                            download(tree).orElseGet(() -> new StateDownload(files.trees(), tree)))
                     .toList());
     ticks = 0;
+    arrived = arrived();
     return best.isPresent();
+  }
+
+  private long arrived() {
+    return downloads.stream().mapToLong(StateDownload::arrived).sum();
+  }
+
+  private Optional<StateDownload> download(Hash tree) {
+    return Stream.concat(downloads.stream(), earlier.stream())
+        .filter(one -> one.isOf(tree))
+        .findFirst();
   }
 
   private boolean isComplete() {
@@ -166,14 +184,11 @@ final class SnapshotSearch {
   /** A part of a tree of the snapshot; returns why the peer is not to be asked again, if so. */
   Optional<Rejection> take(
       PeerConnection from, Hash tree, StateMessage answer, Collection<PeerConnection> peers) {
-    return downloads.stream()
-        .filter(download -> download.isOf(tree))
-        .findFirst()
-        .flatMap(download -> download.take(from, answer, peers));
+    return download(tree).flatMap(download -> download.take(from, answer, peers));
   }
 
   void closed(PeerConnection connection) {
     unanswered.remove(connection);
-    downloads.forEach(download -> download.closed(connection));
+    Stream.concat(downloads.stream(), earlier.stream()).forEach(one -> one.closed(connection));
   }
 }
