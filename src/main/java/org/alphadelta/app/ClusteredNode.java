@@ -66,6 +66,7 @@ final class ClusteredNode {
   private static final Duration LULL_OF_MOVE = Duration.ofMillis(400);
 
   private static final Duration ENDING = Duration.ofSeconds(30);
+  private static final Duration REHEARSAL = Duration.ofSeconds(20);
 
   private final CliContext context;
   private final Pins pins;
@@ -157,12 +158,22 @@ final class ClusteredNode {
   }
 
   private int run() throws IOException {
-    Thread.ofPlatform().daemon().name("rehearsal").start(this::rehearse);
+    Thread rehearsal = Thread.ofPlatform().daemon().name("rehearsal").start(this::rehearse);
     try (membership;
         machines) {
       return takeTurns();
     } finally {
       ended.complete(true);
+      await(rehearsal);
+    }
+  }
+
+  /** It writes in the home, whose lock ends with this run. */
+  private static void await(Thread rehearsal) {
+    try {
+      rehearsal.join(REHEARSAL);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

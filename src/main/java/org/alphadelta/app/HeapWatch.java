@@ -4,7 +4,6 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.alphadelta.core.MonotonicClock;
 
@@ -12,9 +11,11 @@ import org.alphadelta.core.MonotonicClock;
  * Ends a process that does little but collect garbage. A heap that is nearly full fails no
  * allocation for a long time, so that {@code -XX:+ExitOnOutOfMemoryError} does not help.
  */
-final class HeapWatch implements Runnable {
+final class HeapWatch implements AutoCloseable {
   /** As the JVM does when an allocation fails; a service manager starts the node again. */
   static final int EXIT_CODE = 3;
+
+  static final String THREAD = "heap-watch";
 
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
@@ -22,26 +23,31 @@ final class HeapWatch implements Runnable {
   private static final int LOOKS = 10;
 
   private static final int MOST_PERCENT = 80;
-  private static final AtomicBoolean STARTED = new AtomicBoolean();
 
   private final List<GarbageCollectorMXBean> collectors =
       ManagementFactory.getGarbageCollectorMXBeans();
   private final MonotonicClock clock = MonotonicClock.system();
   private final Consumer<String> say;
 
+  private final Thread thread = Thread.ofPlatform().daemon().name(THREAD).unstarted(this::watch);
+
   private HeapWatch(Consumer<String> say) {
     this.say = say;
   }
 
-  /** Begins to watch, unless this process is watched already. */
-  static void start(Consumer<String> say) {
-    if (!STARTED.getAndSet(true)) {
-      Thread.ofPlatform().daemon().name("heap-watch").start(new HeapWatch(say));
-    }
+  /** Watches until it is closed: a process that has run a node may go on with other work. */
+  static HeapWatch start(Consumer<String> say) {
+    HeapWatch watch = new HeapWatch(say);
+    watch.thread.start();
+    return watch;
   }
 
   @Override
-  public void run() {
+  public void close() {
+    thread.interrupt();
+  }
+
+  private void watch() {
     try {
       int looks = 0;
       while (looks < LOOKS) {

@@ -165,10 +165,11 @@ final class NodeProcess {
       return unopened(system, unopened(e));
     }
     Thread.ofPlatform().daemon().name("table-check").start(this::checkTables);
-    HeapWatch.start(this::say);
-    Node.Stop why = fullOr(shutdown.await());
-    end(system);
-    return why;
+    try (HeapWatch watch = HeapWatch.start(this::say)) {
+      Node.Stop why = fullOr(shutdown.await());
+      end(system);
+      return why;
+    }
   }
 
   /** Ends the node in order, unless it ends for another reason. */

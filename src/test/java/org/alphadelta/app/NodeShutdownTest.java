@@ -28,6 +28,7 @@ import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.store.FileDisk;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,18 @@ class NodeShutdownTest {
     Typed journal = new Typed();
     Main.run(journal.shell(), "journal", "show", "--home", home.toString());
     assertThat(journal.out()).contains("Stopped with exit code " + exitCode + ": " + why);
+  }
+
+  /** It would end this process when another test collects garbage for a while. */
+  @AfterEach
+  void theWatchOverTheHeapEndsWithTheNode() {
+    await()
+        .atMost(SoleValidator.PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(Thread.getAllStackTraces().keySet())
+                    .extracting(Thread::getName)
+                    .doesNotContain(HeapWatch.THREAD));
   }
 
   /** Then no phase of an orderly shutdown runs. */
