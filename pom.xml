@@ -744,6 +744,23 @@
             </goals>
             <configuration>
               <groups>${adn.test.later}</groups>
+              <excludedGroups>heap</excludedGroups>
+              <!-- The same order on every machine, whatever its file system lists first. -->
+              <runOrder>alphabetical</runOrder>
+              <skip>${adn.test.slow.skip}</skip>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- What weighs the heap needs one in which no other test has left anything: @Tag("heap"). -->
+            <id>heap</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>heap</groups>
+              <forkCount>1</forkCount>
+              <argLine>${adn.test.jvm} ${adn.test.heap} ${adn.test.jit}</argLine>
               <skip>${adn.test.slow.skip}</skip>
             </configuration>
           </execution>

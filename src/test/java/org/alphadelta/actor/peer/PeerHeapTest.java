@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What members make a listening node hold on its heap, over TLS on loopback. */
 @Tag("slow")
+@Tag("heap")
 class PeerHeapTest {
   private static final HeapShare SMALL = new HeapShare(150L << 20, 40, 64);
   private static final PeerMessage BLOCKS = new PeerMessage.BlocksRequest(ChainKind.ALPHA, 1, 1);
