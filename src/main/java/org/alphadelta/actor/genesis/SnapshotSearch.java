@@ -54,6 +54,9 @@ final class SnapshotSearch {
   /** Of the snapshot given up last: they know who was slow, and may get their turn again. */
   private List<StateDownload> earlier = List.of();
 
+  /** Whether the best offer is taken; one of empty trees has no downloads. */
+  private boolean chosen;
+
   private int ticks;
   private long arrived;
 
@@ -79,7 +82,7 @@ final class SnapshotSearch {
   /** A peer's snapshot; returns why the peer is not to be asked again, if so. */
   Optional<Rejection> offered(PeerConnection from, Bytes content) {
     unanswered.remove(from);
-    if (content.isEmpty() || !downloads.isEmpty()) {
+    if (content.isEmpty() || chosen) {
       return Optional.empty();
     }
     return switch (PairSnapshot.CODEC.decode(content)) {
@@ -111,7 +114,7 @@ final class SnapshotSearch {
       return false;
     }
     ticks++;
-    if (downloads.isEmpty()) {
+    if (!chosen) {
       boolean late = best.isEmpty() && !givenUp.isEmpty() && !unanswered.isEmpty();
       return ticks >= (late ? BEHIND_CHUNKS_TICKS : PATIENCE_TICKS) && !isFound();
     }
@@ -125,6 +128,7 @@ final class SnapshotSearch {
       best.ifPresent(offer -> givenUp.merge(offer.from(), 1, Integer::sum));
       best = Optional.empty();
       downloads = List.of();
+      chosen = false;
       ticks = 0;
       ask(peers);
     }
@@ -150,7 +154,8 @@ final class SnapshotSearch {
                     .toList());
     ticks = 0;
     arrived = arrived();
-    return best.isPresent();
+    chosen = best.isPresent();
+    return chosen;
   }
 
   private long arrived() {
@@ -178,7 +183,7 @@ final class SnapshotSearch {
   }
 
   private boolean hasAll() {
-    return !downloads.isEmpty() && downloads.stream().allMatch(one -> one.complete().isPresent());
+    return chosen && downloads.stream().allMatch(one -> one.complete().isPresent());
   }
 
   /** A part of a tree of the snapshot; returns why the peer is not to be asked again, if so. */
