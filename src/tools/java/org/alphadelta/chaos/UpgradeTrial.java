@@ -148,7 +148,8 @@ final class UpgradeTrial {
     if (ended() && !Files.exists(file)) {
       throw new IllegalStateException("found a node that ended before it came to the point");
     }
-    return Waiting.until(LATE_POINTS, () -> Files.exists(file));
+    Waiting.until(LATE_POINTS, () -> Files.exists(file) || isGone());
+    return Files.exists(file);
   }
 
   /** Removes the cause of the fault once it shows; whether the upgrade was blocked by it. */
@@ -156,7 +157,7 @@ final class UpgradeTrial {
     require("end, blocked upgrade or goal", () -> ended() || blocked() || goal.isReached());
     if (one.endsTheNode() && !blocked()) {
       // A node may show its goal in the moment before the fault ends it.
-      Waiting.until(ENDING, () -> ended() || blocked());
+      Waiting.until(ENDING, () -> isGone() || blocked());
     }
     boolean blocked = !ended() && blocked();
     if (blocked && goal.leavesOldChains()) {
@@ -246,6 +247,10 @@ final class UpgradeTrial {
   private boolean pursued(BooleanSupplier condition) {
     goal.pursue();
     return condition.getAsBoolean();
+  }
+
+  private boolean isGone() {
+    return network.exitCode(node).isPresent();
   }
 
   /** Before its goal; that of a handover is an end. */

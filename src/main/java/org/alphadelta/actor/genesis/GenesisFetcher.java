@@ -55,6 +55,12 @@ public final class GenesisFetcher
   /** This validator's own upgrade has started a pair, from which certificates may lead on. */
   public record Swapped() implements Command {}
 
+  /**
+   * The pair that this validator's own upgrade has led to has no blocks here: look for a snapshot
+   * of it. {@link Searched} answers, or {@link Followed} when certificates lead on meanwhile.
+   */
+  public record FindState(GenesisPair upgraded) implements Command {}
+
   private record Begin() implements Command {}
 
   private record TickDue() implements Command {}
@@ -89,6 +95,9 @@ public final class GenesisFetcher
   /** Upgrade certificates led to a later genesis than the one that the node began with. */
   public record Followed(Verified genesis) implements Notification {}
 
+  /** The search that {@link FindState} asked for has ended, with or without a snapshot. */
+  public record Searched() implements Notification {}
+
   /** Journaled double attestations: sent once after recovery, then after each addition. */
   public record AttestedTwice(DoubleAttestations evidence) implements Notification {}
 
@@ -121,6 +130,9 @@ public final class GenesisFetcher
 
   /** Whether the node has begun with a genesis, perhaps of an earlier generation. */
   private boolean running;
+
+  /** Whether the state that is awaited is that of {@link FindState}. */
+  private boolean forUpgraded;
 
   /** Whether a peer's certificates are judged, which may lead to another generation. */
   private boolean judging;
@@ -204,6 +216,13 @@ public final class GenesisFetcher
         askCertificates();
         yield Effect().none();
       }
+      case FindState(GenesisPair upgraded) -> {
+        if (verified && state.genesis().isEmpty()) {
+          forUpgraded = true;
+          verified(new Verified(upgraded, List.of(), GenesisSource.CACHE));
+        }
+        yield Effect().none();
+      }
       case Certified held -> certified(journal, held.certificates());
       case Event event -> onEvent(journal, event.event());
       case Checked(CheckedAttestations checked) -> checked(journal, checked);
@@ -252,6 +271,7 @@ public final class GenesisFetcher
     if (succession.follow(held) && begun) {
       search.begin(succession.joined(), journal.state().contradictions().all());
       verified = false;
+      forUpgraded = false;
       state.forget();
       fetch("certificates lead to " + succession.joined().newest().orElseThrow());
     }
@@ -404,7 +424,12 @@ public final class GenesisFetcher
   private void begin(Verified genesis) {
     timers.cancel(new TickDue());
     links.peers().tell(new Peers.Bootstrap(Optional.empty()));
-    links.node().tell(running ? new Followed(genesis) : genesis);
+    if (forUpgraded) {
+      links.node().tell(new Searched());
+    } else {
+      links.node().tell(running ? new Followed(genesis) : genesis);
+    }
+    forUpgraded = false;
     running = true;
   }
 }

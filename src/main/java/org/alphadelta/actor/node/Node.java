@@ -5,10 +5,12 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Scheduler;
 import akka.actor.typed.Signal;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.typed.internal.JournalFailureException;
 import java.sql.SQLException;
@@ -30,6 +32,7 @@ import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.genesis.GenesisPair;
@@ -37,6 +40,7 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.ChainDirectory;
 import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.DiskFailure;
+import scala.concurrent.ExecutionContextExecutor;
 
 /**
  * The guardian of one node: starts no chain before the journaled actors have recovered and
@@ -123,6 +127,9 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
    */
   private static final Duration LAST_SERVICE = Duration.ofSeconds(5);
 
+  /** In its place, for a node that has no peer and knows of none. */
+  private static final Duration LAST_WRITES = Duration.ofSeconds(1);
+
   private final NodeSetup setup;
   private final NodeEnvironment environment;
   private final NodeChildren children;
@@ -132,6 +139,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final EarlyOrders early = new EarlyOrders();
   private final ActorRef<GenesisStore.Stored> fetched;
   private StartGate gate;
+  private boolean searched;
   private boolean failed;
 
   public static Behavior<Command> create(NodeSetup setup) {
@@ -257,17 +265,22 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case UpgradeProtocol.Progress progress -> board.upgrade(progress);
       case UpgradeProtocol.Foreseen foreseen -> board.foreseen(foreseen);
       case UpgradeProtocol.NoUpgrade none -> board.noUpgrade();
-      case UpgradeProtocol.HandOver over ->
-          stopLater(new Stop(HANDED_OVER, "handed over by proposal " + over.proposal()));
+      case UpgradeProtocol.HandOver over -> handOver(over.proposal());
     }
   }
 
-  private void stopLater(Stop why) {
-    getContext()
-        .getSystem()
-        .scheduler()
-        .scheduleOnce(
-            LAST_SERVICE, () -> setup.stop().accept(why), getContext().getExecutionContext());
+  private void handOver(Hash proposal) {
+    Stop why = new Stop(HANDED_OVER, "handed over by proposal " + proposal);
+    boolean dials = !setup.peers().peers().isEmpty();
+    Scheduler scheduler = getContext().getSystem().scheduler();
+    ExecutionContextExecutor executor = getContext().getExecutionContext();
+    AskPattern.ask(children.peers(), Peers.Connected::new, LAST_SERVICE, scheduler)
+        .handle(
+            (Peers.Connections now, Throwable late) -> !dials && now != null && now.all().isEmpty())
+        .thenAccept(
+            alone ->
+                scheduler.scheduleOnce(
+                    alone ? LAST_WRITES : LAST_SERVICE, () -> setup.stop().accept(why), executor));
   }
 
   private void leave(GenesisPairId source, long height) {
@@ -288,6 +301,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case GenesisFetcher.Progress progress -> board.genesis(progress);
       case GenesisFetcher.Verified now -> verified(now);
       case GenesisFetcher.Followed(GenesisFetcher.Verified later) -> verified(later);
+      case GenesisFetcher.Searched over -> {
+        searched = true;
+        start(gate);
+      }
       case GenesisFetcher.AttestedTwice twice -> board.contradicted(twice.evidence());
       case GenesisFetcher.TooLarge large ->
           setup.stop().accept(new Stop(MISCONFIGURED, large.shortage().sentence()));
@@ -344,7 +361,13 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private void start(StartGate now) {
     gate = now;
     if (gate.isOpen() && pairs.current().isEmpty()) {
-      start();
+      StartGate.Start start =
+          gate.start(ChainDirectory.all(environment.disk(), environment.home()));
+      if (!lacksState(start)) {
+        start(start);
+      } else if (gate.verified().isPresent()) {
+        children.fetcher().tell(new GenesisFetcher.FindState(start.pair()));
+      }
     }
     if (pairs.current().isPresent()) {
       gate.verified()
@@ -353,8 +376,20 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     }
   }
 
-  private void start() {
-    StartGate.Start start = gate.start(ChainDirectory.all(environment.disk(), environment.home()));
+  /**
+   * Whether an operator has taken away the folder that the upgrade made, to begin again with a
+   * snapshot. A swap that was killed has the folder, and does not wait for peers.
+   */
+  private boolean lacksState(StartGate.Start start) {
+    GenesisPairId id = start.pair().id();
+    return start.upgraded()
+        && !searched
+        && setup.chains().retention().blocks() > 0
+        && !environment.disk().exists(environment.home().chain(id, ChainKind.ALPHA))
+        && gate.verified().filter(verified -> !id.isLaterThan(verified.pair().id())).isEmpty();
+  }
+
+  private void start(StartGate.Start start) {
     GenesisPairId id = start.pair().id();
     new ChainDirectory(environment.disk(), environment.home(), id).ensure(start.pair());
     ChainPointer pointer = new ChainPointer(environment.disk(), environment.home());

@@ -11,14 +11,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.alphadelta.Records;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.peer.NoPeers;
+import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
@@ -33,7 +37,9 @@ import org.alphadelta.store.Disk;
 import org.alphadelta.store.FileDisk;
 import org.alphadelta.store.FileSignState;
 import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.Retention;
 import org.alphadelta.store.RoomOnDisk;
+import org.alphadelta.wire.ListenAddress;
 
 /**
  * A whole node of validator 1 on a real disk, whose upgrade is the test. It runs the first pair.
@@ -70,8 +76,21 @@ final class SteeredNode implements AutoCloseable {
     NodeSetup setup =
         setup(
             directory, first, disk, this::upgrade, running -> network = Optional.of(running), stop);
-    this.guardian = kit.spawn(Node.create(setup));
+    this.guardian = kit.spawn(Node.create(withPeerAndFewBlocks(setup)));
     await().atMost(Life.PATIENCE).until(() -> running().equals(Optional.of(first.id())));
+  }
+
+  /**
+   * The peer never answers: a swap that was killed before its first block must not wait for a
+   * snapshot.
+   */
+  private static NodeSetup withPeerAndFewBlocks(NodeSetup setup) {
+    PeerSettings peers =
+        Records.with(
+            setup.peers(), "peers", Map.of(new ListenAddress("127.0.0.1", 2), Optional.empty()));
+    ChainSettings chains =
+        Records.with(setup.chains(), "retention", new Retention(1_000, 1_000, 500));
+    return Records.with(Records.with(setup, "peers", peers), "chains", chains);
   }
 
   /** Gives an order as the upgrade. */

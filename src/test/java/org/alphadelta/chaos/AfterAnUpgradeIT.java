@@ -7,14 +7,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.core.ChainKind;
+import org.alphadelta.store.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two real validators vote for a generation of one of them, and that one upgrades it again. */
+/** Two real validators vote for a generation of one of them; the other one has to keep up. */
 @NotInMainnetBuild
-class SecondUpgradeIT {
+class AfterAnUpgradeIT {
   private static final int VOTING_PERIOD = 80;
   private static final int NOTICE = 6;
   private static final int AHEAD = VOTING_PERIOD + NOTICE + 50;
@@ -50,6 +53,33 @@ class SecondUpgradeIT {
           .isEqualTo("completed");
       network.stop(List.of(leftOut));
       OperatorCommands.run(List.of("journal", "verify", "--home", leftOut.home().toString()));
+    }
+  }
+
+  @Test
+  void whoHasUpgradedAndIsTooFarBehindBeginsAgainWithASnapshot() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 2, List.of(), NUMBERS)) {
+      LiveMember governor = network.members().getFirst();
+      LiveMember behind = network.members().getLast();
+      Map<String, String> fewBlocks =
+          Map.of("ADN_LEDGER_KEEP_BLOCKS", "200", "ADN_STATE_SNAPSHOT_HEIGHTS", "10");
+      network.members().forEach(member -> network.start(member, fewBlocks));
+      ProposedUpgrade upgrade =
+          ProposedUpgrade.submit(network, network.pair(), List.of(governor), AHEAD, NUMBERS);
+      network.members().forEach(upgrade::approve);
+      network.members().forEach(member -> await("upgrade", member::hasUpgraded));
+      network.stop(List.of(behind));
+      await("deleted blocks", () -> governor.newestHeight() > 210);
+
+      for (ChainKind kind : ChainKind.values()) {
+        VictimHome.delete(new HomeLayout(behind.home()).chain(upgrade.target(), kind));
+      }
+      network.start(behind, fewBlocks);
+
+      await("blocks after a snapshot", () -> behind.newestHeight() > 210);
+      assertThat(behind.status().orElseThrow().path("generation").asInt()).isOne();
+      assertThat(governor.ask("/network/alpha/block/210")).isPresent();
+      assertThat(governor.ask("/network/alpha/block/1")).isEmpty();
     }
   }
 
