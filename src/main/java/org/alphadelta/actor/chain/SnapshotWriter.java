@@ -39,6 +39,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   /** What a snapshot leaves free on the disk, in MiB; a node stops when there is no room. */
   private static final int SPARE_MIB = 512;
 
+  /** Alpha blocks for which a snapshot waits for Delta before a newer one takes its place. */
+  private static final int ANCHOR_LAG = 10;
+
   /** A snapshot that is done deletes every chunk without an outline, also those of another pair. */
   private static final Object ONE_AT_A_TIME = new Object();
 
@@ -83,7 +86,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     switch (now.kind()) {
       case ALPHA -> {
         newestAlpha = Optional.of(now.view()).filter(view -> possible);
-        if (possible && head.height() % every == 0) {
+        if (possible && head.height() % every == 0 && !isAwaited(head)) {
           due = Optional.of(now.view());
         }
       }
@@ -101,6 +104,14 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
       }
     }
     return this;
+  }
+
+  /**
+   * Delta's anchor follows a few blocks behind: it would never reach a height that moves on as
+   * fast.
+   */
+  private boolean isAwaited(ChainHead alpha) {
+    return due.filter(earlier -> alpha.height() - earlier.height() < ANCHOR_LAG).isPresent();
   }
 
   private void write(ChainLedger.View alpha, ChainLedger.View delta) {

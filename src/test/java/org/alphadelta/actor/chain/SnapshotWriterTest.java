@@ -73,12 +73,15 @@ class SnapshotWriterTest {
 
   private void deltaAdvances(int blocks) {
     for (int i = 0; i < blocks; i++) {
-      CertifiedBlock block = chains.deltaBlock();
-      delta.append(block, chains.delta.committee(), chains.delta.state());
-      writer.tell(
-          new SnapshotWriter.Advanced(
-              ChainKind.DELTA, new ChainLedger.View(PAIR.delta(), chains.delta, delta, 0)));
+      deltaAdvanced(chains.deltaBlock());
     }
+  }
+
+  private void deltaAdvanced(CertifiedBlock block) {
+    delta.append(block, chains.delta.committee(), chains.delta.state());
+    writer.tell(
+        new SnapshotWriter.Advanced(
+            ChainKind.DELTA, new ChainLedger.View(PAIR.delta(), chains.delta, delta, 0)));
   }
 
   private void pay() {
@@ -91,6 +94,22 @@ class SnapshotWriterTest {
   void deltaMayMakeManyBlocksToOneOfAlpha() {
     alphaAdvanced();
     deltaAdvances(10);
+    await().atMost(Life.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
+  }
+
+  @Test
+  void aSnapshotAtEveryHeightIsWrittenThoughDeltaIsAlwaysBehind() {
+    ChainSettings often =
+        Records.with(Pairs.settings(Actors.v(1)), "retention", new Retention(1_000, 20, 1));
+    NodeEnvironment machine = Pairs.machine(home, Pairs.pins(PAIR), Optional.empty());
+    writer = life.kit.spawn(SnapshotWriter.create(PAIR.id(), new ChainEnvironment(machine, often)));
+    for (int i = 0; i < 3; i++) {
+      CertifiedBlock behind = chains.deltaBlock();
+      pay();
+      chains.storeAlpha(alpha);
+      alphaAdvanced();
+      deltaAdvanced(behind);
+    }
     await().atMost(Life.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
   }
 
