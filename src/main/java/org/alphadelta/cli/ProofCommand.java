@@ -10,12 +10,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainId;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Committee;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.Header;
+import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Mappings;
@@ -72,21 +75,38 @@ final class ProofCommand extends Group {
 
       StateProof proof =
           RemoteGenesis.decoded(proven.path("proof").path("canonical"), StateProof.CODEC);
-      Header header = header(pair, proof, answers);
-      if (!proof.verify(header.stateRoot())) {
-        throw no(
-            "a proof that does not lead to the state root of block " + header.height(),
-            "one that leads to " + header.stateRoot());
-      }
-      tell(proof, header);
-      return ExitCodes.DONE;
-    }
-
-    private Header header(GenesisPair pair, StateProof proof, List<JsonNode> answers) {
       ChainKind kind =
           proof.at().program().equals(Mappings.program(ChainKind.DELTA))
               ? ChainKind.DELTA
               : ChainKind.ALPHA;
+      boolean hasNoBlock = proven.path("height").asText().equals("0");
+      Trusted at =
+          hasNoBlock ? Trusted.genesis(pair.of(kind)) : Trusted.of(header(pair, kind, answers));
+      if (!proof.verify(at.stateRoot())) {
+        throw no(
+            "a proof that does not lead to the state root of block " + at.height(),
+            "one that leads to " + at.stateRoot());
+      }
+      Optional<ShownProof.Difference> other = ShownProof.difference(proven, proof, at.stateRoot());
+      if (other.isPresent()) {
+        throw no(other.get().found(), other.get().expected());
+      }
+      tell(proof, at);
+      return ExitCodes.DONE;
+    }
+
+    /** A certified block, or the genesis. */
+    private record Trusted(long height, Hash block, Hash stateRoot) {
+      static Trusted of(Header header) {
+        return new Trusted(header.height(), header.hash(), header.stateRoot());
+      }
+
+      static Trusted genesis(Genesis genesis) {
+        return new Trusted(0, genesis.hash(), genesis.header().stateRoot());
+      }
+    }
+
+    private Header header(GenesisPair pair, ChainKind kind, List<JsonNode> answers) {
       ChainId chain = pair.id().chain(kind);
       List<JsonNode> blocks =
           answers.stream()
@@ -156,22 +176,22 @@ final class ProofCommand extends Group {
       return CommandFailure.no(file.toString(), found, expected);
     }
 
-    private void tell(StateProof proof, Header header) {
+    private void tell(StateProof proof, Trusted at) {
       ObjectNode json = JsonText.object();
       json.put("verified", true);
       json.put("program", proof.at().program());
       json.put("mapping", proof.at().mapping());
       json.put("key", proof.at().key());
       json.put("value", proof.value().map(Bytes::hex).orElse(null));
-      json.put("height", header.height());
-      json.put("block", header.hash().hex());
+      json.put("height", at.height());
+      json.put("block", at.block().hex());
       print(
           "verified: "
               + proof.at()
               + " is "
               + proof.value().map(Bytes::hex).orElse("absent")
               + " after block "
-              + header.height(),
+              + at.height(),
           json);
     }
   }

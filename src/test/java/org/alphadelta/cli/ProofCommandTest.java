@@ -113,6 +113,42 @@ class ProofCommandTest {
     }
   }
 
+  private Cli.Outcome verifyShowing(String field, int validator) throws IOException {
+    return verify("{" + field + "," + answers(proof(validator), newest()).substring(1));
+  }
+
+  @Test
+  void anAnswerThatShowsSomethingElseThanItProvesIsRefused() throws IOException {
+    long balance = chains.alpha.state().existing(Actors.v(1)).orElseThrow().balance();
+    assertThat(verifyShowing("\"value\":{\"balance\":\"" + balance + "\"}", 1).exitCode()).isZero();
+    assertThat(verifyShowing("\"value\":null", 9).exitCode()).isZero();
+
+    assertThat(
+            List.of(
+                verifyShowing("\"value\":{\"balance\":\"" + (balance + 1) + "\"}", 1),
+                verifyShowing("\"value\":null", 1),
+                verifyShowing("\"value\":{}", 9),
+                verifyShowing("\"key\":\"" + account(2).key() + "\"", 1),
+                verify(
+                    answers(proof(1), newest())
+                        .replace("{\"proof\":{", "{\"proof\":{\"siblings\":[],"))))
+        .allSatisfy(outcome -> assertThat(outcome.err()).contains("found another"))
+        .extracting(Cli.Outcome::exitCode)
+        .containsOnly(3);
+  }
+
+  @Test
+  void aChainWithoutBlocksIsProvenByItsGenesis() throws IOException {
+    StateKey key = Mappings.account(NetworkId.TESTNET, ChainKind.DELTA, Actors.v(1));
+    String answer = "{\"height\":\"0\",\"proof\":{\"canonical\":\"%s\"}}";
+    StateProof first = chains.delta.state().prove(key).orElseThrow();
+    assertThat(verify(answer.formatted(first.canonical().hex())).out()).contains("after block 0");
+
+    chains.alphaBlock(
+        TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
+    assertThat(verify(answer.formatted(proof(1).canonical().hex())).exitCode()).isEqualTo(3);
+  }
+
   private void split() {
     GenesisPair next = Pairs.pair(1, Actors.committee(3, 0), 1, Optional.of(PAIR.id().alpha()));
     chains.upgrade(
