@@ -18,6 +18,7 @@ import org.alphadelta.actor.machine.MembershipSettings;
 import org.alphadelta.actor.node.Node;
 import org.alphadelta.actor.node.SeatReport;
 import org.alphadelta.actor.node.ValidatorPort;
+import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
@@ -79,6 +80,7 @@ final class ClusteredNode {
   private final SeatCandidate candidate;
   private final Machines machines;
   private final Membership membership;
+  private final KnownEndpoints endpoints = new KnownEndpoints();
   private final HolderRoute route = new HolderRoute();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile boolean stopping;
@@ -233,6 +235,7 @@ final class ClusteredNode {
                             report(change.getAndSet(Optional.empty())),
                             heights,
                             SharedBlocks.NONE,
+                            endpoints,
                             node -> holder)),
                 Ed25519.verifier(),
                 journaling -> (node, environment) -> Optional.empty()));
@@ -318,6 +321,7 @@ final class ClusteredNode {
                         new NodeEvent.SeatTaken(database.machine(), seat.epoch(), taken.reason()))),
                 heights,
                 taken.shared().blocks(),
+                endpoints,
                 route::signs)),
         Ed25519.verifier(),
         journaling -> Upgrades.succession(journaling, context::runs));

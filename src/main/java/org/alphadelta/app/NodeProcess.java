@@ -151,7 +151,7 @@ final class NodeProcess {
     }
     NativeLibrary.unpackInto(home.temporary(), config.journalNative());
     NodeTls tls = NodeTls.of(nodeKey);
-    PeerSettings peers = settings.peers(tls, clock);
+    PeerSettings peers = settings.peers(tls, storage.others().endpoints(), clock);
     ActorSystem<Node.Command> system =
         ActorSystem.create(Node.create(setup(peers, recovered)), "adn", settings.akka(storage));
 

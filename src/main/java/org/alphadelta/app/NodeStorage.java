@@ -5,6 +5,7 @@ import java.util.function.UnaryOperator;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.node.SeatReport;
 import org.alphadelta.actor.node.ValidatorPort;
+import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.ledger.SharedBlocks;
@@ -31,6 +32,7 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
       SeatReport seat,
       MemberHeights heights,
       SharedBlocks blocks,
+      KnownEndpoints endpoints,
       UnaryOperator<ValidatorPort> commands) {}
 
   /** Everything on this machine, the journal in LevelDB. */
@@ -47,6 +49,7 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
             SeatReport.ONLY_MACHINE,
             new MemberHeights(MonotonicClock.system()),
             SharedBlocks.NONE,
+            new KnownEndpoints(),
             node -> node));
   }
 

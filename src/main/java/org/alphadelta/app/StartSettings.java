@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.governance.GovernorJournal;
 import org.alphadelta.actor.peer.HeapShare;
+import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.ConfigKeys;
@@ -41,7 +42,8 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         Runtime.getRuntime().maxMemory(), config.p2p().memory(), config.p2p().maxPeers());
   }
 
-  PeerSettings peers(NodeTls tls, InstantSource clock) throws IOException {
+  PeerSettings peers(NodeTls tls, KnownEndpoints endpoints, InstantSource clock)
+      throws IOException {
     int port = config.p2p().port() == 0 ? freePort() : config.p2p().port();
     Map<ListenAddress, Optional<PublicKey>> named = new LinkedHashMap<>();
     for (PeerAddress peer : config.p2p().peers()) {
@@ -53,6 +55,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         new ListenAddress(config.p2p().host(), port),
         config.p2p().dialableHost().map(host -> new ListenAddress(host, port)),
         named,
+        endpoints,
         heapShare(),
         HANDSHAKE,
         SILENCE,

@@ -17,6 +17,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.peer.HeapShare;
+import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.MonotonicClock;
@@ -76,6 +77,7 @@ final class SocketJoiner implements AutoCloseable {
         new ListenAddress("127.0.0.1", 1),
         Optional.empty(),
         dialed,
+        new KnownEndpoints(),
         new HeapShare(1L << 30, 40, peers.size() + 1),
         Duration.ofSeconds(30),
         Duration.ofSeconds(60),

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.alphadelta.cli.NodeHttpClient;
 
 /** Brings the first validator onto three machines with an operator's commands. */
@@ -19,7 +20,7 @@ record ClusterSetup(RunContext run, Hosts hosts, Postgres database) {
     run.begin(STEP, first + " gets " + MACHINES + " machines (" + hosts + ") and a PostgreSQL");
     List<Participant> machines = new ArrayList<>();
     for (int host = 0; host < MACHINES; host++) {
-      Participant machine = host == 0 ? first : home(first, host, network.founders());
+      Participant machine = host == 0 ? first : home(first, host);
       run.runner()
           .demand(
               STEP,
@@ -39,9 +40,11 @@ record ClusterSetup(RunContext run, Hosts hosts, Postgres database) {
     return machines;
   }
 
-  /** With the first machine's ports, at another address. It gets the genesis from its peers. */
-  private Participant home(Participant first, int host, List<Participant> peers)
-      throws IOException {
+  /**
+   * With the first machine's ports, at another address. It is told of the other machines alone, and
+   * learns the genesis and the other validators from them.
+   */
+  private Participant home(Participant first, int host) throws IOException {
     String name = first.name() + (char) ('a' + host);
     Path keys = first.home().resolve("keys");
     String address = hosts.address(host);
@@ -52,7 +55,10 @@ record ClusterSetup(RunContext run, Hosts hosts, Postgres database) {
                 keys.resolve("passphrase").toString(),
                 "--set",
                 "adn.rest.host=" + address));
-    peers.forEach(peer -> more.addAll(List.of("--peer", hosts.address(0) + ":" + peer.p2pPort())));
+    IntStream.range(0, MACHINES)
+        .filter(other -> other != host)
+        .forEach(
+            other -> more.addAll(List.of("--peer", hosts.address(other) + ":" + first.p2pPort())));
     Participant made =
         Bootstrap.home(
             run,

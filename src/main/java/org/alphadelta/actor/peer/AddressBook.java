@@ -5,12 +5,13 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Committee;
@@ -33,8 +34,11 @@ final class AddressBook {
   /** Addresses whose node is remembered; a forgotten one is found again when it is dialed. */
   static final int MAX_FOUND = 2_000;
 
+  /** Where {@code deploy/} has a host serve the chains that its node has left for mainnet. */
+  static final int ARCHIVE_PORT = 4131;
+
   /** An endpoint is told to nodes of its network alone, and dialed for all of them. */
-  private record Entry(NetworkId network, PublicKey validator) implements Comparable<Entry> {
+  record Entry(NetworkId network, PublicKey validator) implements Comparable<Entry> {
     private static final Comparator<Entry> ORDER =
         Comparator.comparing(Entry::network).thenComparing(Entry::validator);
 
@@ -51,8 +55,9 @@ final class AddressBook {
   private final PeerSettings settings;
   private final NodeEnvironment environment;
   private final ServedPairs served;
-  private final Map<Entry, KnownEndpoint> book = new TreeMap<>();
+  private final Map<Entry, KnownEndpoint> book;
   private final BoundedMap<ListenAddress, PublicKey> nodeAt = new BoundedMap<>(MAX_FOUND);
+  private final Set<ListenAddress> archives = new LinkedHashSet<>();
   private Map<NetworkId, SignedEndpoint> own = Map.of();
   private Set<NetworkId> networks = Set.of();
   private long renewedMillis;
@@ -61,6 +66,11 @@ final class AddressBook {
     this.settings = settings;
     this.environment = environment;
     this.served = served;
+    this.book = settings.endpoints().entries;
+    environment
+        .validator()
+        .ifPresent(
+            self -> book.keySet().removeIf(entry -> entry.validator().equals(self.publicKey())));
     renew(now);
   }
 
@@ -155,9 +165,22 @@ final class AddressBook {
         .map(Map.Entry::getKey);
   }
 
-  /** Addresses to dial for a pair: the configured peers, and the members' known endpoints. */
+  /**
+   * The node that was dialed at this address has gone on to mainnet: its host may have an archive.
+   */
+  void handedOver(ListenAddress node) {
+    if (archives.size() < MAX_OTHERS && !served.networks().contains(NetworkId.MAINNET)) {
+      archives.add(new ListenAddress(node.host(), ARCHIVE_PORT));
+    }
+  }
+
+  /**
+   * Addresses to dial for a pair: the configured peers, the members' known endpoints, and archives.
+   */
   List<ListenAddress> ofMembers(Committee committee, long nowMillis) {
-    return dialable(committee::contains, nowMillis);
+    return Stream.concat(dialable(committee::contains, nowMillis).stream(), archives.stream())
+        .distinct()
+        .toList();
   }
 
   /** Addresses to dial without knowing a committee: the configured peers and pinned governors. */
@@ -175,7 +198,7 @@ final class AddressBook {
   }
 
   private List<ListenAddress> dialable(Predicate<PublicKey> wanted, long nowMillis) {
-    Set<ListenAddress> targets = new java.util.LinkedHashSet<>(settings.peers().keySet());
+    Set<ListenAddress> targets = new LinkedHashSet<>(settings.peers().keySet());
     book.forEach(
         (entry, known) -> {
           if (wanted.test(entry.validator())

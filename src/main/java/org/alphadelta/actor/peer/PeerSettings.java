@@ -15,8 +15,9 @@ import org.alphadelta.wire.SignedEndpoint;
 
 /**
  * Settings for connections to other nodes: this node's key and certificate, its listening and
- * advertised addresses, the configured peers (with the expected key, if given), and limits. {@code
- * clock} dates the advertised address, {@code ticks} measures everything else.
+ * advertised addresses, the configured peers (with the expected key, if given), the addresses that
+ * it has learned, and limits. {@code clock} dates the advertised address, {@code ticks} measures
+ * everything else.
  */
 public record PeerSettings(
     Signer nodeKeys,
@@ -24,6 +25,7 @@ public record PeerSettings(
     ListenAddress listen,
     Optional<ListenAddress> advertised,
     Map<ListenAddress, Optional<PublicKey>> peers,
+    KnownEndpoints endpoints,
     HeapShare memory,
     Duration handshakeTimeout,
     Duration silence,

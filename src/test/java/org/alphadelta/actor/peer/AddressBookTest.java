@@ -61,6 +61,24 @@ class AddressBookTest {
     return Records.with(NoPeers.settings(NODE), "advertised", advertised);
   }
 
+  @Test
+  void theNextNodeOfAProcessKnowsTheAddressesOfOtherValidators() {
+    PeerSettings process = settings(Optional.empty());
+    SignedEndpoint other = endpoint(Actors.pair(2), 2, 1);
+    new AddressBook(
+            process, Pairs.machine(Path.of("home"), Pairs.pins(PAIR), Optional.empty()), SERVED, 0)
+        .learn(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
+
+    AddressBook next =
+        new AddressBook(
+            process,
+            Pairs.machine(Path.of("home"), Pairs.pins(PAIR), Optional.of(Actors.pair(1))),
+            SERVED,
+            1);
+
+    assertThat(next.ofMembers(MEMBERS, 1)).containsExactly(other.endpoint().address());
+  }
+
   private static KeyPair key(int number) {
     byte[] seed = new byte[KeyPair.SEED_LENGTH];
     seed[0] = (byte) number;

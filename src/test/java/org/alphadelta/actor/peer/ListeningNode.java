@@ -74,6 +74,7 @@ final class ListeningNode implements AutoCloseable {
             Optional.empty(),
             named.stream()
                 .collect(Collectors.toMap(address -> address, address -> Optional.empty())),
+            new KnownEndpoints(),
             memory,
             patience.handshake(),
             patience.silence(),

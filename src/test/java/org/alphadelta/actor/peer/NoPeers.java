@@ -20,6 +20,7 @@ public final class NoPeers {
         new ListenAddress("127.0.0.1", 1),
         Optional.empty(),
         Map.of(),
+        new KnownEndpoints(),
         new HeapShare(1 << 30, 40, 10),
         Duration.ofSeconds(10),
         Duration.ofSeconds(30),
