@@ -4,6 +4,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Role;
@@ -28,6 +31,7 @@ import org.alphadelta.store.GenesisCache;
 import org.alphadelta.store.GenesisFiles;
 import org.alphadelta.store.GenesisSummary;
 import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.ParameterStore;
 import org.alphadelta.store.SnapshotFiles;
 import org.alphadelta.store.StoreDamage;
 
@@ -36,7 +40,7 @@ import org.alphadelta.store.StoreDamage;
  * upgrade certificates lead from the operator's pins to it; nobody edits a file.
  *
  * <p>What belongs to earlier networks becomes {@link HomeLayout#archive}, a home of its own. It is
- * put together beside: copies of configuration, certificates and states for joiners, then the
+ * put together beside: copies of configuration, certificates, parameter files and states, then the
  * journal, then the chains, the one that was left last at the end. Until then every step is
  * repeated after a crash, and whoever finds the archive finds all of it. {@code signing/} stays.
  * The caller holds the home's lock and has checked its files.
@@ -183,8 +187,10 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     copy(home.pins(), archive.pins());
     CertificateStore proofs = new CertificateStore(disk, archive);
     new CertificateStore(disk, home).all().forEach(proofs::keep);
-    earlier.forEach(
-        pair -> new SnapshotFiles(disk, home).copy(pair, new SnapshotFiles(disk, archive)));
+    Stream.concat(earlier.stream(), Stream.of(now))
+        .forEach(
+            pair -> new SnapshotFiles(disk, home).copy(pair, new SnapshotFiles(disk, archive)));
+    copyParameters(archive);
     journal(archive);
     cache(archive).write(new CachedGenesis(last, List.of()));
     cache(home).write(new CachedGenesis(now, List.of()));
@@ -192,6 +198,16 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     new ChainPointer(disk, archive).pointAt(last.id());
     for (GenesisPair pair : earlier) {
       move(Path.of(pair.id().directory()), home.chains(), archive.chains());
+    }
+  }
+
+  /** A validator that is late and has lost them can ask nobody else: mainnet refuses it. */
+  private void copyParameters(HomeLayout archive) {
+    ParameterStore files = new ParameterStore(disk, home);
+    for (Cid cid : files.list()) {
+      if (files.read(cid) instanceof ParameterStore.Found(Bytes content)) {
+        new ParameterStore(disk, archive).write(content);
+      }
     }
   }
 

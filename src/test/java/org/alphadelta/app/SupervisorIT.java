@@ -25,6 +25,11 @@ class SupervisorIT {
       """
       #!/bin/sh
       cd "$(dirname "$0")" || exit 99
+      if [ "$2" = --archive ]; then
+        trap 'echo told >>archives; exit 143' TERM
+        echo "$ADN_BUILD $ADN_P2P_PORT $ADN_REST_PORT $*" >>archives
+        while :; do sleep 0.1; done
+      fi
       trap 'echo told >>starts; exit 143' TERM
       echo "$ADN_BUILD $*" >>starts
       code=$(head -n 1 codes)
@@ -73,6 +78,21 @@ class SupervisorIT {
     assertThat(starts()).hasSize(2).endsWith("told");
   }
 
+  @Test
+  void anArchiveRunsBesideMainnetAsSoonAsThereIsOneAndEndsWithIt() throws Exception {
+    Process process = start(20);
+    await().atMost(Duration.ofSeconds(PATIENCE_SECONDS)).until(() -> starts().size() == 2);
+    assertThat(lines("archives")).isEmpty();
+
+    Files.createDirectory(directory.resolve("home").resolve("archive"));
+    await().atMost(Duration.ofSeconds(PATIENCE_SECONDS)).until(() -> !lines("archives").isEmpty());
+    process.destroy();
+
+    assertThat(end(process)).isEqualTo(143);
+    assertThat(lines("archives"))
+        .containsExactly("network-upgrades 4131 4181 start --archive --home home/archive", "told");
+  }
+
   private int run(int... codes) throws IOException, InterruptedException {
     return end(start(codes));
   }
@@ -103,7 +123,11 @@ class SupervisorIT {
   }
 
   private List<String> starts() throws IOException {
-    Path file = directory.resolve("starts");
+    return lines("starts");
+  }
+
+  private List<String> lines(String name) throws IOException {
+    Path file = directory.resolve(name);
     return Files.exists(file) ? Files.readAllLines(file) : List.of();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.NetworkId;
 import org.junit.jupiter.api.Test;
 
 /** How nodes of another build are started. */
@@ -22,10 +23,14 @@ class OtherBuildsTest {
 
   @Test
   void theSupervisorStandsBesideTheLauncherAndChoosesTheBuildItself() {
-    assertThat(others.supervised(HOME))
+    assertThat(
+            others.supervised(
+                HOME,
+                Participant.of("archive", NetworkId.TESTNET, Optional.empty(), HOME, 1, 2, "")))
         .containsExactly(
             "env",
             "ADN=/opt/adn/adn",
+            "ADN_ARCHIVE=1 2",
             "ADN_JAVA_OPTS=-Xmx160m",
             "sh",
             "/opt/adn/deploy/adn-run",

@@ -5,10 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.store.HomeLayout;
@@ -23,9 +20,6 @@ final class HandoverStep {
   /** Printed by {@code deploy/adn-run} after exit code 20. */
   private static final String HANDED_OVER =
       "adn-run: network-upgrades has handed over, mainnet goes on";
-
-  /** Each is a process; the others would show the same. */
-  private static final int ARCHIVES = 2;
 
   private final RunContext run;
   private final BootstrappedNetwork network;
@@ -44,14 +38,14 @@ final class HandoverStep {
     this.leavers = List.copyOf(leavers);
   }
 
-  /** Returns the archives, which it has started. */
+  /** Returns the archives, which the supervisors have started. */
   List<Participant> run() throws IOException {
     run.begin(STEP, "the homes that the mainnet build has taken over");
     for (Participant leaver : leavers) {
       check(leaver);
     }
     run.begin(STEP, "archives without keys serve " + network.first().generation());
-    List<Participant> archives = start();
+    List<Participant> archives = leavers.stream().map(run.archives()::of).toList();
     Generation source = network.first().generation();
     long activation = voted.activation();
     run.watch(archives)
@@ -72,12 +66,8 @@ final class HandoverStep {
         .check(HomeChains.check(STEP + ".home." + leaver.name(), leaver.home(), network.second()));
     run.runLog()
         .check(
-            HomeChains.check(STEP + ".archive." + leaver.name(), archive(leaver), network.first()));
-  }
-
-  /** The home in which the mainnet build leaves the chains and the journal of earlier networks. */
-  static Path archive(Participant participant) {
-    return new HomeLayout(participant.home()).archive().home();
+            HomeChains.check(
+                STEP + ".archive." + leaver.name(), Archives.home(leaver), network.first()));
   }
 
   /** One handover, announced by the supervisor and written down for the next build. */
@@ -96,26 +86,5 @@ final class HandoverStep {
         ok,
         told + " handover to " + Assertions.brief(target) + ", the " + build + " build runs",
         "one handover to " + Assertions.brief(network.second().alpha()) + " and the mainnet build");
-  }
-
-  private List<Participant> start() {
-    Iterator<Integer> ports =
-        Ports.free(2 * ARCHIVES, (int) (ProcessHandle.current().pid() * 12) + leavers.size() * 4)
-            .iterator();
-    List<Participant> archives = new ArrayList<>();
-    for (Participant leaver : leavers.subList(0, ARCHIVES)) {
-      Participant archive =
-          Participant.of(
-              leaver.name() + "-archive",
-              network.first().generation().network(),
-              Optional.empty(),
-              archive(leaver),
-              ports.next(),
-              ports.next(),
-              "");
-      run.start(archive, OtherBuilds.of(run.launch()).archive(archive));
-      archives.add(archive);
-    }
-    return archives;
   }
 }

@@ -1,11 +1,13 @@
 package org.alphadelta.testnet;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.store.HomeLayout;
 
 /**
  * Takes a Yes voter away before the activation height and brings it back when all others run
@@ -34,12 +36,7 @@ final class LateHandoverStep {
   void run() throws IOException {
     absence.begin(voted.activation());
     new SwapStep(run, network, voted, Set.of(voter)).run();
-    // The archives are those of the first: the home of the restored one will be moved.
-    List<Participant> present =
-        Stream.concat(
-                network.leavers().stream().filter(node -> node != voter && node != restored),
-                Stream.of(restored))
-            .toList();
+    List<Participant> present = network.leavers().stream().filter(node -> node != voter).toList();
     HandoverStep handover = new HandoverStep(run, network, voted, present);
     List<Participant> archives = handover.run();
     Participant observer = network.joiner();
@@ -50,13 +47,15 @@ final class LateHandoverStep {
     List<Participant> keepers = Stream.concat(archives.stream(), Stream.of(observer)).toList();
     new ConcludedStep(run, network, voted, keepers).run();
 
-    run.begin(STEP, voter + " is started: the archives alone have the old chains");
-    know(voter, archives);
+    run.begin(
+        STEP,
+        voter + " is started without its parameter files: the archives alone have what it needs");
+    Path parameters = new HomeLayout(voter.home()).parameters();
+    run.command(STEP, List.of("mv", parameters.toString(), parameters + ".lost"));
     run.start(voter, false);
     signs(voter);
     handover.check(voter);
 
-    know(restored, archives);
     absence.refuseBackup();
     signs(restored);
     run.runLog()

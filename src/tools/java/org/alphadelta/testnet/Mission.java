@@ -122,7 +122,7 @@ final class Mission {
     if (run.plan().scenario().endsInMainnet()) {
       new LateHandoverStep(run, made, voted).run();
       started = List.copyOf(made.participants().values());
-      decided = homes(made.leavers(), HandoverStep::archive);
+      decided = homes(made.leavers(), Archives::home);
       return;
     }
     LateStep late = new LateStep(run, made, voted);
@@ -139,7 +139,7 @@ final class Mission {
     List<Participant> keepers = made.leavers();
     if (run.plan().scenario().endsInMainnet()) {
       keepers = new HandoverStep(run, made, voted, made.leavers()).run();
-      decided.putAll(homes(made.leavers(), HandoverStep::archive));
+      decided.putAll(homes(made.leavers(), Archives::home));
     } else {
       decided.putAll(homes(made.leavers(), Participant::home));
     }

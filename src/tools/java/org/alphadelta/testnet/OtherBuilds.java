@@ -19,11 +19,14 @@ record OtherBuilds(Path launcher, String javaOptions) {
             .collect(Collectors.joining(" ")));
   }
 
-  /** {@code deploy/adn-run}, which goes on with the mainnet build after a handover. */
-  List<String> supervised(Path home) {
+  /**
+   * {@code deploy/adn-run}, which goes on with the mainnet build and an archive after a handover.
+   */
+  List<String> supervised(Path home, Participant archive) {
     Path supervisor = launcher.resolveSibling("deploy").resolve("adn-run");
     return environment(
-        List.of("ADN=" + launcher), List.of("sh", supervisor.toString(), home.toString()));
+        List.of("ADN=" + launcher, "ADN_ARCHIVE=" + archive.p2pPort() + " " + archive.restPort()),
+        List.of("sh", supervisor.toString(), home.toString()));
   }
 
   /** A command of the mainnet build. */
@@ -31,16 +34,6 @@ record OtherBuilds(Path launcher, String javaOptions) {
     List<String> command = new ArrayList<>(List.of(launcher.toString()));
     command.addAll(Arrays.asList(arguments));
     return environment(List.of("ADN_BUILD=mainnet"), command);
-  }
-
-  /** The node without keys that serves the chains which a home has left. */
-  List<String> archive(Participant archive) {
-    return environment(
-        List.of(
-            "ADN_BUILD=network-upgrades",
-            "ADN_P2P_PORT=" + archive.p2pPort(),
-            "ADN_REST_PORT=" + archive.restPort()),
-        List.of(launcher.toString(), "start", "--archive", "--home", archive.home().toString()));
   }
 
   private List<String> environment(List<String> variables, List<String> command) {

@@ -86,6 +86,14 @@ record Preparation(CliContext context, Function<CliContext, CommandLine> command
             CommandRunner.environment(context.shell().environment()),
             alive(directory));
     return new RunContext(
-        plan, directory, launch, processes, runner, runLog, new Random(plan.seed()), nanos);
+        plan,
+        directory,
+        launch,
+        processes,
+        runner,
+        runLog,
+        new Random(plan.seed()),
+        nanos,
+        new Archives());
   }
 }

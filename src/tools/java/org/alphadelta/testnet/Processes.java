@@ -101,7 +101,18 @@ final class Processes implements AutoCloseable {
   synchronized Optional<Long> nodePid(String name) {
     return Optional.ofNullable(running.get(name))
         .filter(Process::isAlive)
-        .map(process -> process.children().findFirst().orElse(process.toHandle()).pid());
+        .map(
+            process ->
+                process
+                    .children()
+                    .filter(Processes::isJava)
+                    .findFirst()
+                    .orElse(process.toHandle())
+                    .pid());
+  }
+
+  private static boolean isJava(ProcessHandle process) {
+    return process.info().command().filter(command -> command.endsWith("java")).isPresent();
   }
 
   /** A description of a process that ended unasked, if there is one. */

@@ -17,7 +17,8 @@ record RunContext(
     CommandRunner runner,
     RunLog runLog,
     Random choice,
-    LongSupplier nanos) {
+    LongSupplier nanos,
+    Archives archives) {
 
   /** A build with Maven on a busy machine takes minutes. */
   private static final Duration COMMAND_PATIENCE = Duration.ofMinutes(15);
@@ -48,7 +49,7 @@ record RunContext(
     if (participant.network() == NetworkId.MAINNET) {
       start(participant, others.mainnet("start", "--home", home.toString()));
     } else if (plan.scenario().endsInMainnet()) {
-      start(participant, others.supervised(home));
+      start(participant, others.supervised(home, archives.of(participant)));
     } else {
       start(
           participant,

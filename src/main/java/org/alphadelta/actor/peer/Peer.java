@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Handshake;
@@ -283,6 +284,14 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     if (rejection instanceof HandshakeRejection.RefusedByPeer byPeer
         && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
       peers.tell(new Peers.RefusedWith(byPeer.refusal().certificates()));
+      if (origin instanceof ConnectionOrigin.Dialed dialed
+          && byPeer
+              .refusal()
+              .held()
+              .filter(pair -> pair.network() == NetworkId.MAINNET)
+              .isPresent()) {
+        peers.tell(new Peers.RunsMainnet(dialed.attempt().address()));
+      }
     }
     end(GOODBYE_TIME);
   }

@@ -1,0 +1,54 @@
+package org.alphadelta.actor.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.NetworkId;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.Scope;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that is late, and whose only peer has gone on to mainnet, over TLS on loopback. */
+@Tag("slow")
+class ArchiveDialTest {
+  private static final HeapShare MEMORY = new HeapShare(150L << 20, 40, 64);
+
+  @TempDir private Path home;
+
+  private static GenesisPairId pair(NetworkId network, int generation) {
+    GenesisPairId some = ListeningNode.PAIR.id();
+    return new GenesisPairId(network, generation, some.alpha(), some.delta());
+  }
+
+  @Test
+  void whoIsRefusedByMainnetDialsTheArchiveOfThatHost() throws IOException {
+    InetAddress host = InetAddress.getLoopbackAddress();
+    try (ServerSocket archive = new ServerSocket(AddressBook.ARCHIVE_PORT, 1, host);
+        ListeningNode mainnet =
+            new ListeningNode(home.resolve("mainnet"), MEMORY, ListeningNode.Patience.USUAL);
+        ListeningNode late =
+            new ListeningNode(
+                home.resolve("late"),
+                MEMORY,
+                ListeningNode.Patience.USUAL,
+                List.of(new ListenAddress("127.0.0.1", mainnet.port)))) {
+      mainnet.peers.tell(new Peers.Run(pair(NetworkId.MAINNET, 0)));
+      late.peers.tell(
+          new Peers.Serve(
+              pair(NetworkId.TESTNET, 7), Scope.FULL, true, ListeningNode.MEMBERS, List.of()));
+
+      archive.setSoTimeout((int) ListeningNode.PATIENCE.toMillis());
+      try (Socket dialed = archive.accept()) {
+        assertThat(dialed.getInputStream().read()).as("the type of a TLS handshake").isEqualTo(22);
+      }
+    }
+  }
+}
