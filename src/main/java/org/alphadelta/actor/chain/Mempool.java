@@ -270,10 +270,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     if (next.filter(now -> now.height() >= advanced.next().height()).isPresent()) {
       return;
     }
+    // The others have counted the pause since before this start, and would time out.
+    boolean resumed = next.isEmpty() && advanced.next().height() > 1;
     next = Optional.of(advanced.next());
     lingerMillis = Math.min(MOST_LINGER.toMillis(), (clock.millis() - advancedAtMillis) / 2);
-    advancedAtMillis = clock.millis();
-    waitingSinceMillis = advancedAtMillis;
+    waitingSinceMillis = clock.millis();
+    advancedAtMillis = waitingSinceMillis - (resumed ? rest.toMillis() : 0);
     gathering = gathering.filter(g -> g.height() >= advanced.next().height());
     pool.ifPresentOrElse(
         held -> held.advance(advanced.state(), advanced.next(), advanced.included()),

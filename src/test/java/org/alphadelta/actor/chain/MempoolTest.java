@@ -53,6 +53,7 @@ class MempoolTest {
   private final TestChains chains = Pairs.chains(SOURCE);
   private final AtomicLong nanos = new AtomicLong();
   private Life life;
+
   private TestProbe<CommandResult> sender;
   private TestProbe<Mempool.Gathered> agreement;
   private ActorRef<Mempool.Command> mempool;
@@ -174,6 +175,7 @@ class MempoolTest {
 
   @Test
   void aProposerWithNothingWaitingWaitsForTheIntervalOrTheFirstTransaction() {
+    block();
     mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
     agreement.expectNoMessage(Life.SILENCE);
     life.time.timePasses(INTERVAL);
@@ -181,6 +183,12 @@ class MempoolTest {
     mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
     add(pay(2, 0));
     assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).containsExactly(pay(2, 0));
+  }
+
+  /** A validator that has changed machines is late already. */
+  @Test
+  void theFirstProposalAfterAStartWaitsForNoPause() {
+    assertThat(gathered(0)).isEmpty();
   }
 
   /** A slow block had two transactions, one waits for the next, and its proposer asks. */
@@ -225,6 +233,7 @@ class MempoolTest {
 
   @Test
   void aShorterRestEndsThePauseOfAProposerThatWaits() {
+    block();
     mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
     mempool.tell(new Mempool.Rest(INTERVAL.multipliedBy(2)));
     life.time.timePasses(INTERVAL);
