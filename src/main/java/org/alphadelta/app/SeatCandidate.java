@@ -139,7 +139,11 @@ final class SeatCandidate {
   private Taken caughtUp(HeldSeat seat, String reason) throws InterruptedException {
     SharedHome shared = share(seat);
     try {
-      shared.copyHere();
+      if (!shared.copyUnlessTooLate()) {
+        seat.giveUp();
+        Thread.sleep(OTHERS_FIRST);
+        throw seat.lose("a machine with the old chains has to finish the upgrade");
+      }
       for (int look = 1;
           !shared.hasGenesis(validator) || !shared.hasBlocks(SharedHome::storedHeight, true);
           look++) {

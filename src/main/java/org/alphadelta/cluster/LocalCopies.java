@@ -8,6 +8,7 @@ import org.alphadelta.consensus.Position;
 import org.alphadelta.consensus.SignRecord;
 import org.alphadelta.core.ChainId;
 import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.DiskFile;
 import org.alphadelta.store.FileSignState;
@@ -59,6 +60,17 @@ record LocalCopies(Disk disk, HomeLayout home) {
     return signStates().stream()
         .map(this::record)
         .anyMatch(signed -> signed.lastHeight().isPresent() && isOfPair(log, signed.chain()));
+  }
+
+  /** Whether a log is of a generation before this one. */
+  boolean isBefore(String log, GenesisPairId pair) {
+    return signStates().stream()
+        .map(copy -> record(copy).chain())
+        .filter(chain -> isOfPair(log, chain))
+        .map(
+            chain ->
+                new GenesisPairId(chain.network(), chain.generation(), pair.alpha(), pair.delta()))
+        .anyMatch(pair::isLaterThan);
   }
 
   private static boolean isOfPair(String log, ChainId chain) {

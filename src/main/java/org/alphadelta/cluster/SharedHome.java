@@ -24,6 +24,7 @@ import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.AtomicFile;
 import org.alphadelta.store.CertificateStore;
+import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.DiskFailure;
 import org.alphadelta.store.FileConsensusLog;
@@ -77,6 +78,28 @@ public final class SharedHome {
    *     it is known what was signed
    */
   public void copyHere() {
+    copyKnown().forEach(this::download);
+  }
+
+  /**
+   * As {@link #copyHere}, unless this machine has joined a generation to which the validator is
+   * still on its way. A log of the earlier one would make it wait for those blocks for ever.
+   */
+  public boolean copyUnlessTooLate() {
+    Map<String, SharedStore.Entry> unseen = copyKnown();
+    boolean tooLate =
+        new ChainPointer(local, home)
+            .read()
+            .filter(here -> unseen.keySet().stream().anyMatch(log -> copies.isBefore(log, here)))
+            .isPresent();
+    if (!tooLate) {
+      unseen.forEach(this::download);
+    }
+    return !tooLate;
+  }
+
+  /** Returns the logs that are needed too, of pairs that this machine has not seen. */
+  private Map<String, SharedStore.Entry> copyKnown() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
     for (Path copy : copies.signStates()) {
       if (isAhead(copy, entries)) {
@@ -96,7 +119,7 @@ public final class SharedHome {
     entries.forEach(this::download);
     // A machine that came after an upgrade needs nothing of the chains that the validator has left.
     unseen.keySet().removeIf(copies::isOfLeftPair);
-    unseen.forEach(this::download);
+    return unseen;
   }
 
   private void download(String name, SharedStore.Entry entry) {

@@ -26,10 +26,12 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ChainId;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.store.AtomicFile;
 import org.alphadelta.store.CertificateStore;
+import org.alphadelta.store.ChainPointer;
 import org.alphadelta.store.Disk;
 import org.alphadelta.store.FileConsensusLog;
 import org.alphadelta.store.FileDisk;
@@ -268,6 +270,32 @@ class SeatTest extends OnPostgres {
     Machine two = machine("m2");
     assertThat(two.shares(two.take()).hasBlocks(SharedHome::storedHeight, true)).isTrue();
     assertThat(two.home().chains()).doesNotExist();
+  }
+
+  @Test
+  void aMachineThatJoinedTheNextGenerationLeavesTheSeatUntilTheOldOneIsLeft() throws Exception {
+    Machine one = machine("m1");
+    FileConsensusLog log = one.log(one.shares(one.take()));
+    log.startHeight(5);
+    log.sync();
+    one.signs(one.take()).create();
+    Machine two = machine("m2");
+    GenesisPairId next =
+        new GenesisPairId(
+            Machine.CHAIN.network(),
+            Machine.CHAIN.generation() + 1,
+            Sha256.tagged("alpha"),
+            Sha256.tagged("delta"));
+    new ChainPointer(new FileDisk(), two.home()).pointAt(next);
+    assertThat(
+            new SharedHome(new FileDisk(), two.home(), new PostgresStore(two.take()))
+                .copyUnlessTooLate())
+        .isFalse();
+
+    one.signs(one.take()).change(record -> record.stoppedAfter(5));
+    SharedHome later = new SharedHome(new FileDisk(), two.home(), new PostgresStore(two.take()));
+    assertThat(later.copyUnlessTooLate()).isTrue();
+    assertThat(later.hasBlocks(SharedHome::storedHeight, true)).isTrue();
   }
 
   /** Asks quickly, because nobody waits for a lock for long. */
