@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.PinFile;
@@ -16,6 +17,7 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.inspect.Finding;
 import org.alphadelta.inspect.HomeFindings;
 import org.alphadelta.inspect.JournalVerifier;
+import org.alphadelta.inspect.StoppedJournal;
 import org.alphadelta.inspect.VerificationReport;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.store.HomeLayout;
@@ -86,6 +88,18 @@ final class JournalVerify extends AdnCommand {
     return report.verdict().exitCode();
   }
 
+  /** One machine of several, as its follower sees it: its copies of what was signed may be old. */
+  private static List<Finding> ofMachine(Home machine) {
+    HomeLayout own = HomeFiles.layout(machine).follower();
+    return switch (StoppedJournal.read(own)) {
+      case StoppedJournal.InUse running -> HomeFindings.ofRunning(own);
+      case StoppedJournal.Missing none -> HomeFindings.ofStopped(own);
+      case StoppedJournal.Read(StoppedJournal followed) ->
+          Stream.concat(followed.findings(own).stream(), HomeFindings.ofStopped(own).stream())
+              .toList();
+    };
+  }
+
   private VerificationReport verify(Journal journal) throws IOException {
     JournalVerifier verifier =
         new JournalVerifier(context.codecs(), Ed25519.verifier(), context.checks());
@@ -96,6 +110,7 @@ final class JournalVerify extends AdnCommand {
               checkpoint.get(), CheckpointFile.key(nodeKey, reader.home()), journal));
     }
     if (journal.home().isEmpty()) {
+      reader.home().ifPresent(machine -> known.addAll(ofMachine(machine)));
       return verifier.verify(journal.source(), known);
     }
     Home home = journal.home().get();

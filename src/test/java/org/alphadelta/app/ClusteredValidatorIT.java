@@ -84,6 +84,12 @@ class ClusteredValidatorIT extends OnPostgres {
     }
     assertThat(sql("SELECT holder FROM adn.seat")).as("given up at the end").isEmpty();
     SoleValidator.command("journal", "verify", "--home", home.toString());
+    assertThat(Adn.run("journal", "show", "node", "--home", home.toString(), "-o", "json").out())
+        .containsPattern("(?s)SeatLost[^}]*told to stop");
+
+    Files.writeString(new HomeLayout(home).current(), "damaged");
+    assertThat(Adn.run("journal", "verify", "--home", home.toString()).out())
+        .contains("damaged current");
   }
 
   /** Too late to stay a member, and too early to be told. */

@@ -73,6 +73,9 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       case Ending ending -> {
         if (!ended) {
           ended = true;
+          if (setup.start().seat().change().orElse(null) instanceof NodeEvent.SeatTaken taken) {
+            events.add(new NodeEvent.SeatLost(taken.machine(), taken.epoch(), ending.reason()));
+          }
           events.add(new NodeEvent.NodeStopped(ending.exitCode(), ending.reason()));
         }
         yield persist(journal, events, after -> ending.replyTo().tell(Done.getInstance()));
