@@ -155,7 +155,10 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /** This machine signs no more. In its own journal, because another one may write the shared. */
+  /**
+   * This machine signs no more. In the validator's journal while it still may write there, and in
+   * its own when it goes on as a follower.
+   */
   record SeatLost(String machine, long epoch, String reason) implements NodeEvent {
     public static final Codec<SeatLost> CODEC =
         Codec.of(

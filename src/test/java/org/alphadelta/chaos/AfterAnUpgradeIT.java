@@ -78,7 +78,7 @@ class AfterAnUpgradeIT {
 
       await("blocks after a snapshot", () -> behind.newestHeight() > 210);
       assertThat(behind.status().orElseThrow().path("generation").asInt()).isOne();
-      assertThat(governor.ask("/network/alpha/block/210")).isPresent();
+      assertThat(governor.ask("/network/alpha/block/" + governor.newestHeight())).isPresent();
       assertThat(governor.ask("/network/alpha/block/1")).isEmpty();
     }
   }

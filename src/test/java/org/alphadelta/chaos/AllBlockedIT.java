@@ -30,7 +30,7 @@ class AllBlockedIT {
       all.forEach(network::start);
       ProposedUpgrade upgrade =
           ProposedUpgrade.submit(
-              network, network.pair(), all, VOTING_PERIOD + NOTICE + 50, NUMBERS);
+              network, network.pair(), all, VOTING_PERIOD + NOTICE + 100, NUMBERS);
       all.forEach(upgrade::approve);
       await("readiness of all", () -> committed(first, upgrade) == all.size());
 

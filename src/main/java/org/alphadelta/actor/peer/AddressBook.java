@@ -166,10 +166,11 @@ final class AddressBook {
   }
 
   /**
-   * The node that was dialed at this address has gone on to mainnet: its host may have an archive.
+   * The node that was dialed at this address has gone on to a later network: its host may have an
+   * archive.
    */
   void handedOver(ListenAddress node) {
-    if (archives.size() < MAX_OTHERS && !served.networks().contains(NetworkId.MAINNET)) {
+    if (archives.size() < MAX_OTHERS) {
       archives.add(new ListenAddress(node.host(), ARCHIVE_PORT));
     }
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Handshake;
@@ -26,6 +26,7 @@ import org.alphadelta.wire.HandshakeStep;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.RefusalCode;
 import org.alphadelta.wire.Text;
+import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
 /**
@@ -285,15 +286,17 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
       peers.tell(new Peers.RefusedWith(byPeer.refusal().certificates()));
       if (origin instanceof ConnectionOrigin.Dialed dialed
-          && byPeer
-              .refusal()
-              .held()
-              .filter(pair -> pair.network() == NetworkId.MAINNET)
-              .isPresent()) {
-        peers.tell(new Peers.RunsMainnet(dialed.attempt().address()));
+          && isOfLaterNetwork(byPeer.refusal().held(), dialed.attempt().wanted())) {
+        peers.tell(new Peers.WentOn(dialed.attempt().address()));
       }
     }
     end(GOODBYE_TIME);
+  }
+
+  private static boolean isOfLaterNetwork(Optional<GenesisPairId> held, Wanted wanted) {
+    return held.filter(pair -> pair.network() != wanted.network())
+        .flatMap(pair -> wanted.pairId().map(pair::isLaterThan))
+        .orElse(false);
   }
 
   private void send(WireMessage message) {

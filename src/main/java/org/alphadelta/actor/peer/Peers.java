@@ -102,8 +102,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   /** A peer of another chain refused us, with certificates that explain why. */
   record RefusedWith(List<UpgradeCertificate> certificates) implements Command {}
 
-  /** The node that was dialed here refused us, and says that it runs mainnet. */
-  record RunsMainnet(ListenAddress address) implements Command {}
+  /** The node that was dialed here refused us, and says that it runs a later network. */
+  record WentOn(ListenAddress address) implements Command {}
 
   record Ban(ConnectionOrigin origin) implements Command {}
 
@@ -212,7 +212,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case AddressesChecked(AddressGossip.Checked checked) ->
           gossip.checked(checked, connections(), now());
       case RefusedWith refused -> refusals.accept(refused.certificates());
-      case RunsMainnet(ListenAddress address) -> book.handedOver(address);
+      case WentOn(ListenAddress address) -> book.handedOver(address);
       case Ban(ConnectionOrigin origin) -> ban(origin);
       case Incoming incoming -> accept(incoming.connection());
       case HandshakeDue due -> beginHandshakes();
