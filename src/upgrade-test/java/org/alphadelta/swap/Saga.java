@@ -1,6 +1,7 @@
 package org.alphadelta.swap;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -90,6 +91,10 @@ final class Saga {
 
   ChainSwapState state() {
     return state;
+  }
+
+  Duration lastPreflight() {
+    return work.lastPreflight(state);
   }
 
   Upgrade upgrade() {

@@ -113,6 +113,17 @@ class SwapFilesTest {
     assertThat(((RebuiltPair.Obstructed) check).obstacle().subject()).isEqualTo("delta hash");
   }
 
+  /** One that was slow would keep a blocked upgrade waiting fifty times as long, for ever. */
+  @Test
+  void noPreflightStretchesThePauseAfterTheActivation() {
+    Saga saga = new Saga(WORLD, settled(WORLD, 1), journal).alone();
+    saga.deliver(new UpgradeProtocol.Prepare(WORLD.sourceId(), WORLD.proposal));
+    assertThat(saga.lastPreflight()).isPositive();
+
+    saga.deliver(new UpgradeProtocol.Activate(WORLD.sourceId(), WORLD.certificate));
+    assertThat(saga.lastPreflight()).isZero();
+  }
+
   @Test
   void lostParametersBlockAnActivatedUpgradeUntilTheyAreBack() {
     NodeEnvironment environment = settled(WORLD, 1);

@@ -164,7 +164,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
 
   private void lookAgain(ChainSwapState state) {
     if (!state.unfinished().isEmpty()) {
-      timers.startSingleTimer(new Retry(Occasion.TIME), pause.next(work.lastPreflight()));
+      timers.startSingleTimer(new Retry(Occasion.TIME), pause.next(work.lastPreflight(state)));
     }
   }
 

@@ -154,6 +154,10 @@ final class SwapWork {
   /** Everything that was prepared and may still be needed, to be checked again. */
   List<Prepare> preparations(ChainSwapState state) {
     checked.clear();
+    return pending(state);
+  }
+
+  private List<Prepare> pending(ChainSwapState state) {
     return prepared.values().stream().filter(p -> state.leaving(p.source()).isEmpty()).toList();
   }
 
@@ -162,9 +166,9 @@ final class SwapWork {
     return occasion;
   }
 
-  /** How long the last preflight took. */
-  Duration lastPreflight() {
-    return lastPreflight;
+  /** How long the last preflight took; zero when the next look has none. */
+  Duration lastPreflight(ChainSwapState state) {
+    return pending(state).isEmpty() ? Duration.ZERO : lastPreflight;
   }
 
   /** The command to decide, after its file work; empty when it is already done. */
