@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two real validators vote for a generation of one of them; the other one has to keep up. */
 @NotInMainnetBuild
 class AfterAnUpgradeIT {
-  private static final int VOTING_PERIOD = 80;
+  private static final int VOTING_PERIOD = 130;
   private static final int NOTICE = 6;
   private static final int AHEAD = VOTING_PERIOD + NOTICE + 50;
   private static final List<String> NUMBERS = ProposedUpgrade.numbers(100, VOTING_PERIOD, NOTICE);
@@ -41,11 +41,11 @@ class AfterAnUpgradeIT {
       await("parameters", () -> rebuilds(governor) == 2);
       second.approve(governor);
 
-      await("second generation", () -> keepsUp(leftOut, 0));
+      await("second generation", () -> keepsUp(leftOut, 2, 0));
       network.kill(leftOut);
       long height = governor.newestHeight();
       network.start(leftOut);
-      await("second generation after a restart", () -> keepsUp(leftOut, height));
+      await("second generation after a restart", () -> keepsUp(leftOut, 2, height));
 
       assertThat(governor.ask("/v1/upgrades").orElseThrow().findValuesAsText("proposal_id"))
           .containsExactly(second.id(), first.id());
@@ -69,15 +69,14 @@ class AfterAnUpgradeIT {
       network.members().forEach(upgrade::approve);
       network.members().forEach(member -> await("upgrade", member::hasUpgraded));
       network.stop(List.of(behind));
-      await("deleted blocks", () -> governor.newestHeight() > 210);
+      await("deleted blocks", () -> keepsUp(governor, 1, 210));
 
       for (ChainKind kind : ChainKind.values()) {
         VictimHome.delete(new HomeLayout(behind.home()).chain(upgrade.target(), kind));
       }
       network.start(behind, fewBlocks);
 
-      await("blocks after a snapshot", () -> behind.newestHeight() > 210);
-      assertThat(behind.status().orElseThrow().path("generation").asInt()).isOne();
+      await("blocks after a snapshot", () -> keepsUp(behind, 1, 210));
       assertThat(governor.ask("/network/alpha/block/" + governor.newestHeight())).isPresent();
       assertThat(governor.ask("/network/alpha/block/1")).isEmpty();
     }
@@ -96,8 +95,11 @@ class AfterAnUpgradeIT {
         .count();
   }
 
-  private static boolean keepsUp(LiveMember member, long height) {
-    return member.status().filter(status -> status.path("generation").asInt() == 2).isPresent()
+  private static boolean keepsUp(LiveMember member, int generation, long height) {
+    return member
+            .status()
+            .filter(status -> status.path("generation").asInt() == generation)
+            .isPresent()
         && member.newestHeight() > height;
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The runbook "If all are blocked", with two real validators of which each needs the other. */
 @NotInMainnetBuild
 class AllBlockedIT {
-  private static final int VOTING_PERIOD = 80;
+  private static final int VOTING_PERIOD = 130;
   private static final int NOTICE = 6;
   private static final List<String> NUMBERS = ProposedUpgrade.numbers(100, VOTING_PERIOD, NOTICE);
 
@@ -30,7 +30,7 @@ class AllBlockedIT {
       all.forEach(network::start);
       ProposedUpgrade upgrade =
           ProposedUpgrade.submit(
-              network, network.pair(), all, VOTING_PERIOD + NOTICE + 100, NUMBERS);
+              network, network.pair(), all, VOTING_PERIOD + NOTICE + 70, NUMBERS);
       all.forEach(upgrade::approve);
       await("readiness of all", () -> committed(first, upgrade) == all.size());
 

@@ -20,6 +20,9 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
   /** A proposal that so many blocks have left out will be in none. */
   private static final long LATE_BLOCKS = 100;
 
+  /** Each one names a height that is {@link #LATE_BLOCKS} later; the horizon has room for all. */
+  private static final int ATTEMPTS = 3;
+
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
   /** Options of {@code adn genesis create}; periods are in blocks. */
@@ -30,7 +33,7 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
         "--voting-period", String.valueOf(votingPeriod),
         "--notice", String.valueOf(notice),
         "--freeze", "2",
-        "--horizon", String.valueOf(2 * (votingPeriod + notice)));
+        "--horizon", String.valueOf(2 * (votingPeriod + notice) + ATTEMPTS * LATE_BLOCKS));
   }
 
   /**
@@ -96,7 +99,7 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
         }
         return proposals(proposer).path(0).path("activation_height").asLong();
       } catch (IllegalStateException refused) {
-        if (attempt == 2) {
+        if (attempt == ATTEMPTS - 1) {
           throw refused;
         }
       }
