@@ -101,6 +101,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** A proposer lingers for half of the time that the last block took, and no longer than this. */
   static final Duration MOST_LINGER = Duration.ofMillis(100);
 
+  /** What a start takes off the first pause; a chain that rests longer goes on resting. */
+  private static final Duration MOST_SKIPPED = Duration.ofMinutes(1);
+
   private final SignatureVerifier verifier;
   private final Optional<Signer> self;
   private final MonotonicClock clock;
@@ -275,7 +278,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     next = Optional.of(advanced.next());
     lingerMillis = Math.min(MOST_LINGER.toMillis(), (clock.millis() - advancedAtMillis) / 2);
     waitingSinceMillis = clock.millis();
-    advancedAtMillis = waitingSinceMillis - (resumed ? rest.toMillis() : 0);
+    advancedAtMillis =
+        waitingSinceMillis - (resumed ? Math.min(rest.toMillis(), MOST_SKIPPED.toMillis()) : 0);
     gathering = gathering.filter(g -> g.height() >= advanced.next().height());
     pool.ifPresentOrElse(
         held -> held.advance(advanced.state(), advanced.next(), advanced.included()),

@@ -53,6 +53,7 @@ class MempoolTest {
   private final TestChains chains = Pairs.chains(SOURCE);
   private final AtomicLong nanos = new AtomicLong();
   private Life life;
+  private ChainEnvironment environment;
 
   private TestProbe<CommandResult> sender;
   private TestProbe<Mempool.Gathered> agreement;
@@ -75,7 +76,8 @@ class MempoolTest {
             nanos::get,
             new MemberHeights(MonotonicClock.system()),
             SharedBlocks.NONE);
-    mempool = life.kit.spawn(Mempool.create(new ChainEnvironment(node, settings), INTERVAL));
+    environment = new ChainEnvironment(node, settings);
+    mempool = life.kit.spawn(Mempool.create(environment, INTERVAL));
     relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node.checks()));
     advance();
   }
@@ -189,6 +191,14 @@ class MempoolTest {
   @Test
   void theFirstProposalAfterAStartWaitsForNoPause() {
     assertThat(gathered(0)).isEmpty();
+  }
+
+  @Test
+  void aChainThatRestsForADayIsNotWokenByAStart() {
+    mempool = life.kit.spawn(Mempool.create(environment, Duration.ofDays(1)));
+    advance();
+    mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
+    agreement.expectNoMessage(Life.SILENCE);
   }
 
   /** A slow block had two transactions, one waits for the next, and its proposer asks. */
