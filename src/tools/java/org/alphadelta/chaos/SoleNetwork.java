@@ -3,10 +3,14 @@ package org.alphadelta.chaos;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.NetworkId;
+import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.StoredBlocks;
 
 /**
  * One validator that is its whole committee, killed with an open proposal. Nobody else remembers
@@ -16,7 +20,7 @@ record SoleNetwork(LiveNetwork network, TrialGoal goal) implements AutoCloseable
   /** More blocks than all cases take. */
   private static final int ENDLESS_VOTING = 1_000_000;
 
-  private static final int VOTING_PERIOD = 60;
+  private static final int VOTING_PERIOD = 100;
   private static final int NOTICE = 10;
 
   /** Blocks from drafting the proposal to its inclusion, at most. */
@@ -24,6 +28,8 @@ record SoleNetwork(LiveNetwork network, TrialGoal goal) implements AutoCloseable
 
   /** It is killed so many blocks before a handover. */
   private static final int BEFORE_ACTIVATION = 25;
+
+  private static final int ATTEMPTS = 3;
 
   /** Returns when the validator could vote. */
   static SoleNetwork beforeVote(Path directory) throws IOException {
@@ -41,6 +47,23 @@ record SoleNetwork(LiveNetwork network, TrialGoal goal) implements AutoCloseable
 
   /** Returns when a validator of testnet has voted for mainnet, and its activation is near. */
   static SoleNetwork beforeHandover(Path directory) throws IOException {
+    // Blocks do not wait for a busy machine, whose kill may come after the activation.
+    for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+      try {
+        return nearHandover(directory.resolve(String.valueOf(attempt)));
+      } catch (KilledLate late) {
+        VictimHome.delete(directory);
+      }
+    }
+    throw new IllegalStateException(
+        "found a validator past its activation " + ATTEMPTS + " times, expected one before it");
+  }
+
+  private static final class KilledLate extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  private static SoleNetwork nearHandover(Path directory) throws IOException {
     List<String> numbers = ProposedUpgrade.numbers(120, VOTING_PERIOD, NOTICE);
     LiveNetwork network = LiveNetwork.found(directory, NetworkId.TESTNET, 1, List.of(), numbers);
     return killedAfter(
@@ -49,11 +72,20 @@ record SoleNetwork(LiveNetwork network, TrialGoal goal) implements AutoCloseable
           ProposedUpgrade upgrade =
               ProposedUpgrade.submit(network, VOTING_PERIOD + NOTICE + MARGIN, numbers);
           upgrade.approve(voter);
-          ProposedUpgrade.await("readiness", () -> voter.has("governor", "readiness-recorded"));
+          long last = upgrade.activation() - BEFORE_ACTIVATION;
           ProposedUpgrade.await(
-              "activation",
-              () -> voter.height(ChainKind.ALPHA) >= upgrade.activation() - BEFORE_ACTIVATION);
-          return () -> new HandoverGoal(network, upgrade.target(), directory.resolve("scratch"));
+              "readiness and activation",
+              () ->
+                  network.exitCode(voter).equals(Optional.of(ExitCodes.OTHER_BUILD))
+                      || (voter.has("governor", "readiness-recorded")
+                          && voter.height(ChainKind.ALPHA) >= last));
+          return () -> {
+            Path blocks = new HomeLayout(voter.home()).blocks(network.pair(), ChainKind.ALPHA);
+            if (StoredBlocks.height(blocks) >= upgrade.activation()) {
+              throw new KilledLate();
+            }
+            return new HandoverGoal(network, upgrade.target(), directory.resolve("scratch"));
+          };
         });
   }
 
