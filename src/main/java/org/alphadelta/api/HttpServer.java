@@ -76,6 +76,16 @@ public final class HttpServer implements AutoCloseable {
       HttpGateway gateway,
       ConnectionPlaces places,
       HttpConnection.Deadlines deadlines) {
+    return listen(host, port, gateway, places, deadlines).serve();
+  }
+
+  /** Has the port, and lets clients wait until {@link #serve}. */
+  static HttpServer listen(
+      String host,
+      int port,
+      HttpGateway gateway,
+      ConnectionPlaces places,
+      HttpConnection.Deadlines deadlines) {
     try {
       ServerSocket socket = new ServerSocket();
       try {
@@ -91,11 +101,16 @@ public final class HttpServer implements AutoCloseable {
       }
       HttpServer server = new HttpServer(socket, gateway, places, deadlines);
       prepareVirtualThreads();
-      server.acceptor.start();
       return server;
     } catch (IOException e) {
       throw new BindFailure(host, port, e);
     }
+  }
+
+  /** Begins to answer. */
+  public HttpServer serve() {
+    acceptor.start();
+    return this;
   }
 
   /**
@@ -220,7 +235,9 @@ public final class HttpServer implements AutoCloseable {
     }
     long deadline = clock.nanos() + DRAIN.toNanos();
     try {
-      acceptor.join(DRAIN); // it has the port until it returns
+      if (acceptor.isAlive()) {
+        acceptor.join(DRAIN); // it has the port until it returns
+      }
       for (Map.Entry<HttpConnection, Thread> entry : connections.entrySet()) {
         if (entry.getKey().place().activity() != Activity.CLIENTS_TURN) {
           entry.getValue().join(Duration.ofNanos(Math.max(1, deadline - clock.nanos())));

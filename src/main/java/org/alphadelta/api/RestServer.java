@@ -24,7 +24,12 @@ public final class RestServer {
    * @throws BindFailure when the port is in use or the host is not local
    */
   public HttpServer bind(String host, int port) {
-    return HttpServer.bind(host, port, gateway, PLACES);
+    return listen(host, port).serve();
+  }
+
+  /** As {@link #bind}; clients wait until {@link HttpServer#serve}. */
+  public HttpServer listen(String host, int port) {
+    return HttpServer.listen(host, port, gateway, PLACES, HttpConnection.Deadlines.STANDARD);
   }
 
   static List<Operation> endpoints(NodePort node, EventCodecs codecs) {

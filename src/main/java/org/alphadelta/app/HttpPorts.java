@@ -25,12 +25,13 @@ record HttpPorts(CliContext context, NodeConfig config, HomeLayout home, NodeShu
   ListenAddress open(ActorSystem<Node.Command> system, LiveNode node, ValidatorPort validator)
       throws IOException {
     HttpServer rest =
-        new RestServer(node, context.codecs()).bind(config.rest().host(), config.rest().port());
+        new RestServer(node, context.codecs()).listen(config.rest().host(), config.rest().port());
     shutdown.closeFirst(system, rest);
     String token = token();
     HttpServer admin = new AdminServer(node, validator, token).bind(config.adminPort());
     shutdown.closeFirst(system, admin);
     AdminFile.write(home.admin(), admin.port(), token, config.rest().local(rest.port()));
+    rest.serve(); // whoever sees the node answer may type a command with its home
     return new ListenAddress(config.rest().host(), rest.port());
   }
 

@@ -3,6 +3,9 @@ package org.alphadelta.app;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -78,6 +81,10 @@ final class NodeProcess {
   private final AnchorWriter anchor;
   private final Function<Journaling, UpgradeProtocol.Upgrades> upgrades;
   private final StreamStates states = new StreamStates();
+
+  /** Has a port that the system chose until the peer port opens, seconds later. */
+  private final Socket chosenPort = new Socket();
+
   private volatile NetworkId network;
 
   /**
@@ -151,7 +158,7 @@ final class NodeProcess {
     }
     NativeLibrary.unpackInto(home.temporary(), config.journalNative());
     NodeTls tls = NodeTls.of(nodeKey);
-    PeerSettings peers = settings.peers(tls, storage.others().endpoints(), clock);
+    PeerSettings peers = settings.peers(peerPort(), tls, storage.others().endpoints(), clock);
     ActorSystem<Node.Command> system =
         ActorSystem.create(Node.create(setup(peers, recovered)), "adn", settings.akka(storage));
 
@@ -170,6 +177,14 @@ final class NodeProcess {
       end(system);
       return why;
     }
+  }
+
+  private int peerPort() throws IOException {
+    if (config.p2p().port() != 0) {
+      return config.p2p().port();
+    }
+    chosenPort.bind(new InetSocketAddress(InetAddress.getByName(config.p2p().host()), 0));
+    return chosenPort.getLocalPort();
   }
 
   /** Ends the node in order, unless it ends for another reason. */
@@ -208,6 +223,7 @@ final class NodeProcess {
             system,
             AskPattern.<Node.Command, Node.Services>ask(
                 system, Node.AskServices::new, PATIENCE, system.scheduler()));
+    chosenPort.close();
     try {
       PeerPort.bind(system, peers, services.peers());
     } catch (IOException e) {

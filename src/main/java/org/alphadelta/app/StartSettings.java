@@ -4,9 +4,6 @@ import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -42,9 +39,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         Runtime.getRuntime().maxMemory(), config.p2p().memory(), config.p2p().maxPeers());
   }
 
-  PeerSettings peers(NodeTls tls, KnownEndpoints endpoints, InstantSource clock)
-      throws IOException {
-    int port = config.p2p().port() == 0 ? freePort() : config.p2p().port();
+  PeerSettings peers(int port, NodeTls tls, KnownEndpoints endpoints, InstantSource clock) {
     Map<ListenAddress, Optional<PublicKey>> named = new LinkedHashMap<>();
     for (PeerAddress peer : config.p2p().peers()) {
       named.put(peer.address(), peer.nodeKey());
@@ -62,12 +57,6 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         "adn " + context.build().version() + " " + context.build().kind(),
         clock,
         MonotonicClock.system());
-  }
-
-  private int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(config.p2p().host()))) {
-      return socket.getLocalPort();
-    }
   }
 
   Timeouts timeouts() {

@@ -1,6 +1,7 @@
 package org.alphadelta.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -364,6 +365,12 @@ class RestServerTest {
       again.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
       assertThat(again.isBound()).isTrue();
     }
+  }
+
+  @Test
+  void aPortThatNeverAnsweredClosesToo() {
+    HttpServer waiting = new RestServer(servers.node, NodeEvents.codecs()).listen("127.0.0.1", 0);
+    assertThatCode(waiting::close).doesNotThrowAnyException();
   }
 
   @Test
