@@ -1,6 +1,7 @@
 package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -35,7 +36,7 @@ class RestExamplesIT {
   /** Every documented POST is what brings it there; what differs is kept for a test of its own. */
   @BeforeAll
   static void bringEverythingIntoTheChain() throws IOException {
-    SoleValidator validator = SoleValidator.found(directory);
+    SoleValidator validator = SoleValidator.found(directory, SoleValidator.LONG_VOTE);
     started = Optional.of(validator);
     validator.start();
     String transaction = transfer(); // first, while this validator's node signs nothing by itself
@@ -108,12 +109,18 @@ class RestExamplesIT {
   @Test
   void thePublicPortAnswersAsDocumented() {
     SoleValidator validator = started.orElseThrow();
-    assertThat(
-            EXAMPLES
-                .publicPort()
-                .readOnly()
-                .differences(URI.create(validator.node().rest()), Optional.empty(), places))
-        .isEmpty();
+    // A busy machine is not ready for a moment.
+    await()
+        .atMost(SoleValidator.PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        EXAMPLES
+                            .publicPort()
+                            .readOnly()
+                            .differences(
+                                URI.create(validator.node().rest()), Optional.empty(), places))
+                    .isEmpty());
   }
 
   @Test

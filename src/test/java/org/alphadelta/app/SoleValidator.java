@@ -56,6 +56,10 @@ final class SoleValidator implements AutoCloseable {
 
   private static final JsonMapper JSON = new JsonMapper();
   static final int VOTING_PERIOD = 80;
+
+  /** Blocks of a vote that no stall of a test makes late. */
+  static final int LONG_VOTE = 10_000;
+
   private static final int NOTICE = 10;
 
   /** Blocks that a first attempt leaves between drafting a proposal and its inclusion. */
@@ -237,7 +241,13 @@ final class SoleValidator implements AutoCloseable {
   }
 
   Answer get(Adn.RunningNode asked, String path) {
-    return send(HttpRequest.newBuilder(URI.create(asked.rest() + path)).GET());
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    Answer answer;
+    do { // a node that stalls says nothing about what was asked
+      answer = send(HttpRequest.newBuilder(URI.create(asked.rest() + path)).GET());
+    } while (answer.body().path("code").asText().equals("node-silent")
+        && System.nanoTime() - end < 0);
+    return answer;
   }
 
   Answer until(String path, Predicate<Answer> condition) {

@@ -25,7 +25,10 @@ class UpgradedCacheIT {
       JsonNode proposed = validator.proposeSoon();
       String proposal = proposed.path("proposal_id").asText();
       assertThat(validator.vote(proposal, "yes").status()).isEqualTo(202);
-      String second = genesis(validator.until(GENESIS, answer -> !genesis(answer).equals(first)));
+      String second =
+          genesis(
+              validator.until(
+                  GENESIS, answer -> answer.status() == 200 && !genesis(answer).equals(first)));
       Path cache = validator.home().resolve("genesis.cache");
       assertThat(cache).as("that of the first generation").exists();
 

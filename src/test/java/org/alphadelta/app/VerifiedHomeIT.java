@@ -48,7 +48,7 @@ class VerifiedHomeIT {
 
   @Test
   void whatAJournalLeavesOutIsElsewhereInItsHome() throws IOException {
-    try (SoleValidator sole = SoleValidator.found(directory)) {
+    try (SoleValidator sole = SoleValidator.found(directory, SoleValidator.LONG_VOTE)) {
       sole.start();
       String proposal =
           sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asText();

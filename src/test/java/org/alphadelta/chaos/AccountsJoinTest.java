@@ -14,7 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
@@ -174,13 +175,15 @@ class AccountsJoinTest {
     GenesisPair pair = pair(NetworkId.TESTNET);
     StateOutline outline = served().outline(accounts(pair).root()).orElseThrow();
     int half = outline.parts().size() / 2;
-    AtomicInteger left = new AtomicInteger(half);
+    Set<Hash> given = ConcurrentHashMap.newKeySet();
     GenesisPeer.Conduct right = honest();
     GenesisPeer stalling =
         peer(
             pair,
             (message, joiner) -> {
-              if (!(message instanceof StateMessage.ChunkRequest) || left.getAndDecrement() > 0) {
+              if (!(message instanceof StateMessage.ChunkRequest ask)
+                  || given.contains(ask.part())
+                  || (given.size() < half && given.add(ask.part()))) {
                 right.answer(message, joiner);
               }
             });
@@ -192,13 +195,17 @@ class AccountsJoinTest {
     }
     stalling.close();
     peers.remove(stalling);
+    List<Hash> missing = joined().missing(outline).stream().map(StatePart::hash).toList();
     GenesisPeer honest = peer(pair, honest());
     try (SocketJoiner joiner = joiner(pair)) {
       joiner.awaits(GenesisFetcher.Verified.class, PATIENCE);
     }
-    assertThat(honest.heard(StateMessage.OutlineRequest.class)).isEmpty();
+    // A peer that is late is asked again.
+    assertThat(honest.heard(StateMessage.class).getFirst())
+        .isInstanceOf(StateMessage.ChunkRequest.class);
     assertThat(honest.heard(StateMessage.ChunkRequest.class))
-        .hasSize(outline.parts().size() - half);
+        .extracting(StateMessage.ChunkRequest::part)
+        .hasSameElementsAs(missing);
   }
 
   @Test

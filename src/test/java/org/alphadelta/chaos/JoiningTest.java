@@ -163,6 +163,7 @@ class JoiningTest {
       peer(GenesisPeer.honest(WRONG, ownGovernors()));
     }
     try (SocketJoiner joiner = joiner()) {
+      joiner.awaits(GenesisFetcher.Progress.class, PATIENCE);
       assertThat(joiner.staysUnverified(Duration.ofSeconds(5))).isTrue();
       assertThat(joiner.awaitsProgress("", PATIENCE)).isEqualTo("0 of 5 needed");
     }

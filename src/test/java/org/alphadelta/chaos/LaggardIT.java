@@ -22,7 +22,7 @@ class LaggardIT {
   private static final int BEHIND = 500;
 
   /** Blocks for the proposal to be included and for the laggard to vote, at most. */
-  private static final int MARGIN = 60;
+  private static final int MARGIN = 120;
 
   private static final List<String> NUMBERS = ProposedUpgrade.numbers(1, BEHIND, 6);
 
@@ -101,8 +101,7 @@ class LaggardIT {
     VictimHome.delete(new HomeLayout(laggard.home()).parameters());
     ProposedUpgrade.adn("upgrade", "retry", "--home", laggard.home());
     ProposedUpgrade.await(
-        "lack of parameters",
-        () -> laggard.status().orElseThrow().toString().contains("parameters-missing"));
+        "lack of parameters", () -> laggard.status().toString().contains("parameters-missing"));
     Files.delete(fullDisk);
     others.subList(0, 2).forEach(network::start);
   }

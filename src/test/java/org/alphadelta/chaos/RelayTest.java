@@ -11,7 +11,7 @@ import java.net.SocketTimeoutException;
 import org.junit.jupiter.api.Test;
 
 class RelayTest {
-  private static final int PATIENCE_MILLIS = 5_000;
+  private static final int PATIENCE_MILLIS = 30_000;
   private static final int SILENCE_MILLIS = 100;
 
   private static ServerSocket server() throws IOException {

@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.ChainKind;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +32,9 @@ class StandstillIT {
 
   @TempDir private Path directory;
 
+  /** Of the log, in which a start on a busy machine may have left standstills. */
+  private int linesBefore;
+
   @Test
   void aChainWithoutAQuorumSaysWhoIsMissingUntilTheyAreBack() throws Exception {
     try (LiveNetwork network = LiveNetwork.found(directory, 4, 200)) {
@@ -37,7 +42,11 @@ class StandstillIT {
       List<LiveMember> gone = all.subList(2, 4);
       all.forEach(network::start);
       all.forEach(member -> await("ready", () -> isReady(member)));
-      await("blocks", () -> all.getFirst().height(ChainKind.ALPHA) >= 3);
+      // Until some seconds have passed, a validator that was never heard counts as in sight too.
+      await(
+          "all heard",
+          () -> all.getFirst().height(ChainKind.DELTA) >= 10 && seesAll(all.getFirst()));
+      linesBefore = Files.readAllLines(network.log(all.getFirst())).size();
 
       for (LiveMember member : gone) {
         signal("STOP", network.pid(member));
@@ -63,24 +72,53 @@ class StandstillIT {
   private void reports(LiveNetwork network, LiveMember member, List<LiveMember> gone)
       throws IOException {
     List<String> names = gone.stream().map(LiveMember::address).toList();
-    await("both named", () -> names.stream().allMatch(warnings(member)::contains));
-    assertThat(warnings(member)).contains("alpha g0 stands still at height ", "last seen");
-    assertThat(get(member, "/readyz?verbose").body()).contains("progress_alpha").contains(names);
-    assertThat(get(member, "/metrics").body())
-        .containsPattern("adn_stalled\\{chain=\"alpha\"[^\n]* 1.0")
-        .containsPattern("adn_missing_validators\\{chain=\"alpha\"[^\n]* 2.0");
+    // Delta may be the first to stand still, and Alpha may do so before it misses both.
+    await(
+        "both named for Alpha",
+        () ->
+            Stream.concat(names.stream(), Stream.of("last seen"))
+                .allMatch(warningOfAlpha(member)::contains));
+    // The one that runs beside it is missed too while it stalls.
+    Awaitility.await()
+        .atMost(PATIENCE)
+        .pollInSameThread()
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .untilAsserted(
+            () -> {
+              assertThat(get(member, "/readyz?verbose").body())
+                  .contains("progress_alpha")
+                  .contains(names);
+              assertThat(get(member, "/metrics").body())
+                  .containsPattern("adn_stalled\\{chain=\"alpha\"[^\n]* 1.0")
+                  .containsPattern("adn_missing_validators\\{chain=\"alpha\"[^\n]* 2.0");
+            });
     assertThat(logged(network, member, "alpha g0 stands still at height [1-9].*"))
         .filteredOn(line -> names.stream().allMatch(line::contains))
         .hasSize(1);
   }
 
-  private static String warnings(LiveMember member) {
-    return member.status().map(s -> s.path("warnings")).map(JsonNode::toString).orElse("");
+  private static String warningOfAlpha(LiveMember member) {
+    return member.status().stream()
+        .flatMap(status -> status.path("warnings").valueStream())
+        .map(JsonNode::asText)
+        .filter(warning -> warning.startsWith("alpha g0 stands still at height "))
+        .findFirst()
+        .orElse("");
   }
 
-  private static List<String> logged(LiveNetwork network, LiveMember member, String pattern)
+  private static boolean seesAll(LiveMember member) {
+    return member
+        .status()
+        .flatMap(status -> LiveMember.chain(status, ChainKind.ALPHA))
+        .map(alpha -> alpha.path("liveness"))
+        .filter(now -> now.path("in_sight").asInt() == 4 && !now.path("stalled").asBoolean())
+        .isPresent();
+  }
+
+  private List<String> logged(LiveNetwork network, LiveMember member, String pattern)
       throws IOException {
     return Files.readAllLines(network.log(member)).stream()
+        .skip(linesBefore)
         .filter(line -> line.matches(".*" + pattern + ".*"))
         .toList();
   }

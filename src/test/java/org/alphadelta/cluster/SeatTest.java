@@ -137,6 +137,7 @@ class SeatTest extends OnPostgres {
     HeldSeat seat = machine.take();
     FileSignState signer = machine.signs(seat);
     signer.create();
+    seat.run(session -> session.createStatement().execute("SET lock_timeout = 0"));
     try (Connection other = machine.watch()) {
       other.createStatement().execute(BEGIN + TAKE);
       CompletableFuture<Void> write =

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.core.Address;
 import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
@@ -119,7 +121,7 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
   }
 
   private static JsonNode proposals(LiveMember member) {
-    return member.ask("/v1/proposals").orElseThrow().path("proposals");
+    return member.node().get("/v1/proposals").path("proposals");
   }
 
   /** Casts a member's Yes once it has rebuilt the genesis. */
@@ -138,8 +140,20 @@ record ProposedUpgrade(String id, GenesisPairId target, long activation) {
 
   /** {@code what} completes "found no ...". */
   static void await(String what, BooleanSupplier condition) {
-    if (!Waiting.until(PATIENCE, condition)) {
+    if (!Waiting.until(PATIENCE, () -> holds(condition))) {
       throw new IllegalStateException("found no " + what + " in " + PATIENCE.toSeconds() + " s");
+    }
+  }
+
+  /** A node that does not answer in time is asked again. */
+  private static boolean holds(BooleanSupplier condition) {
+    try {
+      return condition.getAsBoolean();
+    } catch (CommandFailure failure) {
+      if (failure.exitCode() != ExitCodes.UNREACHABLE) {
+        throw failure;
+      }
+      return false;
     }
   }
 }

@@ -1,6 +1,7 @@
 package org.alphadelta.swap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
@@ -23,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.StreamStates;
@@ -79,6 +82,7 @@ class ChainSwapTest {
   private BuildInfo.Kind build = BuildInfo.Kind.NETWORK_UPGRADES;
   private NodeEnvironment environment;
   private Life life;
+  private final AtomicInteger writes = new AtomicInteger();
 
   /** One life of the node. */
   private final class Life implements AutoCloseable {
@@ -111,7 +115,11 @@ class ChainSwapTest {
           ChainSwap.create(
               node.getRef(),
               environment,
-              new Journaling(CODECS, InstantSource.system(), position -> {}, new StreamStates()),
+              new Journaling(
+                  CODECS,
+                  InstantSource.system(),
+                  position -> writes.incrementAndGet(),
+                  new StreamStates()),
               build::runs);
       Props disk = DispatcherSelector.fromConfig("adn-disk-dispatcher");
       swap = kit.spawn(behavior, "succession", disk);
@@ -128,8 +136,12 @@ class ChainSwapTest {
     }
 
     Progress progress(String step) {
+      return progress(step, PATIENCE);
+    }
+
+    Progress progress(String step, Duration patience) {
       while (true) {
-        Notification notification = node.receiveMessage(PATIENCE);
+        Notification notification = node.receiveMessage(patience);
         if (notification instanceof Progress progress
             && step.equals(progress.blocked().isPresent() ? "blocked" : progress.step().label())) {
           return progress;
@@ -186,10 +198,15 @@ class ChainSwapTest {
     assertThat(life.order()).isEqualTo(START);
     advance(ChainKind.ALPHA, 2);
     advance(ChainKind.ALPHA, 3);
-    assertThat(life.order()).isEqualTo(new StartDelta(WORLD.targetId()));
+    // The timer may have had the unanswered orders repeated.
+    List<Notification> repeated =
+        List.of(new RetireSource(WORLD.sourceId(), SwapWorld.HEIGHT), START);
+    assertThat(Stream.generate(life::order).dropWhile(repeated::contains).findFirst())
+        .contains(new StartDelta(WORLD.targetId()));
     life.progress("delta-started");
+    int before = writes.get();
     life.swap.tell(new DeltaClosed(WORLD.sourceId(), 41, SwapWorld.hash("D")));
-    life.progress("delta-started"); // said again when the closing is in the journal
+    await().atMost(PATIENCE).until(() -> writes.get() > before);
 
     restart();
     assertThat(life.order()).isEqualTo(new Recovered(Optional.of(WORLD.targetId())));
@@ -280,9 +297,11 @@ class ChainSwapTest {
 
     Files.delete(params);
 
-    life.progress("blocked");
+    // The pause is a multiple of what the last preflight took, a stall included.
+    Duration patience = PATIENCE.plus(RetryPause.least(Duration.ofSeconds(10)));
+    life.progress("blocked", patience);
     Files.write(params, content);
-    life.progress("preflighted");
+    life.progress("preflighted", patience);
     life.swap.tell(new Supported(WORLD.sourceId(), List.of(), List.of()));
     life.node.fishForMessage(
         PATIENCE,

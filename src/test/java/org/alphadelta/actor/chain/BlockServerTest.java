@@ -104,6 +104,9 @@ class BlockServerTest {
     first.hears(BlocksResponse.class);
     Caller second = peer("second");
     second.says(request(1));
+    new Caller(life, "unknown", event -> server.tell(new BlockServer.Event(event)))
+        .says(request(1))
+        .isHandled(1); // so the one before waits for its timer
     second.hearsNothing();
     rest();
     life.time.timePasses(Duration.ofSeconds(1));

@@ -179,6 +179,7 @@ class MempoolTest {
   void aProposerWithNothingWaitingWaitsForTheIntervalOrTheFirstTransaction() {
     block();
     mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
+    assertThat(add(pay(2, 99))).as("the question is handled").isEqualTo("wrong-sequence");
     agreement.expectNoMessage(Life.SILENCE);
     life.time.timePasses(INTERVAL);
     assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).isEmpty();

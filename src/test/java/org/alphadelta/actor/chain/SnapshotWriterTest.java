@@ -106,8 +106,9 @@ class SnapshotWriterTest {
     for (int i = 0; i < 3; i++) {
       CertifiedBlock behind = chains.deltaBlock();
       pay();
-      chains.storeAlpha(alpha);
-      alphaAdvanced();
+      SimStore own = new SimStore(); // the writer may be reading the last one
+      chains.storeAlpha(own);
+      alphaAdvanced(own);
       deltaAdvanced(behind);
     }
     await().atMost(Life.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());

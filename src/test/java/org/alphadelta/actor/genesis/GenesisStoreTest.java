@@ -29,6 +29,7 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
@@ -246,7 +247,14 @@ class GenesisStoreTest {
   @Test
   void accountsThatCanBeThoseOfNoGenesisAreCheckedOnce() {
     Caller peer = peer("having");
-    sendsAnAccount(peer, 2);
+    GenesisParameters named =
+        GenesisParameters.CODEC.decode(sendsAnAccount(peer, 2)).toOptional().orElseThrow();
+    TestProbe<StateFetcher.Fetched> checked = life.probe();
+    genesisStore.tell(
+        new GenesisStore.FetchState(
+            new StateFetcher.Fetch(
+                named.network(), named.stored().orElseThrow(), checked.getRef())));
+    assertThat(checked.receiveMessage(Life.PATIENCE).unusable()).isPresent();
     stored.expectNoMessage(Life.SILENCE);
     StateFiles state = new StateFiles(environment.disk(), environment.home().state());
     environment.disk().list(state.directory()).stream()

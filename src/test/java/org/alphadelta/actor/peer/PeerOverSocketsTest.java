@@ -312,7 +312,7 @@ class PeerOverSocketsTest {
 
   @Test
   void aPeerThatWaitsForThisNodeIsNotSilent() throws IOException {
-    Duration silence = Duration.ofSeconds(2);
+    Duration silence = Duration.ofSeconds(5); // it counts during the handshake too
     ListeningNode node = node(new ListeningNode.Patience(Duration.ofSeconds(20), silence));
     Dialer member = member(node, 1);
     for (int i = 0; i < 2 * ReadGate.WINDOW_MESSAGES; i++) {
