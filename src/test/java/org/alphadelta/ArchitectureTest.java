@@ -35,7 +35,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.alphadelta.config.BuildInfo;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 
 /** Holds the directions between packages; knows nothing of what the packages do. */
 @ArchTag("slow")
@@ -278,9 +278,9 @@ public class ArchitectureTest {
           "org.alphadelta.config.BuildInfo$Kind", "which networks a build runs",
           "org.alphadelta.governance.Progression", "to which network an upgrade may lead",
           "org.alphadelta.swap.Upgrade", "whether another build takes over",
-          "org.alphadelta.inspect.Takeover", "whether this build takes over",
+          "org.alphadelta.home.Takeover", "whether this build takes over",
           "org.alphadelta.cli.NetworkOption", "the default of an option",
-          "org.alphadelta.cli.TxCommand$Transfer", "a receiver before it is parsed");
+          "org.alphadelta.cli.node.TxCommand$Transfer", "a receiver before it is parsed");
 
   @ArchTest
   static final ArchRule noNetworkIsTreatedUnlikeAnother =

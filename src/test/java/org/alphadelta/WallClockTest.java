@@ -38,11 +38,11 @@ class WallClockTest {
           "org.alphadelta.actor.chain.ChainLedger", "the time of a block",
           "org.alphadelta.actor.peer.PeerSettings", "which of a validator's addresses is newest",
           "org.alphadelta.actor.JournaledBehavior", "when an event was recorded, for people",
-          "org.alphadelta.api.Answer", "the Date field of an answer",
+          "org.alphadelta.api.http.Answer", "the Date field of an answer",
           "org.alphadelta.app.NodeProcess", "hands the machine's clock to those above",
-          "org.alphadelta.cli.JournalPrune", "when an operator deleted records, for people",
-          "org.alphadelta.swap.NodeChecks", "this machine's clock against other validators'",
-          "org.alphadelta.swap.PreflightCommand", "hands the machine's clock to the checks",
+          "org.alphadelta.cli.journal.JournalPrune", "when an operator deleted records, for people",
+          "org.alphadelta.swap.cli.NodeChecks", "this machine's clock against other validators'",
+          "org.alphadelta.swap.cli.PreflightCommand", "hands the machine's clock to the checks",
           "org.alphadelta.testnet.InitNetworkCommand", "the name of a new network's directory",
           "org.alphadelta.testnet.RunCommand", "the name of a new run's directory");
 

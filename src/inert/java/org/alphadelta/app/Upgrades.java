@@ -9,8 +9,8 @@ import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.Setting;
-import org.alphadelta.core.NetworkId;
-import org.alphadelta.inspect.MeaningCheck;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodec;
 
 /** This build follows the chain it runs and has nothing to offer here. */
@@ -32,7 +32,7 @@ public final class Upgrades {
   }
 
   /** Further rules about what events mean. */
-  public static List<Supplier<MeaningCheck>> rules() {
+  public static List<Supplier<SemanticCheck>> rules() {
     return List.of();
   }
 

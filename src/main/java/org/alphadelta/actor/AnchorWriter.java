@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
-import org.alphadelta.store.AnchorFile;
+import org.alphadelta.store.signing.AnchorFile;
 
 /**
  * Keeps the journal's anchor right behind the journal: takes the position of every stream after its

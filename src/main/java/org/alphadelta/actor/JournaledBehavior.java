@@ -9,7 +9,7 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
 import java.util.List;
 import java.util.function.Consumer;
-import org.alphadelta.core.Canonical;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;

@@ -5,8 +5,8 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Shared by every shell on this machine: the disk, the home, the verifier, which remembers what is

@@ -4,6 +4,14 @@ import java.security.MessageDigest;
 import java.util.Optional;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.ValidatorPort;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.ConnectionEviction;
+import org.alphadelta.api.http.HttpGateway;
+import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.RouteTable;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.api.routes.AdminRoutes;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -14,7 +22,7 @@ public final class AdminServer {
   private static final String SCHEME = "Bearer ";
 
   /** Everybody comes from this machine: who has the token leaves last. */
-  private static final ConnectionPlaces PLACES = new ConnectionPlaces(64, 64);
+  private static final ConnectionEviction PLACES = new ConnectionEviction(64, 64);
 
   /** A shorter token could be guessed over a fast loopback. */
   private static final int MIN_TOKEN = 32;

@@ -4,12 +4,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.api.http.ConnectionEviction;
+import org.alphadelta.api.http.HttpConnection;
+import org.alphadelta.api.http.HttpGateway;
+import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.RouteTable;
+import org.alphadelta.api.routes.ChainRoutes;
+import org.alphadelta.api.routes.GovernanceRoutes;
+import org.alphadelta.api.routes.JournalRoutes;
+import org.alphadelta.api.routes.MappingRoutes;
+import org.alphadelta.api.routes.NetworkRoutes;
+import org.alphadelta.api.routes.NodeClient;
+import org.alphadelta.api.routes.NodeRoutes;
+import org.alphadelta.api.routes.OpenApi;
 import org.alphadelta.journal.EventCodecs;
 
 /** The public port: answers queries and takes signed transactions. It never signs. */
 public final class RestServer {
   /** More than a validator's dashboards and its network's followers need. */
-  private static final ConnectionPlaces PLACES = new ConnectionPlaces(256, 64);
+  private static final ConnectionEviction PLACES = new ConnectionEviction(256, 64);
 
   private final HttpGateway gateway;
 
@@ -32,7 +46,7 @@ public final class RestServer {
     return HttpServer.listen(host, port, gateway, PLACES, HttpConnection.Deadlines.STANDARD);
   }
 
-  static List<Operation> endpoints(NodePort node, EventCodecs codecs) {
+  public static List<Operation> endpoints(NodePort node, EventCodecs codecs) {
     NodeClient client = new NodeClient(node);
     List<Operation> all = new ArrayList<>();
     all.addAll(new NetworkRoutes(client).endpoints());

@@ -5,7 +5,7 @@
  *
  * <p>Must not know: how the node works inside (it uses {@link org.alphadelta.actor.node.NodePort}
  * alone), files, keys, the command line, the upgrade code. Read first: {@link
- * org.alphadelta.api.Operation}, {@link org.alphadelta.api.RouteTable}, {@link
+ * org.alphadelta.api.http.Operation}, {@link org.alphadelta.api.http.RouteTable}, {@link
  * org.alphadelta.api.RestServer}, and {@code docs/rest.md}, which has an example of each route.
  */
 @NullMarked

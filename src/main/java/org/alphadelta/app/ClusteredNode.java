@@ -26,7 +26,7 @@ import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
-import org.alphadelta.cluster.Machines;
+import org.alphadelta.cluster.MachinePoller;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SharedHome;
@@ -40,15 +40,15 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.inspect.StartCheck;
+import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.serial.AdnSerialization;
-import org.alphadelta.store.AnchorFile;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.AnchorFile;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +78,7 @@ final class ClusteredNode {
   private final NodeConfig following;
   private final Database database;
   private final SeatCandidate candidate;
-  private final Machines machines;
+  private final MachinePoller machines;
   private final Membership membership;
   private final KnownEndpoints endpoints = new KnownEndpoints();
   private final HolderRoute route = new HolderRoute();
@@ -108,15 +108,15 @@ final class ClusteredNode {
             context);
     this.database = new Database(ClusterSettings.of(config));
     MembershipSettings finding = ClusterSettings.membership(config.settings());
-    Listening.requireFree(config);
+    PortCheck.requireFree(config);
     KeyPair clusterKey = ClusterKey.read(config);
-    Machines.Identity identity =
-        new Machines.Identity(
+    MachinePoller.Identity identity =
+        new MachinePoller.Identity(
             keys.node().publicKey(),
             keys.validator().orElseThrow().publicKey(),
             clusterKey.publicKey());
     database.requireUsable(home, identity);
-    this.machines = new Machines(database, home, identity, this::say);
+    this.machines = new MachinePoller(database, home, identity, this::say);
     LoggerFactory.getILoggerFactory(); // before two actor systems race to set it up
     this.membership =
         new Membership(
@@ -180,9 +180,9 @@ final class ClusteredNode {
   }
 
   private void rehearse() {
-    JournalRehearsal.run(database);
+    JournalWarmUp.run(database);
     try {
-      AgreementRehearsal.run(
+      ConsensusWarmUp.run(
           pins.network(), home.follower().records().resolve("rehearsal"), context.shell().random());
     } catch (IOException e) {
       say("will be slow at its first vote: " + e.getMessage());
@@ -224,8 +224,8 @@ final class ClusteredNode {
     MemberHeights heights = machines.nextHeights();
     long began = MonotonicClock.system().millis();
     ValidatorPort holder = route.follows();
-    Turn turn =
-        new Turn(
+    NodeIncarnation turn =
+        new NodeIncarnation(
             new NodeProcess(
                 new NodeProcess.Definition(context, following, pins),
                 new NodeProcess.Keys(keys.node(), Optional.empty(), keys.self()),
@@ -262,7 +262,7 @@ final class ClusteredNode {
           StartCheck.run(shared.disk(), home, new SharedJournal(seat), shared.blocks());
       say("holds the seat at epoch " + seat.seat().epoch());
       MemberHeights heights = machines.nextHeights();
-      Turn turn = new Turn(validator(taken, heights));
+      NodeIncarnation turn = new NodeIncarnation(validator(taken, heights));
       BiConsumer<Duration, String> leave =
           (patience, why) ->
               heights

@@ -8,12 +8,12 @@ import org.alphadelta.actor.node.LiveNode;
 import org.alphadelta.actor.node.Node;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.AdminServer;
-import org.alphadelta.api.HttpServer;
 import org.alphadelta.api.RestServer;
-import org.alphadelta.cli.AdminFile;
+import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.config.NodeConfig;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
 
 /** The public and the admin port of a running node, and the file that leads commands to both. */

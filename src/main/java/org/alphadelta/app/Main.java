@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.node.JournaledActors;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.Commands;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.cluster.ClusterCommand;
+import org.alphadelta.cli.root.Commands;
 import org.alphadelta.cluster.DatabaseRecords;
+import org.alphadelta.cluster.cli.ClusterCommand;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
 import picocli.CommandLine;
 
 /** Entry point of the process: runs one command and exits with its code. */

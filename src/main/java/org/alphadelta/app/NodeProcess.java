@@ -29,29 +29,29 @@ import org.alphadelta.actor.node.NodeSetup;
 import org.alphadelta.actor.node.NodeStart;
 import org.alphadelta.actor.peer.PeerPort;
 import org.alphadelta.actor.peer.PeerSettings;
-import org.alphadelta.api.BindFailure;
+import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.inspect.StartCheck;
+import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.store.AnchorFile;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.Retention;
-import org.alphadelta.store.RoomOnDisk;
-import org.alphadelta.store.StoreDamage;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.signing.AnchorFile;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -73,7 +73,7 @@ final class NodeProcess {
   private final Optional<PublicKey> self;
   private final NodeStorage storage;
   private final HomeLayout home;
-  private final RoomOnDisk room;
+  private final FreeSpaceCheck room;
   private final Disk disk;
   private final SignatureVerifier verifier;
   private final InstantSource clock = InstantSource.system();
@@ -124,7 +124,7 @@ final class NodeProcess {
     this.settings = new StartSettings(context, config, nodeKey);
     this.validator = keys.validator().map(key -> key);
     this.self = keys.self();
-    this.room = new RoomOnDisk(home.home(), config.settings().get(ConfigKeys.DISK_WARN));
+    this.room = new FreeSpaceCheck(home.home(), config.settings().get(ConfigKeys.DISK_WARN));
     this.anchor =
         new AnchorWriter(
             // Only now: a start that the checks of a home refuse leaves it as it was.
@@ -163,7 +163,7 @@ final class NodeProcess {
         ActorSystem.create(Node.create(setup(peers, recovered)), "adn", settings.akka(storage));
 
     shutdown.follow(system);
-    RoomWatch.start(system, room, shortage -> shutdown.begin(ExitCodes.NO_ROOM, shortage));
+    FreeSpaceMonitor.start(system, room, shortage -> shutdown.begin(ExitCodes.NO_ROOM, shortage));
     try {
       open(system, peers);
     } catch (BindFailure e) {
@@ -172,7 +172,7 @@ final class NodeProcess {
       return unopened(system, unopened(e));
     }
     Thread.ofPlatform().daemon().name("table-check").start(this::checkTables);
-    try (HeapWatch watch = HeapWatch.start(this::say)) {
+    try (HeapWatchdog watch = HeapWatchdog.start(this::say)) {
       Node.Stop why = fullOr(shutdown.await());
       end(system);
       return why;

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.alphadelta.actor.node.Node;
-import org.alphadelta.api.HttpServer;
+import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.cli.ExitCodes;
 
 /**

@@ -9,8 +9,8 @@ import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.ledger.SharedBlocks;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Where a node keeps what it must not forget.

@@ -11,20 +11,20 @@ import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
-import org.alphadelta.cluster.Look;
-import org.alphadelta.cluster.Machines;
+import org.alphadelta.cluster.MachinePoller;
 import org.alphadelta.cluster.PostgresStore;
 import org.alphadelta.cluster.SeatLost;
+import org.alphadelta.cluster.SeatPoll;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.store.ChainPointer;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +46,7 @@ final class SeatCandidate {
   private final HomeLayout home;
   private final Disk disk;
   private final Database database;
-  private final Machines machines;
+  private final MachinePoller machines;
   private final PublicKey validator;
   private final Consumer<String> say;
 
@@ -62,7 +62,7 @@ final class SeatCandidate {
   SeatCandidate(
       NodeStorage local,
       Database database,
-      Machines machines,
+      MachinePoller machines,
       PublicKey validator,
       Consumer<String> say) {
     this.home = local.home();
@@ -115,7 +115,7 @@ final class SeatCandidate {
   }
 
   /** Nothing is signed where the last signature may have been, as the other validators show it. */
-  private void forbid(Look look, MemberHeights heights) throws SQLException, IOException {
+  private void forbid(SeatPoll look, MemberHeights heights) throws SQLException, IOException {
     Optional<Map<ChainId, Long>> last =
         new ChainPointer(disk, home)
             .read()

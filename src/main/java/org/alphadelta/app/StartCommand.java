@@ -24,18 +24,18 @@ import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.NodeConfig.NodeRole;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.inspect.StartCheck;
-import org.alphadelta.inspect.Takeover;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.HomeLock;
+import org.alphadelta.home.StartCheck;
+import org.alphadelta.home.Takeover;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -109,7 +109,7 @@ final class StartCommand extends AdnCommand {
       HomeFiles.requireBuildRuns(
           handedOver.map(GenesisPairId::network).orElseGet(() -> HomeFiles.network(config)),
           context.build());
-      Listening.requireFree(config);
+      PortCheck.requireFree(config);
       KeyPair nodeKey = HomeFiles.nodeKey(config);
       Optional<KeyPair> validator =
           config.role() == NodeRole.VALIDATOR
@@ -204,7 +204,7 @@ final class StartCommand extends AdnCommand {
       Optional<GenesisPairId> served = takeover.archived();
       served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context.build()));
       List<String> recovered = check(layout);
-      Listening.requireFree(config);
+      PortCheck.requireFree(config);
       Pins proven = served.map(pair -> takeover.pins(pinned, pair)).orElse(pinned);
       Optional<GenesisPairId> earlier =
           takeover

@@ -18,7 +18,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PeerAddress;
-import org.alphadelta.consensus.Timeouts;
+import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;

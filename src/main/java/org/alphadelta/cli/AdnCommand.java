@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
  * Base of all commands: help, output as text or JSON, exit code 0 unless {@link #run} returns
  * another. {@link Failures} turns exceptions into exit codes.
  */
-public abstract class AdnCommand extends HelpfulCommand implements Callable<Integer> {
+public abstract class AdnCommand extends HelpOptions implements Callable<Integer> {
   private final Shell shell;
   private final ProgressLine progress;
 
@@ -38,7 +38,7 @@ public abstract class AdnCommand extends HelpfulCommand implements Callable<Inte
     }
   }
 
-  final ProgressLine progress() {
+  public final ProgressLine progress() {
     return progress;
   }
 

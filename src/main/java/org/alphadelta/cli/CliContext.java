@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.Setting;
-import org.alphadelta.core.NetworkId;
-import org.alphadelta.inspect.MeaningCheck;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodecs;
 
 /**
@@ -19,7 +19,7 @@ public record CliContext(
     BuildInfo build,
     List<Setting<?>> settings,
     EventCodecs codecs,
-    List<Supplier<MeaningCheck>> checks,
+    List<Supplier<SemanticCheck>> checks,
     List<Journaled<?, ?>> actors,
     SharedRecords shared) {
   public CliContext {

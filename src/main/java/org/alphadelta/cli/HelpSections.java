@@ -9,11 +9,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The sections of every command's help: examples first, and the same in every locale. */
-final class HelpSections {
+public final class HelpSections {
   private HelpSections() {}
 
   /** Puts the examples, which are each command's footer, at the top of its help. */
-  static void arrange(CommandLine command) {
+  public static void arrange(CommandLine command) {
     List<String> keys = new ArrayList<>(command.getHelpSectionKeys());
     List<String> footer =
         List.of(UsageMessageSpec.SECTION_KEY_FOOTER_HEADING, UsageMessageSpec.SECTION_KEY_FOOTER);

@@ -19,18 +19,18 @@ import org.alphadelta.config.ConfigLoader;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PinFile;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.store.ChainPointer;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.HomeLock;
-import org.alphadelta.store.StoreDamage;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.StoreDamage;
 import org.jspecify.annotations.Nullable;
 
 /** Access of commands to an operator's home. Existing files are never overwritten. */
@@ -48,7 +48,7 @@ public final class HomeFiles {
   }
 
   /** Requires a directory that is absent or empty; exit code 2 otherwise. */
-  static void requireFree(Path root) throws IOException {
+  public static void requireFree(Path root) throws IOException {
     if (!Files.exists(root)) {
       return;
     }
@@ -144,7 +144,7 @@ public final class HomeFiles {
     write(file, text.getBytes(StandardCharsets.UTF_8), secret);
   }
 
-  static void write(Path file, byte[] content, boolean secret) throws IOException {
+  public static void write(Path file, byte[] content, boolean secret) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
             file,
@@ -160,7 +160,7 @@ public final class HomeFiles {
   }
 
   /** Creates a directory with its parents; the last one is accessible to its owner alone. */
-  static void privateDirectory(Path directory) throws IOException {
+  public static void privateDirectory(Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
     if (parent != null) {
       Files.createDirectories(parent);
@@ -172,7 +172,7 @@ public final class HomeFiles {
   }
 
   /** Creates a directory with its parents. */
-  static void directory(Path directory) throws IOException {
+  public static void directory(Path directory) throws IOException {
     Files.createDirectories(directory);
     sync(directory.toAbsolutePath().getParent());
   }

@@ -5,16 +5,16 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Decoded;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Decoded;
 
 /** Reads a canonical file named by the operator. */
-final class InputFile {
+public final class InputFile {
   private InputFile() {}
 
   /** Decodes a file. Damage of any kind is exit code 3, because the file exists and is wrong. */
-  static <T extends Canonical> T read(Path file, Codec<T> codec) throws IOException {
+  public static <T extends Canonical> T read(Path file, Codec<T> codec) throws IOException {
     return switch (codec.decode(bytes(file, codec.cap()))) {
       case Decoded.Ok<T>(T value) -> value;
       case Decoded.Malformed<T>(var rejection) ->
@@ -26,7 +26,7 @@ final class InputFile {
   }
 
   /** A whole file of at most {@code cap} bytes; {@code -} is standard input. */
-  static Bytes bytes(Path file, long cap) throws IOException {
+  public static Bytes bytes(Path file, long cap) throws IOException {
     if (Files.isDirectory(file)) {
       throw CommandFailure.usage(file.toString(), "a directory", "a file");
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 
 /** Reads and writes JSON for people and scripts; nothing is ever hashed as JSON. */
-final class JsonText {
+public final class JsonText {
   /** Loaded by the first reader: building it is a sixth of a short command. */
   private static final class Parser {
     private static final JsonMapper MAPPER =
@@ -25,18 +25,18 @@ final class JsonText {
 
   private JsonText() {}
 
-  static ObjectNode object() {
+  public static ObjectNode object() {
     return JsonNodeFactory.instance.objectNode();
   }
 
-  static ArrayNode array(Iterable<String> texts) {
+  public static ArrayNode array(Iterable<String> texts) {
     ArrayNode array = JsonNodeFactory.instance.arrayNode();
     texts.forEach(array::add);
     return array;
   }
 
   /** Parses a document; empty when the bytes are not JSON. */
-  static Optional<JsonNode> read(Bytes bytes) {
+  public static Optional<JsonNode> read(Bytes bytes) {
     try {
       JsonNode node = Parser.MAPPER.readTree(bytes.toArray());
       return Optional.ofNullable(node).filter(n -> !n.isMissingNode());

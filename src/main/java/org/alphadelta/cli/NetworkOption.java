@@ -1,10 +1,10 @@
 package org.alphadelta.cli;
 
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import picocli.CommandLine.Option;
 
 /** {@code --network}: the network that something new is made for. A mixin. */
-final class NetworkOption {
+public final class NetworkOption {
   @Option(
       names = "--network",
       required = true,
@@ -12,7 +12,7 @@ final class NetworkOption {
       description = "mainnet, testnet or devnet.")
   private NetworkId network = NetworkId.DEVNET;
 
-  NetworkId id() {
+  public NetworkId id() {
     return network;
   }
 }

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.alphadelta.core.MonotonicClock;
 
 /** A line on the terminal that says how far a command is, once it takes longer than a second. */
-final class ProgressLine implements AutoCloseable {
+public final class ProgressLine implements AutoCloseable {
   /** Set by the launcher where output goes to a file, and messages still reach a terminal. */
   private static final String WATCHED = "progress.watched";
 
@@ -18,23 +18,23 @@ final class ProgressLine implements AutoCloseable {
   private long due = clock.nanos() + PAUSE.toNanos();
   private boolean isShown;
 
-  ProgressLine(Shell shell) {
+  public ProgressLine(Shell shell) {
     this.shell = shell;
     this.isWatched = shell.person().isPresent() || Boolean.getBoolean(WATCHED);
   }
 
-  boolean isWatched() {
+  public boolean isWatched() {
     return isWatched;
   }
 
-  void show(Supplier<String> text) {
+  public void show(Supplier<String> text) {
     if (clock.nanos() - due >= 0) {
       write(text.get());
     }
   }
 
   /** Shows a number and what it counts, if somebody watches. */
-  void count(long number, String what) {
+  public void count(long number, String what) {
     if (isWatched) {
       show(() -> number + " " + what);
     }
@@ -52,7 +52,7 @@ final class ProgressLine implements AutoCloseable {
     }
   }
 
-  void erase() {
+  public void erase() {
     if (isShown) {
       write("");
     }

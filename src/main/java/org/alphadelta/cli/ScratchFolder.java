@@ -16,7 +16,7 @@ public record ScratchFolder(Path path) implements AutoCloseable {
   }
 
   /** A directory that exists may be a mount point. */
-  static ScratchFolder onTheDiskOf(Path directory) throws IOException {
+  public static ScratchFolder onTheDiskOf(Path directory) throws IOException {
     return Files.isDirectory(directory)
         ? new ScratchFolder(Files.createTempDirectory(directory, ".adn"))
         : beside(directory);

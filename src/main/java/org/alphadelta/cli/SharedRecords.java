@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
-import org.alphadelta.inspect.RecordSource;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * What a validator of several machines has in its database, for commands that only look at it.

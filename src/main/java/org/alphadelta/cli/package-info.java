@@ -3,7 +3,7 @@
  * running node.
  *
  * <p>Must not know: actors, serializers, HTTP servers; how a node runs. Commands need no actors and
- * start none. Read first: {@link org.alphadelta.cli.Commands}, {@link
+ * start none. Read first: {@link org.alphadelta.cli.root.Commands}, {@link
  * org.alphadelta.cli.ExitCodes}, {@link org.alphadelta.cli.AdnCommand}.
  */
 @NullMarked

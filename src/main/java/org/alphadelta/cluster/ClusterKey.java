@@ -14,7 +14,7 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * The key that the machines of a validator show each other. The database has its public half, so
@@ -40,7 +40,7 @@ public final class ClusterKey {
   }
 
   /** Makes the key where the database knows of none, and else requires that one. */
-  static void ensure(NodeConfig config, Database database, SecureRandom random)
+  public static void ensure(NodeConfig config, Database database, SecureRandom random)
       throws KeyFileException {
     HomeLayout home = HomeFiles.layout(config.home());
     try (Connection session = database.watch();

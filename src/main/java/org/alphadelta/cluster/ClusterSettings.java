@@ -38,7 +38,7 @@ public record ClusterSettings(
     return of(config, authority(config.home()));
   }
 
-  static ClusterSettings of(NodeConfig config, Path authority) {
+  public static ClusterSettings of(NodeConfig config, Path authority) {
     Settings settings = config.settings();
     String machine = settings.get(ClusterKeys.MACHINE);
     if (machine.isEmpty()) {
@@ -68,7 +68,7 @@ public record ClusterSettings(
         authority);
   }
 
-  static Path authority(Home home) {
+  public static Path authority(Home home) {
     return home.configDirectory().resolve("database-ca.pem");
   }
 

@@ -15,8 +15,8 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 
 /** The seat of a validator in its PostgreSQL: who has it, and who takes it. */
 public final class Database {
@@ -33,7 +33,7 @@ public final class Database {
   }
 
   /** The database that a home names, for a command; exit code 2 when it holds another validator. */
-  static Database ofValidator(NodeConfig config) {
+  public static Database ofValidator(NodeConfig config) {
     Database database = new Database(ClusterSettings.of(config));
     try (Connection connection = database.watch()) {
       Seat seen = seat(connection);
@@ -58,7 +58,7 @@ public final class Database {
    * Refuses a database that this validator cannot use, with exit code 2 or 10. One that does not
    * answer may do so later.
    */
-  public void requireUsable(HomeLayout home, Machines.Identity keys) {
+  public void requireUsable(HomeLayout home, MachinePoller.Identity keys) {
     try (Connection connection = sessions.open(Optional.empty())) {
       Seat seen = seat(connection);
       requireOwn(seen, keys.validator().hex());
@@ -73,12 +73,12 @@ public final class Database {
   }
 
   /** Why a command cannot use the database: exit code 2 when it is refused, else 5. */
-  CommandFailure failure(SQLException e) {
+  public CommandFailure failure(SQLException e) {
     return DatabaseFailures.of(settings.database(), e);
   }
 
   /** A session that writes nothing of the validator's. */
-  Connection watch() throws SQLException {
+  public Connection watch() throws SQLException {
     return sessions.open(Optional.empty());
   }
 
@@ -103,10 +103,10 @@ public final class Database {
    * @throws SQLException when the database cannot be reached, or another machine was quicker
    * @throws CommandFailure when this database must not be used by this validator
    */
-  public HeldSeat take(PublicKey validator, Look seen) throws SQLException {
+  public HeldSeat take(PublicKey validator, SeatPoll seen) throws SQLException {
     long epoch = seen.seat().epoch();
     try (Connection connection = sessions.open(Optional.empty())) {
-      if (!Look.at(connection, machine()).server().equals(seen.server())) {
+      if (!SeatPoll.at(connection, machine()).server().equals(seen.server())) {
         throw new SQLException("another server answers than the one that was looked at");
       }
       requireOwn(seat(connection), validator.hex());
@@ -116,14 +116,14 @@ public final class Database {
     }
   }
 
-  Overview overview() throws SQLException {
+  public Overview overview() throws SQLException {
     try (Connection connection = watch()) {
       return Overview.of(connection);
     }
   }
 
   /** What the database says after this machine has compared it with the memory in its home. */
-  public Look look(HomeLayout home) throws SQLException {
+  public SeatPoll look(HomeLayout home) throws SQLException {
     try (Connection connection = watch()) {
       return new SeatWatch(machine(), new FileDisk(), home, MonotonicClock.system(), line -> {})
           .look(new MachineSession(connection, machine(), ""))
@@ -132,7 +132,8 @@ public final class Database {
   }
 
   /**
-   * See {@link Machines#lease}; in a session of its own, so that nothing else can keep it waiting.
+   * See {@link MachinePoller#lease}; in a session of its own, so that nothing else can keep it
+   * waiting.
    */
   boolean lease(String name, String owner, Duration time) throws SQLException {
     try (Connection connection = watch();
@@ -150,7 +151,7 @@ public final class Database {
   }
 
   /** Takes the seat from its holder, for one machine alone to take it in the next seconds. */
-  void offer(long epoch, String machine) throws SQLException {
+  public void offer(long epoch, String machine) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty());
         PreparedStatement update =
             connection.prepareStatement(
@@ -165,7 +166,7 @@ public final class Database {
   }
 
   /** Whether the database has this validator; false when it has none, exit code 2 for another. */
-  boolean hasValidator(PublicKey validator) throws SQLException {
+  public boolean hasValidator(PublicKey validator) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
       Seat seen = seat(connection);
       if (!seen.validator().isEmpty()) {
@@ -255,14 +256,14 @@ public final class Database {
   }
 
   /** What the machines remember while the database is doubted. */
-  Recollection recollection() throws SQLException {
+  public SigningRecovery recollection() throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
-      return Recollection.of(connection);
+      return SigningRecovery.of(connection);
     }
   }
 
   /** An operator's word that no machine is missing that has signed more. */
-  void complete(Seat seen) throws SQLException {
+  public void complete(Seat seen) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty());
         PreparedStatement update =
             connection.prepareStatement(
@@ -274,7 +275,7 @@ public final class Database {
     }
   }
 
-  static Seat seat(Connection connection) throws SQLException {
+  public static Seat seat(Connection connection) throws SQLException {
     try (Statement query = connection.createStatement();
         ResultSet row = query.executeQuery("SELECT " + Seat.COLUMNS + " FROM seat")) {
       row.next();

@@ -7,10 +7,10 @@ import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.NodeConfig;
-import org.alphadelta.inspect.RecordSource;
-import org.alphadelta.store.AtomicFile;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 
 /** Reads a validator's records from its database, where a session without the seat only reads. */
 public final class DatabaseRecords implements SharedRecords {

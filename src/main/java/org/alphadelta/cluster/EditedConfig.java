@@ -10,21 +10,21 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.store.AtomicFile;
-import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.FileDisk;
 
 /** The text of a home's configuration with some keys changed; every other line stays as it is. */
-final class EditedConfig {
+public final class EditedConfig {
   private EditedConfig() {}
 
   /** Changes the file; durable on return. */
-  static void write(Home home, UnaryOperator<String> change) throws IOException {
+  public static void write(Home home, UnaryOperator<String> change) throws IOException {
     String text = Files.readString(home.configFile());
     new AtomicFile(new FileDisk(), home.configFile()).replace(Bytes.utf8(change.apply(text)));
   }
 
   /** The text with these keys set, each where the file has it, or at its end. */
-  static String with(String text, Map<String, String> values) {
+  public static String with(String text, Map<String, String> values) {
     Map<String, String> missing = new LinkedHashMap<>(values);
     List<String> lines = new ArrayList<>();
     for (String line : text.lines().toList()) {

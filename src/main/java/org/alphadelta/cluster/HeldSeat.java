@@ -110,7 +110,7 @@ public final class HeldSeat implements AutoCloseable {
     run(
         session -> {
           // The database may have forgotten this machine, too, and has to wait for what it tells.
-          Recollection.name(session, List.of(seat.holder()));
+          SigningRecovery.name(session, List.of(seat.holder()));
           Database.doubt(session, seat, seat.epoch(), reason);
           return true;
         });

@@ -4,15 +4,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.Position;
-import org.alphadelta.consensus.SignRecord;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.DiskFile;
-import org.alphadelta.store.FileSignState;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.FileSignState;
 
 /**
  * This machine's copies of the files that the database has. Nothing walks the home: a node that

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.core.ChainId;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
 import org.postgresql.PGConnection;
 
@@ -26,7 +26,7 @@ import org.postgresql.PGConnection;
  *
  * @param process random for a node, empty for a command
  */
-record MachineSession(Connection open, String name, String process) implements SeatView {
+public record MachineSession(Connection open, String name, String process) implements SeatView {
   private static final String SEEN =
       """
       INSERT INTO machine (name, process, node_key, host, port, joined, heights, trouble, began_at, seen_at)
@@ -58,25 +58,25 @@ record MachineSession(Connection open, String name, String process) implements S
       String trouble) {}
 
   @Override
-  public Look look() throws SQLException {
-    return Look.at(open, name);
+  public SeatPoll look() throws SQLException {
+    return SeatPoll.at(open, name);
   }
 
   @Override
   public void doubt(Seat seen, long epoch, String reason, List<String> machines)
       throws SQLException {
-    Recollection.name(open, machines);
+    SigningRecovery.name(open, machines);
     Database.doubt(open, seen, epoch, reason);
   }
 
   @Override
   public boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException {
-    return Recollection.tell(this, doubt, signed, machines);
+    return SigningRecovery.tell(this, doubt, signed, machines);
   }
 
   @Override
-  public Recollection recollection() throws SQLException {
-    return Recollection.of(open);
+  public SigningRecovery recollection() throws SQLException {
+    return SigningRecovery.of(open);
   }
 
   /** False when another running process has this machine's name. */
@@ -144,17 +144,17 @@ record MachineSession(Connection open, String name, String process) implements S
   }
 
   /** From now on {@link #awaitChange} hears of the seat. */
-  void listen() throws SQLException {
+  public void listen() throws SQLException {
     execute("LISTEN seat");
   }
 
   /** False when the time has passed without one. */
-  boolean awaitChange(Duration atMost) throws SQLException {
+  public boolean awaitChange(Duration atMost) throws SQLException {
     return open.unwrap(PGConnection.class).getNotifications((int) atMost.toMillis()).length > 0;
   }
 
   /** Asks the holder of an epoch to end in order and leave the seat to this machine. */
-  void askForSeat(long epoch) throws SQLException {
+  public void askForSeat(long epoch) throws SQLException {
     try (PreparedStatement ask =
         open.prepareStatement("UPDATE machine SET follows = ? WHERE name = ?")) {
       ask.setLong(1, epoch);

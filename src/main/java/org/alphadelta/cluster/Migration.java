@@ -9,17 +9,17 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.inspect.JournalCopy;
-import org.alphadelta.inspect.RecordSource;
-import org.alphadelta.inspect.StartCheck;
-import org.alphadelta.inspect.StoppedJournal;
+import org.alphadelta.home.JournalCopy;
+import org.alphadelta.home.StartCheck;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.store.AnchorFile;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.HomeLock;
-import org.alphadelta.store.Quarantine;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.Quarantine;
+import org.alphadelta.store.signing.AnchorFile;
 
 /**
  * Brings a validator from the home of its only machine into the database and back, as a whole, with
@@ -40,7 +40,7 @@ public final class Migration {
   }
 
   /** Refuses a home without signatures: the validator's are elsewhere, or it has no genesis yet. */
-  void requireSignStates() {
+  public void requireSignStates() {
     if (disk.list(home.signing()).isEmpty()) {
       throw CommandFailure.usage(
           home.signing().toString(),
@@ -50,18 +50,18 @@ public final class Migration {
   }
 
   /** Refuses that, and a damaged home. The caller holds its lock. */
-  void requireWhole() {
+  public void requireWhole() {
     requireSignStates();
     StartCheck.run(disk, home);
   }
 
   /** From now on this home starts as one machine of several only. */
-  void mark() {
+  public void mark() {
     disk.mkdirs(home.follower().records());
   }
 
   /** Durable on return; after a failure the database is empty, or has all of it. */
-  void there() {
+  public void there() {
     requireSignStates();
     RecordSource journal = journal();
     try (HomeLock lock = HomeFiles.lock(stopped)) {
@@ -95,7 +95,7 @@ public final class Migration {
     try (HomeLock lock = HomeFiles.lock(stopped)) {
       Seat seen = database.overview().seat();
       if (!seen.halted().equals(moved)) {
-        Look look = database.look(home);
+        SeatPoll look = database.look(home);
         Seat.Doubt doubt = look.seat().doubt();
         if (doubt.exists()) {
           throw new CommandFailure(

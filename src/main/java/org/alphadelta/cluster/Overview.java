@@ -15,7 +15,8 @@ import java.util.TreeMap;
  *
  * @param since when the seat was last taken or given up, by the database's clock
  */
-record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, String> settings) {
+public record Overview(
+    Seat seat, Instant since, List<Machine> machines, Map<String, String> settings) {
   /** A machine that runs tells it four times a second. Seconds. */
   private static final double SILENCE = 3;
 
@@ -48,7 +49,7 @@ record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, St
    * @param keepsUp on the chains that it has; one that came after an upgrade never has the earlier
    *     ones
    */
-  record Machine(
+  public record Machine(
       String name,
       double secondsAgo,
       boolean runs,
@@ -84,14 +85,14 @@ record Overview(Seat seat, Instant since, List<Machine> machines, Map<String, St
   }
 
   /** Whether all machines run, keep up and have found each other, and one of them signs. */
-  boolean complete() {
+  public boolean complete() {
     return !seat.doubt().exists()
         && machines.stream().allMatch(machine -> machine.joined() && machine.trouble().isEmpty())
         && machines.stream().allMatch(Machine::keepsUp)
         && machines.stream().anyMatch(this::signs);
   }
 
-  boolean signs(Machine machine) {
+  public boolean signs(Machine machine) {
     return machine.runs() && machine.name().equals(seat.holder());
   }
 }

@@ -1,12 +1,12 @@
 package org.alphadelta.cluster;
 
 import java.util.stream.Stream;
-import org.alphadelta.consensus.Position;
-import org.alphadelta.consensus.SigningStep;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.Digits;
 
 /** The position of a signature as the database has it: a text that rises with it. */
-final class PositionText {
+public final class PositionText {
   private PositionText() {}
 
   static String of(Position position) {
@@ -18,7 +18,7 @@ final class PositionText {
   }
 
   /** Of a text that {@link #of} has made. */
-  static Position parse(String text) {
+  public static Position parse(String text) {
     String[] parts = text.split("\\.", 3);
     return new Position(
         Digits.toLong(parts[0]),

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainId;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 
 /**
@@ -187,8 +187,8 @@ public final class PostgresStore implements SharedStore {
   }
 
   @Override
-  public Recollection recollection() {
-    return seat.run(Recollection::of);
+  public SigningRecovery recollection() {
+    return seat.run(SigningRecovery::of);
   }
 
   @Override

@@ -15,7 +15,7 @@ public final class Schema {
   public static final String MIGRATIONS = "adn-schema";
 
   static final String NAME = "adn";
-  static final int VERSION = 2;
+  public static final int VERSION = 2;
 
   private Schema() {}
 

@@ -36,7 +36,7 @@ public record Seat(
    * @param trusted the epoch at which the last doubt ended
    */
   public record Doubt(String reason, long since, boolean complete, long trusted) {
-    boolean exists() {
+    public boolean exists() {
       return !reason.isEmpty();
     }
   }
@@ -54,14 +54,14 @@ public record Seat(
   }
 
   /** Exit code 10 when the validator has left this database. */
-  void requireNotHalted() {
+  public void requireNotHalted() {
     if (!halted.isEmpty()) {
       throw new CommandFailure(ExitCodes.SAFETY_STOP, "the seat is halted: " + halted);
     }
   }
 
   /** Like {@link #requireNotHalted}, and exit code 3 while no machine may take it. */
-  void requireMovable() {
+  public void requireMovable() {
     requireNotHalted();
     if (doubt.exists()) {
       throw CommandFailure.no(

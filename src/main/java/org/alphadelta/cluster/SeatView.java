@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Port to the validator's database for one machine that need not hold the seat. Calls block. */
 public interface SeatView {
-  Look look() throws SQLException;
+  SeatPoll look() throws SQLException;
 
   /**
    * Keeps every machine from the seat, at an epoch above the one given, unless the seat has changed
@@ -19,5 +19,5 @@ public interface SeatView {
    */
   boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException;
 
-  Recollection recollection() throws SQLException;
+  SigningRecovery recollection() throws SQLException;
 }

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.store.AtomicFile;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Decides what one machine is to do about the seat, and notices a database that has forgotten
@@ -22,31 +22,31 @@ public final class SeatWatch {
   /** What this machine is to do about the seat. */
   public sealed interface Call {
     /** What it follows from; it does not hold for another epoch or server. */
-    Look look();
+    SeatPoll look();
   }
 
   /** Take it: nobody holds it any more. */
-  public record Free(Look look, String reason) implements Call {}
+  public record Free(SeatPoll look, String reason) implements Call {}
 
   /** Bring back what the database has forgotten and this machine remembers. */
-  public record Remind(Look look, String doubt) implements Call {}
+  public record Remind(SeatPoll look, String doubt) implements Call {}
 
   /**
    * The database may have forgotten signatures that no running machine remembers.
    *
    * @param sinceMillis when this machine heard of it, by its clock
    */
-  public record Doubted(Look look, long sinceMillis) implements Call {}
+  public record Doubted(SeatPoll look, long sinceMillis) implements Call {}
 
   /** What the database says, and what follows from it. */
-  public record Seen(Look look, Optional<Call> call) {}
+  public record Seen(SeatPoll look, Optional<Call> call) {}
 
   private final String name;
   private final LocalCopies copies;
   private final AtomicFile memory;
   private final MonotonicClock clock;
   private final Consumer<String> say;
-  private Optional<Witness> remembered;
+  private Optional<RollbackDetector> remembered;
   private long rememberedAt;
 
   /** The server that was found to have all that this machine's files have. */
@@ -60,15 +60,15 @@ public final class SeatWatch {
       String name, Disk disk, HomeLayout home, MonotonicClock clock, Consumer<String> say) {
     this.name = name;
     this.copies = new LocalCopies(disk, home);
-    this.memory = Witness.file(disk, home);
+    this.memory = RollbackDetector.file(disk, home);
     this.clock = clock;
     this.say = say;
-    this.remembered = Witness.read(memory);
+    this.remembered = RollbackDetector.read(memory);
   }
 
   /** Looks once; has the database doubted when it has less than this machine has seen or signed. */
   public Seen look(SeatView database) throws SQLException {
-    Look look = database.look();
+    SeatPoll look = database.look();
     Seat seat = look.seat();
     if (seat.doubt().exists()) {
       return new Seen(look, doubted(database, look));
@@ -76,7 +76,8 @@ public final class SeatWatch {
     Optional<String> forgotten = forgotten(database, look);
     if (forgotten.isPresent()) {
       say.accept("the database was restored: " + forgotten.get());
-      database.doubt(seat, remembered.map(Witness::epoch).orElse(0L), forgotten.get(), machines());
+      database.doubt(
+          seat, remembered.map(RollbackDetector::epoch).orElse(0L), forgotten.get(), machines());
       return new Seen(database.look(), Optional.empty());
     }
     compared = look.server();
@@ -84,7 +85,7 @@ public final class SeatWatch {
     return new Seen(look, look.free().map(reason -> new Free(look, reason)));
   }
 
-  private Optional<String> forgotten(SeatView database, Look look) throws SQLException {
+  private Optional<String> forgotten(SeatView database, SeatPoll look) throws SQLException {
     Optional<String> since =
         remembered
             .filter(last -> last.epoch() >= look.seat().doubt().trusted())
@@ -97,7 +98,7 @@ public final class SeatWatch {
     return database.look().now().lacks(signed);
   }
 
-  private Optional<Call> doubted(SeatView database, Look look) throws SQLException {
+  private Optional<Call> doubted(SeatView database, SeatPoll look) throws SQLException {
     Seat seat = look.seat();
     // A database that forgets again may come to the same epoch again.
     String which = seat.doubt().since() + " of " + look.server();
@@ -125,7 +126,7 @@ public final class SeatWatch {
   }
 
   /** Durable at once when the epoch is new, else from time to time. */
-  private void remember(Witness now) {
+  private void remember(RollbackDetector now) {
     boolean isNews = remembered.filter(last -> last.epoch() == now.epoch()).isEmpty();
     if (isNews || clock.millis() - rememberedAt > REMEMBER_EVERY.toMillis()) {
       memory.replace(now.canonical());

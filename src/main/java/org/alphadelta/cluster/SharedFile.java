@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.DiskFile;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
 
 /**
  * An open file that the machines of a validator share. What is written stays in memory until {@link

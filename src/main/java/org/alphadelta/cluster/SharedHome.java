@@ -11,31 +11,31 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.Position;
-import org.alphadelta.consensus.SignRecord;
-import org.alphadelta.consensus.SigningStep;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.SharedBlocks;
-import org.alphadelta.store.AtomicFile;
-import org.alphadelta.store.CertificateStore;
-import org.alphadelta.store.ChainPointer;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.FileConsensusLog;
-import org.alphadelta.store.FileSignState;
-import org.alphadelta.store.GenesisFiles;
-import org.alphadelta.store.GenesisRebuild;
-import org.alphadelta.store.GenesisSummary;
-import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.Quarantine;
-import org.alphadelta.store.ReadingDisk;
-import org.alphadelta.store.StoredBlocks;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.Quarantine;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisRebuild;
+import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.store.signing.FileConsensusLog;
+import org.alphadelta.store.signing.FileSignState;
 
 /**
  * Brings a machine's copies of the shared files to what the database has. The copies bear witness:
@@ -140,7 +140,7 @@ public final class SharedHome {
    */
   public void remind() throws IOException {
     uploadForgotten();
-    Recollection all = store.recollection();
+    SigningRecovery all = store.recollection();
     if (all.isComplete() && all.isWhole()) {
       if (!all.silent().isEmpty()) {
         forbidSeen();
@@ -182,7 +182,7 @@ public final class SharedHome {
    * has seen: in the database, and in its blocks.
    */
   private void forbidSeen() throws IOException {
-    Map<String, String> seen = Witness.newest(List.of(Witness.seen(local, home)));
+    Map<String, String> seen = RollbackDetector.newest(List.of(RollbackDetector.seen(local, home)));
     for (Path copy : copies.signStates()) {
       SignRecord record = copies.record(copy);
       raise(
@@ -266,7 +266,7 @@ public final class SharedHome {
    * would look to the validator's node like a lost disk. No node runs meanwhile.
    */
   public void putFollowedAside(PublicKey validator) {
-    for (GenesisSummary known : GenesisFiles.read(new ReadingDisk(), home).pairs()) {
+    for (GenesisSummary known : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {
       boolean signs =
           Stream.of(ChainKind.values())
               .map(kind -> home.signState(known.pair().chain(kind), validator))

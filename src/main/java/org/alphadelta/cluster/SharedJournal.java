@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Decoded;
-import org.alphadelta.inspect.RecordSource;
-import org.alphadelta.inspect.StoredEntry;
+import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.journal.JournalFormat;
 import org.alphadelta.journal.JournalRecord;
 

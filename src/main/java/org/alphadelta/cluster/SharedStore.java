@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainId;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.SharedBlocks;
 
 /**
@@ -47,7 +47,7 @@ public interface SharedStore extends SharedBlocks {
   /** Whether every final block above one height and up to another is here. */
   boolean hasBlocks(ChainId chain, long above, long upTo);
 
-  Recollection recollection();
+  SigningRecovery recollection();
 
   /** Ends this epoch, and leaves the seat to whichever machine asks first. */
   void giveUp();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * The build that runs and the networks it may run. The composition root supplies the modules; this

@@ -4,9 +4,9 @@
  * comments refer to {@code docs/agreement-rules.md}, line numbers (L22) to the paper.
  *
  * <p>Must not know: what a block contains, clocks, randomness, threads, sockets, files. Read first:
- * {@link org.alphadelta.consensus.RoundState}, {@link org.alphadelta.consensus.VoteKeeper}, {@link
- * org.alphadelta.consensus.Driver}, then {@link org.alphadelta.consensus.Engine}, which surrounds
- * them.
+ * {@link org.alphadelta.consensus.round.RoundState}, {@link
+ * org.alphadelta.consensus.round.VoteKeeper}, {@link org.alphadelta.consensus.round.Driver}, then
+ * {@link org.alphadelta.consensus.engine.Engine}, which surrounds them.
  */
 @NullMarked
 package org.alphadelta.consensus;

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.alphadelta.core.codec.CanonicalReader;
 
 /** An immutable byte sequence with value equality, ordered as unsigned bytes. */
 public final class Bytes implements Comparable<Bytes> {
@@ -56,7 +57,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /** Copies all bytes into {@code target} from {@code at}, without an intermediate copy. */
-  void copyTo(byte[] target, int at) {
+  public void copyTo(byte[] target, int at) {
     System.arraycopy(content, 0, target, at, content.length);
   }
 
@@ -66,7 +67,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /** Copies the first {@code length} bytes of a buffer that its owner goes on using. */
-  static Bytes first(byte[] buffer, int length) {
+  public static Bytes first(byte[] buffer, int length) {
     return length == 0 ? EMPTY : new Bytes(Arrays.copyOf(buffer, length));
   }
 
@@ -91,7 +92,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /** A reader at the first byte. */
-  CanonicalReader reader() {
+  public CanonicalReader reader() {
     return new CanonicalReader(content);
   }
 

@@ -3,8 +3,8 @@
  * canonical bytes.
  *
  * <p>Must not know: the mathematics of signatures, files, sockets, actors, clocks. JDK only. Read
- * first: {@link org.alphadelta.core.Committee}, {@link org.alphadelta.core.Quorum}, {@link
- * org.alphadelta.core.CanonicalWriter}.
+ * first: {@link org.alphadelta.core.chain.Committee}, {@link org.alphadelta.core.Quorum}, {@link
+ * org.alphadelta.core.codec.CanonicalWriter}.
  */
 @NullMarked
 package org.alphadelta.core;

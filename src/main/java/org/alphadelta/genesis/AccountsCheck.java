@@ -1,12 +1,12 @@
 package org.alphadelta.genesis;
 
 import java.util.Optional;
-import org.alphadelta.core.Address;
-import org.alphadelta.core.Decoded;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.StateChunk;
+import org.alphadelta.ledger.tree.StateChunk;
 
 /**
  * Checks the accounts behind an {@link AccountsRoot}, chunk by chunk: each is an unused account of

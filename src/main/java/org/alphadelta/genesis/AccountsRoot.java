@@ -1,15 +1,16 @@
 package org.alphadelta.genesis;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * Accounts that are too many to stand in a genesis: the root of their {@link
- * org.alphadelta.ledger.StateTree} and their number. They travel in chunks that the root proves.
+ * org.alphadelta.ledger.tree.StateTree} and their number. They travel in chunks that the root
+ * proves.
  */
 public record AccountsRoot(Hash root, long count) implements Canonical {
   public static final Codec<AccountsRoot> CODEC =

@@ -1,14 +1,14 @@
 package org.alphadelta.genesis;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Purpose;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Purpose;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * A governor's statement: this pair, in these sizes and chunks, is the genesis of that network and

@@ -2,9 +2,9 @@ package org.alphadelta.genesis;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.GenesisPairId;
 
 /**
  * Checks a cached pair: its own consistency, the governors of its generation, the certificate that
@@ -24,9 +24,9 @@ public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifie
     if (unsound.isPresent() || attestations.isEmpty()) {
       return unsound;
     }
-    GenesisAgreement agreement = agreement(attestations);
+    AttestationTally agreement = agreement(attestations);
     boolean agreed =
-        agreement.result() instanceof GenesisAgreement.Result.Agreed agree
+        agreement.result() instanceof AttestationTally.Result.Agreed agree
             && agree.pair().equals(pair.id());
     return agreed
         ? Optional.empty()
@@ -40,8 +40,8 @@ public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifie
   }
 
   /** The agreement of the attestations cached with a pair. */
-  public GenesisAgreement agreement(List<SignedAttestation> attestations) {
-    return GenesisAgreement.of(pins()).withAll(attestations, verifier);
+  public AttestationTally agreement(List<SignedAttestation> attestations) {
+    return AttestationTally.of(pins()).withAll(attestations, verifier);
   }
 
   private static Rejection tooFewAttestations(long have, long needed) {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
 
 /**
  * The download of an agreed pair: {@link ChunkRequests} of its chunks, each of which is checked
@@ -33,7 +33,7 @@ public final class Download<P> {
     record Wrong(Rejection why) implements Taken {}
   }
 
-  private final GenesisAgreement.Result.Agreed agreed;
+  private final AttestationTally.Result.Agreed agreed;
   private final ChunkRequests<P, Piece> requests;
 
   /**
@@ -41,7 +41,7 @@ public final class Download<P> {
    * {@code held}: chunks that an earlier run of this node has stored.
    */
   public Download(
-      GenesisAgreement.Result.Agreed agreed, Predicate<P> vouched, Predicate<Hash> held) {
+      AttestationTally.Result.Agreed agreed, Predicate<P> vouched, Predicate<Hash> held) {
     this.agreed = agreed;
     List<Piece> missing = new ArrayList<>();
     for (ChainKind kind : ChainKind.values()) {
@@ -54,7 +54,7 @@ public final class Download<P> {
     this.requests = new ChunkRequests<>(missing, vouched);
   }
 
-  public GenesisAgreement.Result.Agreed agreed() {
+  public AttestationTally.Result.Agreed agreed() {
     return agreed;
   }
 

@@ -3,9 +3,9 @@ package org.alphadelta.genesis;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Which generation of a proven succession a node joins: the newest, but never past a chain that its

@@ -1,12 +1,12 @@
 package org.alphadelta.genesis;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
-import org.alphadelta.core.GenesisHeader;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /** A genesis block: its header and the parameters it was generated from. */
 public record Genesis(GenesisHeader header, GenesisParameters parameters) implements Canonical {

@@ -12,7 +12,7 @@ public sealed interface GenesisCommand {
    * The pinned governors agree and the pair was downloaded: {@code agreed} has their attestations,
    * {@code pair} the content.
    */
-  record Accept(GenesisPair pair, GenesisAgreement.Result.Agreed agreed, Pins pins)
+  record Accept(GenesisPair pair, AttestationTally.Result.Agreed agreed, Pins pins)
       implements GenesisCommand {}
 
   /** This governor signed its attestation; the attestation slot already holds it. */

@@ -1,7 +1,7 @@
 package org.alphadelta.genesis;
 
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
 
 /** The first field of a genesis that differs from its expected value. */
 public record GenesisDifference(ChainKind kind, String field, String is, String expected)

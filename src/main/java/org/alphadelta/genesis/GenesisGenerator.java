@@ -6,23 +6,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.core.Anchor;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.ChainParameters;
-import org.alphadelta.core.GenesisHeader;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Member;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.ProposalRules;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.StateNode;
-import org.alphadelta.ledger.StateTree;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateTree;
 
 /**
  * Generates a genesis from parameters, a pure function of its arguments; and checks that two belong

@@ -1,13 +1,13 @@
 package org.alphadelta.genesis;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * The Alpha and Delta genesis of one network and generation. {@code GenesisGenerator} checks

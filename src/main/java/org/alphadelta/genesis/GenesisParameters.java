@@ -3,18 +3,18 @@ package org.alphadelta.genesis;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Ascending;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.ChainParameters;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
-import org.alphadelta.core.GenesisHeader;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.codec.Ascending;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * One chain's parameter file: the input of its genesis, except the links to other genesis blocks.

@@ -2,12 +2,12 @@ package org.alphadelta.genesis;
 
 import java.util.SortedSet;
 import java.util.stream.Collectors;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Why a genesis pair, an attestation of one or an upgrade certificate is refused. The first field

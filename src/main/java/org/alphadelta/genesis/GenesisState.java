@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisCommand.Decision;
 
 /**

@@ -3,12 +3,12 @@ package org.alphadelta.genesis;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * A genesis file's size in bytes and the hashes of its chunks of {@link #CHUNK_BYTES}, the last one

@@ -2,10 +2,10 @@ package org.alphadelta.genesis;
 
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * The root of a joiner's trust: the governors of one network and generation. The only denominator

@@ -6,10 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Role;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ProposalTerms;
 
 /**

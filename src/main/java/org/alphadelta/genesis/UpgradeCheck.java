@@ -4,17 +4,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.alphadelta.consensus.Certificates;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.GenesisHeader;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.Header;
+import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Role;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalRules;
@@ -66,10 +66,10 @@ final class UpgradeCheck {
   }
 
   private Optional<Rejection> checkAttestations() {
-    GenesisAgreement agreement = GenesisAgreement.of(trusted);
+    AttestationTally agreement = AttestationTally.of(trusted);
     agreement.expect(certificate.attestations(), verifier);
     for (SignedAttestation one : certificate.attestations()) {
-      GenesisAgreement.Heard heard = agreement.with(one, verifier);
+      AttestationTally.Heard heard = agreement.with(one, verifier);
       if (heard.rejection().isPresent()) {
         return Optional.of(
             GenesisRejections.certificatePartRefused("attestation", heard.rejection().get()));
@@ -77,13 +77,13 @@ final class UpgradeCheck {
       agreement = heard.agreement();
     }
     return switch (agreement.result()) {
-      case GenesisAgreement.Result.Short few ->
+      case AttestationTally.Result.Short few ->
           Optional.of(
               GenesisRejections.certificateTooFew("equal attestations", few.have(), few.needed()));
-      case GenesisAgreement.Result.Disputed few ->
+      case AttestationTally.Result.Disputed few ->
           Optional.of(
               GenesisRejections.certificateTooFew("equal attestations", few.have(), few.needed()));
-      case GenesisAgreement.Result.Agreed agreed ->
+      case AttestationTally.Result.Agreed agreed ->
           same("attested alpha genesis", agreed.pair().alpha(), certificate.source().hash())
               .or(
                   () ->

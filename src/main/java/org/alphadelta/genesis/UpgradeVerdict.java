@@ -1,7 +1,7 @@
 package org.alphadelta.genesis;
 
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.GenesisPairId;
 
 /** Result of verifying an upgrade certificate with certain trusted governors. */
 public sealed interface UpgradeVerdict {

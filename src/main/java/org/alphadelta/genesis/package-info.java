@@ -5,7 +5,7 @@
  *
  * <p>Must not know: files, sockets, actors. Read first: {@link
  * org.alphadelta.genesis.GenesisParameters}, {@link org.alphadelta.genesis.GenesisGenerator},
- * {@link org.alphadelta.genesis.GenesisAgreement}, {@link
+ * {@link org.alphadelta.genesis.AttestationTally}, {@link
  * org.alphadelta.genesis.UpgradeCertificate}.
  */
 @NullMarked

@@ -1,9 +1,9 @@
 package org.alphadelta.governance;
 
 import java.util.Optional;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Labeled;
-import org.alphadelta.core.Numbered;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
 
 /** A validator's vote on a proposal. Yes is final; the others may become Yes until voting ends. */
 public enum Ballot implements Numbered, Labeled {

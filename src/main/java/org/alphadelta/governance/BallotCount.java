@@ -1,10 +1,10 @@
 package org.alphadelta.governance;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /** Counts of the votes of one electorate on one proposal. */
 public record BallotCount(int yes, int no, int abstain) implements Canonical {

@@ -1,11 +1,11 @@
 package org.alphadelta.governance;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /** A counted vote: the ballot, the height that included it and the id of its transaction. */
 public record CastBallot(Ballot ballot, long height, Hash transaction) implements Canonical {

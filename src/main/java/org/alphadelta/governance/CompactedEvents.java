@@ -4,7 +4,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.GovernorEvent.ParametersPinned;
 import org.alphadelta.governance.GovernorEvent.ProposalRecorded;
 import org.alphadelta.governance.GovernorEvent.ReadinessRecorded;

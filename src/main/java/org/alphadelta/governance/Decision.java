@@ -2,11 +2,11 @@ package org.alphadelta.governance;
 
 import java.util.List;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * How a proposal stood when it was closed: each rule of {@link Approval}, the size of the committee

@@ -3,11 +3,11 @@ package org.alphadelta.governance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.GovernanceOutcome.Accepted;
 import org.alphadelta.governance.GovernanceOutcome.Refused;
 

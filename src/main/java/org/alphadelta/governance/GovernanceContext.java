@@ -1,8 +1,8 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainParameters;
-import org.alphadelta.core.Committee;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
 
 /**
  * Context of a governance transaction: the Alpha chain, its parameters, the block's height and

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.GovernorCommand.Observe;
 
 /**

@@ -1,11 +1,11 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Why governance refuses: rules of the chain, and this node's own refusals to sign. The codes of

@@ -2,11 +2,11 @@ package org.alphadelta.governance;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.ChainParameters;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 
 /**
  * The part of an Alpha chain after its newest block that governance needs: the state, C, the

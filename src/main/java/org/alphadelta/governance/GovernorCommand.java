@@ -2,10 +2,10 @@ package org.alphadelta.governance;
 
 import java.util.Optional;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 
 /** Commands of {@link GovernorState}. */
 public sealed interface GovernorCommand {

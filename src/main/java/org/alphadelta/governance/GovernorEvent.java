@@ -1,15 +1,15 @@
 package org.alphadelta.governance;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /** Observations and decisions of this validator's governor. Stream {@code governor}. */
 public sealed interface GovernorEvent extends Canonical {

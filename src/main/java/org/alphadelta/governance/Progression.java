@@ -2,7 +2,7 @@ package org.alphadelta.governance;
 
 import java.util.Arrays;
 import java.util.stream.Collectors;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Allowed targets of an upgrade ({@code docs/governance.md}): a lower network id at generation 0,

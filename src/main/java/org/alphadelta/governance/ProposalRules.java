@@ -2,16 +2,16 @@ package org.alphadelta.governance;
 
 import java.util.Objects;
 import java.util.Optional;
-import org.alphadelta.core.Anchor;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.ChainParameters;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.GenesisHeader;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Member;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.crypto.Ed25519;
 
 /**

@@ -1,8 +1,8 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Labeled;
-import org.alphadelta.core.Numbered;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
 
 /** Status of a proposal on its chain. {@code LAPSED}: another one was approved first. */
 public enum ProposalStatus implements Numbered, Labeled {

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongFunction;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PersistentMap;
+import org.alphadelta.core.chain.Committee;
 
 /**
  * State of the stream {@code ratifier}: one decision per proposal, ever. The chain decided in the

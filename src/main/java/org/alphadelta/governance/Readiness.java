@@ -1,11 +1,11 @@
 package org.alphadelta.governance;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * The genesis hashes that a Yes voter computed itself, and the height that included its

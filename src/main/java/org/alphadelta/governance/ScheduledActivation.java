@@ -2,8 +2,8 @@ package org.alphadelta.governance;
 
 import java.util.Comparator;
 import java.util.Optional;
-import org.alphadelta.core.ChainParameters;
-import org.alphadelta.core.Committee;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
 
 /**
  * The height at which a chain activates its upgrade, as soon as nothing can change that any more:

@@ -1,8 +1,8 @@
 package org.alphadelta.governance;
 
 import java.util.SortedSet;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
 
 /** The committee after an approved upgrade: the old committee C without the Yes voters. */
 public final class Split {

@@ -4,7 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.CanonicalWriter;
+import org.alphadelta.core.codec.CanonicalWriter;
 
 /**
  * Akka Persistence's envelope of one event, as far as a reader without actors needs it.

@@ -2,13 +2,13 @@ package org.alphadelta.journal;
 
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
-import org.alphadelta.core.Numbered;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
 
 /**
  * What a record belongs to, across all streams: a proposal or the upgrade that it became, both by

@@ -1,11 +1,11 @@
 package org.alphadelta.journal;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
 import org.alphadelta.core.Digits;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /** One record of a journal: its stream, and its number there. */
 public record EventId(String stream, long sequence) implements Canonical {

@@ -1,7 +1,7 @@
 package org.alphadelta.journal;
 
 import java.util.function.Supplier;
-import org.alphadelta.core.Canonical;
+import org.alphadelta.core.codec.Canonical;
 
 /** Result of decoding a record's payload. */
 public sealed interface EventReading {

@@ -2,12 +2,12 @@ package org.alphadelta.journal;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.Evidence;
-import org.alphadelta.consensus.Evidence.DepartedProposal;
-import org.alphadelta.consensus.Evidence.DepartedSignature;
-import org.alphadelta.consensus.Evidence.DoubleProposal;
-import org.alphadelta.consensus.Evidence.DoubleVote;
-import org.alphadelta.consensus.Offence;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.Evidence.DepartedProposal;
+import org.alphadelta.consensus.message.Evidence.DepartedSignature;
+import org.alphadelta.consensus.message.Evidence.DoubleProposal;
+import org.alphadelta.consensus.message.Evidence.DoubleVote;
+import org.alphadelta.consensus.message.Offence;
 
 /**
  * Codecs of the evidence streams. They do not verify signatures. Earlier versions had a manifest

@@ -1,6 +1,6 @@
 package org.alphadelta.journal;
 
-import org.alphadelta.core.Canonical;
+import org.alphadelta.core.codec.Canonical;
 
 /**
  * An event and its record; what an event-sourced actor persists. Made by {@link LinkChain#next} and

@@ -3,11 +3,11 @@ package org.alphadelta.journal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.core.Address;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * How sentences name a validator: by its address, as everywhere else, where the network is known,

@@ -1,6 +1,6 @@
 package org.alphadelta.journal;
 
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.chain.GenesisPairId;
 
 /** An event after which the node runs another pair than the one that it joined. */
 public interface PairStarted {

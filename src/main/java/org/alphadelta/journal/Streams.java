@@ -1,6 +1,6 @@
 package org.alphadelta.journal;
 
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
 
 /**
  * Names of the journal's streams, which are also the persistence ids of the actors that write them.

@@ -1,10 +1,10 @@
 package org.alphadelta.ledger;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /** An account's credits and the sequence number its next transaction must carry. */
 public record Account(long balance, long nextSequence) implements Canonical {

@@ -1,9 +1,9 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
-import org.alphadelta.core.Anchor;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Committee;
 
 /**
  * The part of an executed Alpha block (height 0: Alpha's genesis) that Delta needs: its hash, the

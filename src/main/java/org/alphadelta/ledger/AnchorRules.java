@@ -2,9 +2,9 @@ package org.alphadelta.ledger;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.alphadelta.core.Anchor;
-import org.alphadelta.core.Header;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Header;
 
 /**
  * Rules for the Alpha block that anchors a Delta block. Anchors never fall and may repeat; none

@@ -2,13 +2,13 @@ package org.alphadelta.ledger;
 
 import java.util.List;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Header;
 import org.alphadelta.core.MerkleTree;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /** A header with its transactions. */
 public record Block(Header header, List<SignedTransaction> transactions) implements Canonical {

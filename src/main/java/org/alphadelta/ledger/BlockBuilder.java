@@ -2,11 +2,11 @@ package org.alphadelta.ledger;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Anchor;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Header;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
 
 /** Builds the next block of a chain. */
 public final class BlockBuilder {

@@ -1,10 +1,10 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.ChainParameters;
-import org.alphadelta.core.Committee;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.GovernanceContext;
 
 /**
@@ -24,7 +24,7 @@ public record BlockContext(
     }
   }
 
-  GovernanceContext governance() {
+  public GovernanceContext governance() {
     return new GovernanceContext(chain, parameters, committee, height, deltaMinAlphaBlocks);
   }
 }

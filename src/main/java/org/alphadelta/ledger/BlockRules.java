@@ -1,10 +1,10 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Header;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.BlockVerdict.Invalid;
 import org.alphadelta.ledger.BlockVerdict.Valid;
 import org.alphadelta.ledger.BlockVerdict.Waits;

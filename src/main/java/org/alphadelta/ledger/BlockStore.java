@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Header;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.sync.BlockSync;
 
 /**
  * Port to one chain's final blocks and its newest state. Every call may block on a disk. Reads may
@@ -68,7 +69,7 @@ public interface BlockStore {
   Optional<CertifiedBlock> block(Hash hash);
 
   /** The place of a transaction in a block, by its id. */
-  Optional<TransactionPlace> transaction(Hash id);
+  Optional<TransactionLocation> transaction(Hash id);
 
   /**
    * The state after the newest block, which must exist.

@@ -1,12 +1,12 @@
 package org.alphadelta.ledger;
 
-import org.alphadelta.consensus.Certificates;
-import org.alphadelta.consensus.CommitCertificate;
+import org.alphadelta.consensus.message.Certificates;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /** A final block with its certificate, as stored and served. */
 public record CertifiedBlock(Block block, CommitCertificate certificate) implements Canonical {

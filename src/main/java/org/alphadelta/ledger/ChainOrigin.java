@@ -1,9 +1,9 @@
 package org.alphadelta.ledger;
 
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainParameters;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.GenesisHeader;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
 
 /**
  * Start of a chain: its genesis header, its parameters, its first committee (C, until a split) and

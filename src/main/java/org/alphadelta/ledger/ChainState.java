@@ -9,14 +9,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.VoteKey;
+import org.alphadelta.ledger.tree.StateKey;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateTree;
 
 /**
  * A chain's whole state, immutable: one {@link StateTree} per mapping. {@link Execution} changes

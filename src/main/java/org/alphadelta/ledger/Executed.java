@@ -1,8 +1,8 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Committee;
 
 /**
  * Result of executing a block: the next state, the committee of the next height, the upgrade

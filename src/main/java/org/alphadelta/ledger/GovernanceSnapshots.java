@@ -2,8 +2,8 @@ package org.alphadelta.ledger;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.GovernanceSnapshot;
 
 /** Makes governance snapshots of an Alpha chain. */

@@ -1,10 +1,10 @@
 package org.alphadelta.ledger;
 
-import org.alphadelta.core.Anchor;
-import org.alphadelta.core.ChainId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
 
 /**
  * Why a ledger refuses a transaction in a given state, a block on its parent, or a block that a
@@ -60,11 +60,11 @@ public final class LedgerRejections {
 
   // The transaction pool.
 
-  static Rejection poolFull(String what, int waiting, int most) {
+  public static Rejection poolFull(String what, int waiting, int most) {
     return Rejection.of(MEMPOOL_FULL, waiting + " waiting " + what, "at most " + (most - 1));
   }
 
-  static Rejection sequenceTaken(long sequence) {
+  public static Rejection sequenceTaken(long sequence) {
     return Rejection.of(
         SEQUENCE_TAKEN, "sequence " + sequence + ", already waiting", "an unused one");
   }

@@ -1,7 +1,7 @@
 package org.alphadelta.ledger;
 
 import java.util.List;
-import org.alphadelta.consensus.Evidence.DepartedSignature;
+import org.alphadelta.consensus.message.Evidence.DepartedSignature;
 import org.alphadelta.core.Rejection;
 
 /** Result of applying a block that claims to be final. */

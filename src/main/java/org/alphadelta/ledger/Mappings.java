@@ -3,14 +3,15 @@ package org.alphadelta.ledger;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.core.Address;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.VoteKey;
+import org.alphadelta.ledger.tree.StateKey;
 
 /** Names of the mappings in a chain's state, and the text form of their keys. */
 public final class Mappings {

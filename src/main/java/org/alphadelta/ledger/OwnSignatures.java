@@ -2,8 +2,8 @@ package org.alphadelta.ledger;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.CommitCertificate;
-import org.alphadelta.consensus.SignedVote;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.PublicKey;
 
 /** Finds this validator's signatures in the certificates of final blocks. */

@@ -1,7 +1,7 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
-import org.alphadelta.core.ChainId;
+import org.alphadelta.core.chain.ChainId;
 
 /**
  * Port to the final blocks that one machine of a validator has and another may lack. Without them a

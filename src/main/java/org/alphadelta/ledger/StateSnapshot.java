@@ -2,19 +2,19 @@ package org.alphadelta.ledger;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.Certificates;
-import org.alphadelta.consensus.CommitCertificate;
+import org.alphadelta.consensus.message.Certificates;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Header;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * A certified block and the roots of the state's trees after it, in the order of {@link

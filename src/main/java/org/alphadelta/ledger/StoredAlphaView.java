@@ -3,10 +3,10 @@ package org.alphadelta.ledger;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Header;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
 
 /** Alpha for Delta, read from Alpha's block store, which holds executed blocks only. */
 public final class StoredAlphaView implements AlphaView {

@@ -2,11 +2,11 @@ package org.alphadelta.ledger;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.Certificates;
-import org.alphadelta.consensus.CommitCertificate;
-import org.alphadelta.consensus.Evidence.DepartedSignature;
-import org.alphadelta.consensus.SignedVote;
-import org.alphadelta.consensus.VoteSignature;
+import org.alphadelta.consensus.message.Certificates;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.Evidence.DepartedSignature;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;

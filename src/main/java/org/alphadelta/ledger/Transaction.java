@@ -1,15 +1,15 @@
 package org.alphadelta.ledger;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Purpose;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Purpose;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * A request of one sender, bound to one chain and to the sender's next sequence number on it (from

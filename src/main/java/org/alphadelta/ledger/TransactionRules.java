@@ -1,21 +1,21 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Governance;
 import org.alphadelta.governance.GovernanceContext;
 import org.alphadelta.governance.GovernanceOutcome;
 import org.alphadelta.governance.GovernanceState;
 
 /** Rules of single transactions, for the execution of a block and for the pool that supplies it. */
-final class TransactionRules {
+public final class TransactionRules {
   private TransactionRules() {}
 
   /** Chain, size and sequence number of a transaction whose sender's account this is. */
-  static Optional<Rejection> checkForm(
+  public static Optional<Rejection> checkForm(
       SignedTransaction signed, int size, ChainId chain, Account sender) {
     Transaction transaction = signed.transaction();
     if (!transaction.chain().equals(chain)) {
@@ -35,7 +35,7 @@ final class TransactionRules {
   }
 
   /** Whether the sender can pay amount and fee. */
-  static Optional<Rejection> checkCovered(
+  public static Optional<Rejection> checkCovered(
       Account sender, Payload.TransferPublic transfer, long fee) {
     return sender.balance() < fee || sender.balance() - fee < transfer.amount()
         ? Optional.of(
@@ -43,21 +43,21 @@ final class TransactionRules {
         : Optional.empty();
   }
 
-  static Optional<Rejection> checkOverflow(Account recipient, long amount) {
+  public static Optional<Rejection> checkOverflow(Account recipient, long amount) {
     return recipient.balance() > Long.MAX_VALUE - amount
         ? Optional.of(LedgerRejections.balanceOverflow(recipient.balance(), amount))
         : Optional.empty();
   }
 
   /** Governance at the start of the next block, before its first transaction. */
-  static GovernanceState opening(BlockContext context, GovernanceState state) {
+  public static GovernanceState opening(BlockContext context, GovernanceState state) {
     return context.chain().kind() == ChainKind.ALPHA
         ? Governance.closeAt(context.governance(), state).state()
         : state;
   }
 
   /** What a transaction does to governance; a transfer does nothing. */
-  static GovernanceOutcome govern(
+  public static GovernanceOutcome govern(
       GovernanceContext rules, GovernanceState state, Transaction transaction) {
     PublicKey sender = transaction.sender();
     return switch (transaction.payload()) {

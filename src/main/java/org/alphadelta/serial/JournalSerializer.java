@@ -3,7 +3,7 @@ package org.alphadelta.serial;
 import akka.serialization.SerializerWithStringManifest;
 import java.io.NotSerializableException;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Decoded;
+import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalFormat;

@@ -3,8 +3,8 @@ package org.alphadelta.serial;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Codec;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.codec.Codec;
 
 /**
  * Converts domain values to fields of a protobuf message and back; fields that make no value are

@@ -2,7 +2,7 @@ package org.alphadelta.wire;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.alphadelta.core.Canonical;
+import org.alphadelta.core.codec.Canonical;
 
 /** Splits lists of values so that each part fits one frame. */
 public final class Batches {

@@ -1,13 +1,13 @@
 package org.alphadelta.wire;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Purpose;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Purpose;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * A validator's statement of its node's address. It is valid for the network, not for one chain, so

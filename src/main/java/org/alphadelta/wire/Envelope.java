@@ -1,8 +1,8 @@
 package org.alphadelta.wire;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Decoded;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Decoded;
 
 /** Content of a frame: one field, whose number is the message's kind. */
 public record Envelope(WireMessage message) implements Canonical {

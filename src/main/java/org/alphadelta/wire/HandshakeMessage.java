@@ -4,12 +4,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.UpgradeCertificate;
 
 /**

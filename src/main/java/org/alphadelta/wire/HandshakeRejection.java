@@ -1,8 +1,8 @@
 package org.alphadelta.wire;
 
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.NetworkId;
 
 /** Why a handshake failed. */
 public sealed interface HandshakeRejection extends Rejection {

@@ -2,10 +2,10 @@ package org.alphadelta.wire;
 
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * First message of a node, unproven. A listener repeats what the dialer {@code wanted}: one node

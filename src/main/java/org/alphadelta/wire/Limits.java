@@ -1,20 +1,20 @@
 package org.alphadelta.wire;
 
-import org.alphadelta.consensus.Certificates;
-import org.alphadelta.consensus.ConsensusMessage;
-import org.alphadelta.consensus.Evidence;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Committee;
+import org.alphadelta.consensus.message.Certificates;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockLimits;
-import org.alphadelta.ledger.BlockSync;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.PairSnapshot;
-import org.alphadelta.ledger.StateChunk;
-import org.alphadelta.ledger.StateOutline;
+import org.alphadelta.ledger.sync.BlockSync;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.ledger.tree.StateChunk;
+import org.alphadelta.ledger.tree.StateOutline;
 
 /** Limits of sizes (bytes) and counts in peers' messages, checked before anything is decoded. */
 public final class Limits {

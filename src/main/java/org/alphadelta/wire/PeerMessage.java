@@ -2,15 +2,15 @@ package org.alphadelta.wire;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.alphadelta.consensus.ConsensusMessage;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Decoded;
-import org.alphadelta.core.DecodingRejection;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.core.codec.DecodingRejection;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 

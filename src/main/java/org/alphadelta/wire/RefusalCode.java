@@ -1,8 +1,8 @@
 package org.alphadelta.wire;
 
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Labeled;
-import org.alphadelta.core.Numbered;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
 
 /** Why a node refuses a connection. */
 public enum RefusalCode implements Numbered, Labeled {

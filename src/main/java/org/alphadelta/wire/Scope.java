@@ -1,8 +1,8 @@
 package org.alphadelta.wire;
 
-import org.alphadelta.core.FieldType;
 import org.alphadelta.core.Labeled;
-import org.alphadelta.core.Numbered;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
 
 /** Scope that a listener grants a dialer. */
 public enum Scope implements Numbered, Labeled {

@@ -1,14 +1,14 @@
 package org.alphadelta.wire;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Codec;
-import org.alphadelta.core.Field;
-import org.alphadelta.core.FieldType;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
-import org.alphadelta.ledger.PairSnapshot;
-import org.alphadelta.ledger.StateChunk;
-import org.alphadelta.ledger.StateOutline;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.ledger.tree.StateChunk;
+import org.alphadelta.ledger.tree.StateOutline;
 
 /**
  * Messages about snapshots of a pair, and about trees of state, each named by the hash of its root.

@@ -1,8 +1,8 @@
 package org.alphadelta.wire;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.CanonicalWriter;
-import org.alphadelta.core.Purpose;
+import org.alphadelta.core.chain.Purpose;
+import org.alphadelta.core.codec.CanonicalWriter;
 
 /**
  * Both hellos of one connection, in one order for both sides. A proof signs it together with the

@@ -1,7 +1,7 @@
 package org.alphadelta.wire;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
+import org.alphadelta.core.codec.Canonical;
 
 /** A message between nodes; a frame holds it in an {@link Envelope}, in the field of its kind. */
 public sealed interface WireMessage extends Canonical permits HandshakeMessage, PeerMessage {

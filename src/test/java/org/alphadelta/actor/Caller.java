@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerClassification;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.actor.peer.PeerStanding;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
@@ -45,7 +45,7 @@ public final class Caller {
             Scope.BOOTSTRAP,
             false,
             name + ":1",
-            new PeerStanding(peerClass, Optional.empty()));
+            new PeerClassification(peerClass, Optional.empty()));
   }
 
   public Caller connects() {

@@ -23,7 +23,7 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
-import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.disk.FileDisk;
 
 /**
  * One life of a node's actor system: the node's own settings and a real journal in its home; the

@@ -16,17 +16,17 @@ import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.PairName;
-import org.alphadelta.consensus.Evidence;
-import org.alphadelta.consensus.SignedVote;
-import org.alphadelta.consensus.Vote;
-import org.alphadelta.consensus.VoteType;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.DoubleAttestation;
@@ -51,14 +51,14 @@ import org.alphadelta.ledger.SignedTransaction;
  * The port of a node that stands still at a {@link SmallWorld}; what it was asked to do is kept in
  * {@link #wishes}.
  */
-final class FakeNode implements NodePort {
+public final class FakeNode implements NodePort {
   final SmallWorld world = new SmallWorld();
   final List<String> wishes = new ArrayList<>();
   volatile boolean genesisAccepted = true;
   volatile boolean silent;
 
   /** How many votes stream {@code governor} has after its proposal. */
-  volatile int votes = 1;
+  public volatile int votes = 1;
 
   volatile Optional<CommandResult.Refused> refusal = Optional.empty();
 

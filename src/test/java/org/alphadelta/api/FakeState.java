@@ -1,7 +1,7 @@
 package org.alphadelta.api;
 
 import java.util.TreeMap;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.ledger.ChainState;
 

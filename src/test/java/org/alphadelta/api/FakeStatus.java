@@ -8,9 +8,9 @@ import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.genesis.GenesisSource;
 import org.alphadelta.actor.node.NodePhase;
 import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.wire.Scope;
 
 /**

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.routes.AdminRoutes;
 import org.alphadelta.journal.NodeEvents;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.alphadelta.testnet.Launch;
+import org.alphadelta.harness.Launch;
 
 /**
  * Commands of adn as an operator runs them: processes of their own, of the built jar where there is

@@ -2,10 +2,10 @@ package org.alphadelta.app;
 
 import java.nio.file.Path;
 import java.util.Set;
-import org.alphadelta.chaos.InterceptedDisk;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.FileDisk;
+import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileDisk;
 
 /** Real files, until the process ends at one of the changes that it makes to them. */
 final class EndingDisk {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
-import org.alphadelta.inspect.Forgery;
+import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -2,11 +2,11 @@ package org.alphadelta.app;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.alphadelta.chaos.InterceptedDisk;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.FileDisk;
+import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileDisk;
 
 /**
  * {@code adn start} on a disk that begins to fail: as soon as the directory named by the property

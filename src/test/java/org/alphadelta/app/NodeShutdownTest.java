@@ -27,7 +27,7 @@ import org.alphadelta.cli.Typed;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +74,7 @@ class NodeShutdownTest {
             () ->
                 assertThat(Thread.getAllStackTraces().keySet())
                     .extracting(Thread::getName)
-                    .doesNotContain(HeapWatch.THREAD));
+                    .doesNotContain(HeapWatchdog.THREAD));
   }
 
   /** Then no phase of an orderly shutdown runs. */

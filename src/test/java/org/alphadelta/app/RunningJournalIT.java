@@ -14,7 +14,7 @@ import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.EventClient;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.consensus.Position;
-import org.alphadelta.consensus.SigningStep;
-import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.RoomOnDisk;
-import org.alphadelta.store.SigningFolder;
-import org.alphadelta.testnet.Ports;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningFolder;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 import org.junit.jupiter.api.AfterEach;
@@ -334,7 +334,7 @@ class SignStateIT {
   /** One more piece on the disk at each look, until the node has to stop. */
   private static boolean fillAndLook(Path ballast, Adn.RunningNode node) {
     try {
-      if (ballast.getParent().toFile().getUsableSpace() >= RoomOnDisk.FLOOR_MIB << 20) {
+      if (ballast.getParent().toFile().getUsableSpace() >= FreeSpaceCheck.FLOOR_MIB << 20) {
         Files.write(ballast, new byte[PIECE], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
       }
     } catch (IOException full) {

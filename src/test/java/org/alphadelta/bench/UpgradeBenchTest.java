@@ -35,7 +35,7 @@ class UpgradeBenchTest {
   @Test
   void theNewCommitteeCanStartInEverySituation() {
     List<Integer> validators = List.of(1, 2, 3, 4);
-    for (Situation situation : Situation.values()) {
+    for (UpgradeScenario situation : UpgradeScenario.values()) {
       int leaving = situation.leavers(validators).size();
       int alive = leaving - (situation.oneDies() ? 1 : 0);
       assertThat(3 * alive).as(situation.label()).isGreaterThan(2 * leaving);

@@ -31,7 +31,7 @@ class ProductJarIT {
             "org/alphadelta/chaos/ChaosMain.class", "org/alphadelta/testnet/TestnetMain.class");
     try (JarFile jar = jar()) {
       assertThat(jar.stream().map(e -> e.getName()))
-          .contains("org/alphadelta/consensus/Engine.class")
+          .contains("org/alphadelta/consensus/engine/Engine.class")
           .doesNotContainAnyElementsOf(foreign)
           .noneMatch(name -> name.startsWith("org/alphadelta/testnet/"));
     }

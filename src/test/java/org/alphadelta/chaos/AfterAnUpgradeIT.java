@@ -1,6 +1,6 @@
 package org.alphadelta.chaos;
 
-import static org.alphadelta.chaos.ProposedUpgrade.await;
+import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,8 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.VictimHome;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.chaos.kill.KillPlan;
+import org.alphadelta.chaos.kill.KillRun;
+import org.alphadelta.chaos.kill.KillVerdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;

@@ -13,17 +13,18 @@ import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
-import org.alphadelta.consensus.CommitCertificate;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Header;
-import org.alphadelta.core.Member;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.GenesisPeer;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -32,20 +33,20 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.PairSnapshot;
 import org.alphadelta.ledger.SplitProof;
-import org.alphadelta.ledger.StateDivision;
-import org.alphadelta.ledger.StateNode;
-import org.alphadelta.ledger.StatePart;
 import org.alphadelta.ledger.StateSnapshot;
-import org.alphadelta.ledger.StateTree;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.store.ChainStart;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.LevelBlockStore;
-import org.alphadelta.store.SnapshotFiles;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.ChainStart;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.StateMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,7 +90,7 @@ class SnapshotJoinTest {
   private PairSnapshot snapshot() {
     for (ChainHead head : List.of(chains.alpha, chains.delta)) {
       for (StateTree tree : head.state().trees()) {
-        served().trees().write(StateDivision.divide(tree.leaves(), served().trees()::write));
+        served().trees().write(StatePartitioner.divide(tree.leaves(), served().trees()::write));
       }
     }
     return new PairSnapshot(
@@ -319,7 +320,7 @@ class SnapshotJoinTest {
     List<String> before = new FileDisk().list(served().trees().directory());
     more(5);
     StateTree accounts = chains.alpha.state().trees().getFirst();
-    StateDivision.divide(accounts.leaves(), served().trees()::write);
+    StatePartitioner.divide(accounts.leaves(), served().trees()::write);
     assertThat(new FileDisk().list(served().trees().directory())).isNotEqualTo(before);
     served().giveUp(PAIR.id(), List.of(accounts.root().hash()));
     assertThat(new FileDisk().list(served().trees().directory())).isEqualTo(before);

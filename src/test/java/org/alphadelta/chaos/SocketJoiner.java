@@ -32,12 +32,12 @@ import org.alphadelta.wire.ListenAddress;
  * The part of a node that joins, in real time and over real sockets: connections, genesis store and
  * fetcher, with pins and peers and nothing else.
  */
-final class SocketJoiner implements AutoCloseable {
+public final class SocketJoiner implements AutoCloseable {
   private final ActorTestKit kit;
   private final TestProbe<GenesisFetcher.Notification> node;
   private GenesisFetcher.Progress last = new GenesisFetcher.Progress(0, 0, "", false);
 
-  SocketJoiner(Path home, Pins pins, List<ListenAddress> peers) {
+  public SocketJoiner(Path home, Pins pins, List<ListenAddress> peers) {
     this(home, pins, peers, false);
   }
 
@@ -87,7 +87,7 @@ final class SocketJoiner implements AutoCloseable {
   }
 
   /** The next notification of this type; progress is remembered meanwhile. */
-  <T extends GenesisFetcher.Notification> T awaits(Class<T> type, Duration patience) {
+  public <T extends GenesisFetcher.Notification> T awaits(Class<T> type, Duration patience) {
     long end = System.nanoTime() + patience.toNanos();
     while (true) {
       GenesisFetcher.Notification next =
@@ -102,7 +102,7 @@ final class SocketJoiner implements AutoCloseable {
   }
 
   /** The sentence of the status, once it begins like this. */
-  String awaitsProgress(String beginning, Duration patience) {
+  public String awaitsProgress(String beginning, Duration patience) {
     while (!last.sentence().startsWith(beginning)) {
       awaits(GenesisFetcher.Progress.class, patience);
     }
@@ -110,7 +110,7 @@ final class SocketJoiner implements AutoCloseable {
   }
 
   /** Whether nothing but progress comes within this time. */
-  boolean staysUnverified(Duration time) {
+  public boolean staysUnverified(Duration time) {
     long end = System.nanoTime() + time.toNanos();
     while (System.nanoTime() < end) {
       try {

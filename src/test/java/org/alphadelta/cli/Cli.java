@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.node.JournaledActors;
+import org.alphadelta.cli.root.Commands;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.EventCodecs;
@@ -25,24 +26,24 @@ import picocli.CommandLine;
 /**
  * Runs commands in this process as a script would: arguments in, two streams and an exit code out.
  */
-final class Cli {
+public final class Cli {
   private final Map<String, String> environment = new LinkedHashMap<>();
   private Optional<String> answer = Optional.empty();
   private BuildInfo.Kind build = BuildInfo.Kind.NETWORK_UPGRADES;
   private EventCodecs codecs = NodeEvents.codecs();
 
-  record Outcome(int exitCode, String out, String err) {
-    List<String> errLines() {
+  public record Outcome(int exitCode, String out, String err) {
+    public List<String> errLines() {
       return err.lines().toList();
     }
   }
 
-  Cli with(String variable, String value) {
+  public Cli with(String variable, String value) {
     environment.put(variable, value);
     return this;
   }
 
-  Cli build(BuildInfo.Kind kind) {
+  public Cli build(BuildInfo.Kind kind) {
     build = kind;
     return this;
   }
@@ -53,12 +54,12 @@ final class Cli {
   }
 
   /** Somebody sits at the terminal and will answer this. */
-  Cli answering(String text) {
+  public Cli answering(String text) {
     answer = Optional.of(text);
     return this;
   }
 
-  CommandLine root(PrintWriter out, PrintWriter err) {
+  public CommandLine root(PrintWriter out, PrintWriter err) {
     Shell shell =
         new Shell(
             out,
@@ -79,7 +80,7 @@ final class Cli {
         List.of());
   }
 
-  Outcome run(Object... arguments) {
+  public Outcome run(Object... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     String[] texts = new String[arguments.length];
@@ -99,7 +100,7 @@ final class Cli {
   }
 
   /** Copies what is in a directory, rights included. Making keys anew takes long. */
-  static void copy(Path from, Path to) throws IOException {
+  public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(f -> !f.equals(from)).toList()) {
         Files.copy(

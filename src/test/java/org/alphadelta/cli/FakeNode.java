@@ -30,7 +30,7 @@ public final class FakeNode implements AutoCloseable {
     server.start();
   }
 
-  int port() {
+  public int port() {
     return server.getAddress().getPort();
   }
 

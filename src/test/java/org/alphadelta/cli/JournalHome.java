@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.inspect.Forgery;
+import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.store.AnchorFile;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.AnchorFile;
 
 /** Homes of stopped nodes that have a journal and nothing else. */
 public final class JournalHome {

@@ -7,17 +7,17 @@ import java.sql.SQLException;
 import java.util.List;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
-import org.alphadelta.consensus.Position;
-import org.alphadelta.consensus.SigningStep;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.store.FileConsensusLog;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.FileSignState;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.FileConsensusLog;
+import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.ListenAddress;
 
 /** One machine of a validator, with a home of its own and without a node. */
@@ -74,9 +74,9 @@ final class Machine {
     return database.take(VALIDATOR, look());
   }
 
-  Look look() throws SQLException {
+  SeatPoll look() throws SQLException {
     try (Connection session = watch()) {
-      return Look.at(session, "");
+      return SeatPoll.at(session, "");
     }
   }
 
@@ -105,11 +105,11 @@ final class Machine {
   }
 
   /** Begins to look at the seat, as a process with this node key. */
-  Machines looks(String nodeKey) {
-    return new Machines(
+  MachinePoller looks(String nodeKey) {
+    return new MachinePoller(
         database,
         home,
-        new Machines.Identity(PublicKey.ofHex(nodeKey.repeat(32)), VALIDATOR, VALIDATOR),
+        new MachinePoller.Identity(PublicKey.ofHex(nodeKey.repeat(32)), VALIDATOR, VALIDATOR),
         line -> {});
   }
 

@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.bench.RecordedJournal;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.store.ChainDirectory;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.FileSignState;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class RestoredDatabaseTest extends OnPostgres {
     assertThatThrownBy(() -> one.signs(one.take()))
         .isInstanceOf(SeatLost.class)
         .hasMessageContaining("was it restored from an older copy?");
-    try (Machines two = machine("m2").looks("02")) {
+    try (MachinePoller two = machine("m2").looks("02")) {
       assertThat(two.await()).isInstanceOf(SeatWatch.Doubted.class);
     }
   }
@@ -66,8 +66,8 @@ class RestoredDatabaseTest extends OnPostgres {
     Machine two = machine("m2");
     one.signs(one.take()).create();
     server().save();
-    try (Machines first = one.looks("01");
-        Machines second = two.looks("02")) {
+    try (MachinePoller first = one.looks("01");
+        MachinePoller second = two.looks("02")) {
       seen(first, one);
       seen(second, one);
       sign(one.signs(one.take()), 2);
@@ -89,9 +89,9 @@ class RestoredDatabaseTest extends OnPostgres {
     Machine two = machine("m2");
     one.signs(one.take()).create();
     server().save();
-    try (Machines second = two.looks("02")) {
+    try (MachinePoller second = two.looks("02")) {
       seen(second, one);
-      try (Machines first = one.looks("01")) {
+      try (MachinePoller first = one.looks("01")) {
         seen(first, one);
         sign(one.signs(one.take()), 2);
         one.take(); // a new epoch makes what they see durable
@@ -100,9 +100,9 @@ class RestoredDatabaseTest extends OnPostgres {
       }
       server().restore();
       until(second, SeatWatch.Doubted.class);
-      Recollection known = two.database().recollection();
+      SigningRecovery known = two.database().recollection();
       assertThat(known.silent()).contains("m1");
-      assertThat(known.unaccounted(Witness.seen(new FileDisk(), two.home())))
+      assertThat(known.unaccounted(RollbackDetector.seen(new FileDisk(), two.home())))
           .containsValue(PositionText.of(position(2)));
       two.database().complete(known.seat());
       until(second, SeatWatch.Remind.class);
@@ -148,7 +148,7 @@ class RestoredDatabaseTest extends OnPostgres {
       new MachineSession(open, "m1", "").tell(one.epoch(), List.of(), List.of());
     }
     assertThat(one.database().recollection().silent()).isEmpty();
-    Look before = one.look();
+    SeatPoll before = one.look();
     server().kill();
     server().begin();
     assertThatThrownBy(() -> one.database().take(Machine.VALIDATOR, before))
@@ -210,11 +210,12 @@ class RestoredDatabaseTest extends OnPostgres {
   }
 
   /** Waits until a machine knows the newest epoch. */
-  private static void seen(Machines looking, Machine any) {
+  private static void seen(MachinePoller looking, Machine any) {
     await().atMost(PATIENCE).until(() -> looking.status().epoch() == any.epoch());
   }
 
-  private static SeatWatch.Call until(Machines looking, Class<? extends SeatWatch.Call> wanted) {
+  private static SeatWatch.Call until(
+      MachinePoller looking, Class<? extends SeatWatch.Call> wanted) {
     return await().atMost(PATIENCE).until(looking::await, wanted::isInstance);
   }
 }

@@ -21,22 +21,22 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
-import org.alphadelta.consensus.Position;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
-import org.alphadelta.store.AtomicFile;
-import org.alphadelta.store.CertificateStore;
-import org.alphadelta.store.ChainPointer;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.FileConsensusLog;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.FileSignState;
-import org.alphadelta.testnet.Postgres;
+import org.alphadelta.harness.Postgres;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.store.signing.FileConsensusLog;
+import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -154,9 +154,9 @@ class SeatTest extends OnPostgres {
 
   @Test
   void twoMachinesWithOneNodeKeyAreAMistake() throws Exception {
-    try (Machines first = machine("m1").looks("01")) {
+    try (MachinePoller first = machine("m1").looks("01")) {
       first.await();
-      try (Machines second = machine("m2").looks("01")) {
+      try (MachinePoller second = machine("m2").looks("01")) {
         assertThatThrownBy(second::await)
             .isInstanceOf(CommandFailure.class)
             .hasMessageContaining("found the key of machine m1");

@@ -3,7 +3,7 @@ package org.alphadelta.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.alphadelta.config.BuildInfo.Kind;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

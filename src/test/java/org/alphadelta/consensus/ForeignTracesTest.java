@@ -7,6 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.alphadelta.consensus.message.KeeperTraces;
+import org.alphadelta.consensus.round.RoundTraces;
+import org.alphadelta.consensus.round.ScenarioTraces;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -20,7 +20,7 @@ import org.alphadelta.core.Sha256;
 /**
  * Reads the Informal Trace Format: plain or gzip JSON, its numbers, tuples, sets, maps and unions.
  */
-final class Itf {
+public final class Itf {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private Itf() {}
@@ -51,7 +51,7 @@ final class Itf {
    * The states of a trace, each with these variables under their plain names: a module that is an
    * instance of another puts its own name before them.
    */
-  static List<JsonNode> states(JsonNode trace, String... variables) {
+  public static List<JsonNode> states(JsonNode trace, String... variables) {
     List<JsonNode> states = new ArrayList<>();
     for (JsonNode state : trace.path("states")) {
       ObjectNode plain = JSON.createObjectNode();
@@ -71,15 +71,15 @@ final class Itf {
     return states;
   }
 
-  static String tag(JsonNode union) {
+  public static String tag(JsonNode union) {
     return union.path("tag").asText();
   }
 
-  static JsonNode value(JsonNode union) {
+  public static JsonNode value(JsonNode union) {
     return union.path("value");
   }
 
-  static int number(JsonNode node) {
+  public static int number(JsonNode node) {
     if (!node.has("#bigint") && !node.isInt()) {
       throw new IllegalArgumentException("a number was expected, found " + node);
     }
@@ -87,31 +87,31 @@ final class Itf {
   }
 
   /** A round; theirs is -1 where there is none. */
-  static Optional<Integer> round(JsonNode node) {
+  public static Optional<Integer> round(JsonNode node) {
     return Optional.of(number(node)).filter(r -> r >= 0);
   }
 
-  static JsonNode part(JsonNode tuple, int index) {
+  public static JsonNode part(JsonNode tuple, int index) {
     return tuple.path("#tup").path(index);
   }
 
-  static List<JsonNode> set(JsonNode node) {
+  public static List<JsonNode> set(JsonNode node) {
     return StreamSupport.stream(node.path("#set").spliterator(), false).toList();
   }
 
   /** Pairs of key and value, each a two-element array. */
-  static List<JsonNode> map(JsonNode node) {
+  public static List<JsonNode> map(JsonNode node) {
     List<JsonNode> pairs = new ArrayList<>();
     node.path("#map").forEach(pairs::add);
     return pairs;
   }
 
   /** A specification's value is a word; ours is the hash of it. */
-  static Hash id(String word) {
+  public static Hash id(String word) {
     return Sha256.plain(Bytes.utf8(word));
   }
 
-  static Optional<Hash> optionalId(JsonNode union) {
+  public static Optional<Hash> optionalId(JsonNode union) {
     return switch (tag(union)) {
       case "Nil" -> Optional.empty();
       case "Val" -> Optional.of(id(value(union).asText()));

@@ -3,14 +3,15 @@ package org.alphadelta.consensus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.alphadelta.chaos.Engines;
-import org.alphadelta.chaos.Trial;
+import org.alphadelta.chaos.sim.Engines;
+import org.alphadelta.chaos.twins.Trial;
+import org.alphadelta.consensus.engine.EditedProduct;
 
 /**
  * What notices a mistake. Each net calls the product it was loaded with: the real one, or an {@link
  * EditedProduct}.
  */
-enum Net implements Callable<List<String>> {
+public enum Net implements Callable<List<String>> {
   /** The names of all stories that fail. */
   STORYBOARDS {
     @Override
@@ -58,7 +59,7 @@ enum Net implements Callable<List<String>> {
   private static final int HEIGHTS = Integer.getInteger("seeded-bugs.heights", 20);
 
   /** What this net notices of an edited product; empty when nothing. */
-  List<String> notices(EditedProduct product) {
+  public List<String> notices(EditedProduct product) {
     try {
       Object there = product.loadClass(Net.class.getName()).getEnumConstants()[ordinal()];
       return ((List<?>) ((Callable<?>) there).call()).stream().map(String.class::cast).toList();

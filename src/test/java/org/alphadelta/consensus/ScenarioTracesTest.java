@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import org.alphadelta.consensus.round.ScenarioTraces;
 import org.junit.jupiter.api.Test;
 
 /** What the replay of foreign runs makes of a step that none of the runs at hand has. */

@@ -19,7 +19,7 @@ public record SourceEdit(Class<?> in, String found, String instead) {
   private static final Path SOURCES = Path.of("src", "main", "java");
 
   /** The source as it is. */
-  static String source(Class<?> of) {
+  public static String source(Class<?> of) {
     try {
       return Files.readString(SOURCES.resolve(of.getName().replace('.', '/') + ".java"));
     } catch (IOException e) {
@@ -32,7 +32,7 @@ public record SourceEdit(Class<?> in, String found, String instead) {
    *
    * @throws IllegalStateException when the text does not stand there exactly once
    */
-  String applied(String source) {
+  public String applied(String source) {
     List<MatchResult> places = pattern().matcher(source).results().toList();
     if (places.size() != 1) {
       throw new IllegalStateException(

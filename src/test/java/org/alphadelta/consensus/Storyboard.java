@@ -5,6 +5,11 @@ import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.consensus.engine.EngineStories;
+import org.alphadelta.consensus.message.CrashStories;
+import org.alphadelta.consensus.message.HeightStories;
+import org.alphadelta.consensus.round.DriverStories;
+import org.alphadelta.consensus.round.LineStories;
 import org.junit.jupiter.api.Test;
 
 /** A short story that ends well: a test whose name is the behaviour it tells. */

@@ -10,16 +10,16 @@ import java.util.TreeMap;
  * outputs it tells, step by step, also where their driver is in the middle of internal inputs and
  * ours cannot be compared yet; and nobody else's state may change.
  */
-final class ToldStates {
+public final class ToldStates {
   private final TraceTally tally;
   private final Map<String, JsonNode> states = new TreeMap<>();
   private final Map<String, Integer> decided = new TreeMap<>();
 
-  ToldStates(TraceTally tally) {
+  public ToldStates(TraceTally tally) {
     this.tally = tally;
   }
 
-  void init(String where, JsonNode step) {
+  public void init(String where, JsonNode step) {
     for (var entry : step.path("cs").properties()) {
       String expected = described(entry.getValue());
       tally.compare(where + " " + entry.getKey() + " told state", expected, fresh(entry, 0));
@@ -28,7 +28,7 @@ final class ToldStates {
   }
 
   /** These begin the height that the step tells; it is an input, the rest follows from it. */
-  void newHeight(String where, JsonNode step) {
+  public void newHeight(String where, JsonNode step) {
     for (JsonNode each : step.path("validators")) {
       JsonNode state = step.path("cs").path(each.asText());
       int height = Itf.number(state.path("height"));
@@ -39,7 +39,7 @@ final class ToldStates {
     others(where, step, "");
   }
 
-  void step(String where, JsonNode step) {
+  public void step(String where, JsonNode step) {
     String self = step.path("validator").asText();
     JsonNode after = step.path("cs").path(self);
     JsonNode before = states.getOrDefault(self, after);

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a replay of foreign traces found. */
-final class TraceTally {
-  int traces;
-  int steps;
-  int excused;
-  int step;
+public final class TraceTally {
+  public int traces;
+  public int steps;
+  public int excused;
+  public int step;
   final List<String> mismatches = new ArrayList<>();
 
-  void compare(String where, Object expected, Object actual) {
+  public void compare(String where, Object expected, Object actual) {
     if (!expected.equals(actual)) {
       mismatches.add(where + "\n    expected " + expected + "\n    actual   " + actual);
     }

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.junit.jupiter.api.Test;
 
 /** Downloads of 20 chunks from simulated peers, in ticks of virtual time. */
@@ -25,8 +25,8 @@ class DownloadTest {
   private static final Bytes ALPHA = content(1, 12);
   private static final Bytes DELTA = content(2, 8);
   private static final int CHUNKS = 20;
-  private static final GenesisAgreement.Result.Agreed AGREED =
-      new GenesisAgreement.Result.Agreed(
+  private static final AttestationTally.Result.Agreed AGREED =
+      new AttestationTally.Result.Agreed(
           new GenesisPairId(
               NetworkId.TESTNET,
               0,

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

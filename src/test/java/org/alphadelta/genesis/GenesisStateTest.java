@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.GenesisCommand.Decision;
 import org.junit.jupiter.api.Test;
@@ -127,12 +127,12 @@ class GenesisStateTest {
     assertThat(state.believed(NetworkId.TESTNET, 0)).isPresent();
   }
 
-  private static GenesisAgreement.Result.Agreed agreed(GenesisPair pair) {
-    GenesisAgreement agreement = GenesisAgreement.of(TestGenesis.pins(pair));
+  private static AttestationTally.Result.Agreed agreed(GenesisPair pair) {
+    AttestationTally agreement = AttestationTally.of(TestGenesis.pins(pair));
     for (SignedAttestation one : TestGenesis.attestations(pair)) {
       agreement = agreement.with(one, Ed25519.verifier()).agreement();
     }
-    return (GenesisAgreement.Result.Agreed) agreement.result();
+    return (AttestationTally.Result.Agreed) agreement.result();
   }
 
   private List<GenesisEvent> take(Decision decision) {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.util.List;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.CanonicalWriter;
-import org.alphadelta.core.Decoded;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.codec.CanonicalWriter;
+import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Test;
 

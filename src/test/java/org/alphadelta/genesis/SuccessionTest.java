@@ -8,9 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.junit.jupiter.api.Test;
 

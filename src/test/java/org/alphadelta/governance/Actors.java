@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.Member;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Role;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 
 /** Deterministic validators for tests: v(1), v(2), and so on, and committees of them. */

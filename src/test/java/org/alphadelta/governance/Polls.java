@@ -3,15 +3,15 @@ package org.alphadelta.governance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.ChainParameters;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * One Alpha chain's governance in the hands of a test: every step must be taken, or is handed out

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Committee;
 import org.junit.jupiter.api.Test;
 
 class RatifierStateTest {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.core.ChainParameters;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.TestChains;

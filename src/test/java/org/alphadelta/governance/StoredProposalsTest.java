@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Committee;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

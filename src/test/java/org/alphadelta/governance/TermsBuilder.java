@@ -3,16 +3,16 @@ package org.alphadelta.governance;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.alphadelta.core.Anchor;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.GenesisHeader;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Terms that a source chain takes, with one thing at a time made wrong. Headers follow the other

@@ -3,21 +3,21 @@ package org.alphadelta.inspect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.Evidence;
-import org.alphadelta.consensus.Offence;
-import org.alphadelta.consensus.SignedVote;
-import org.alphadelta.consensus.Vote;
-import org.alphadelta.consensus.VoteType;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.Offence;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
-import org.alphadelta.core.Role;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.GenesisEvent;
@@ -44,19 +44,19 @@ import org.alphadelta.wire.Samples;
 public final class Histories {
   public static final EventCodecs CODECS = NodeEvents.codecs();
   public static final Hash CHAIN = hash("alpha genesis");
-  static final GenesisPairId PAIR =
+  public static final GenesisPairId PAIR =
       new GenesisPairId(NetworkId.TESTNET, 0, CHAIN, hash("delta genesis"));
-  static final GenesisPairId OTHER_PAIR =
+  public static final GenesisPairId OTHER_PAIR =
       new GenesisPairId(NetworkId.TESTNET, 0, hash("other genesis"), hash("delta genesis"));
 
   /** Three governors and a public validator leave; the fourth governor stays. */
-  static final Committee STAYERS = Actors.committee(List.of(4), List.of());
+  public static final Committee STAYERS = Actors.committee(List.of(4), List.of());
 
   static final ProposalTerms TERMS = terms(new Samples(8).of(ProposalTerms.class));
   public static final Hash PROPOSAL = hash("proposal");
-  static final Hash REJECTED = hash("rejected");
-  static final BallotCount GOVERNORS = new BallotCount(3, 1, 0);
-  static final BallotCount PUBLICS = new BallotCount(1, 0, 0);
+  public static final Hash REJECTED = hash("rejected");
+  public static final BallotCount GOVERNORS = new BallotCount(3, 1, 0);
+  public static final BallotCount PUBLICS = new BallotCount(1, 0, 0);
 
   private Histories() {}
 
@@ -99,7 +99,7 @@ public final class Histories {
     return all;
   }
 
-  static List<GenesisEvent> genesis() {
+  public static List<GenesisEvent> genesis() {
     return List.of(
         new GenesisEvent.GenesisAccepted(
             PAIR, 4, List.of(attestation(1), attestation(2), attestation(3))),
@@ -180,7 +180,7 @@ public final class Histories {
         new CastBallot(Ballot.NO, 3, hash("no " + voter)));
   }
 
-  static List<RatifierEvent> ratifier() {
+  public static List<RatifierEvent> ratifier() {
     return List.of(
         new RatifierEvent.ProposalApproved(
             CHAIN, PROPOSAL, 50, hash("block 50"), GOVERNORS, PUBLICS, STAYERS));
@@ -203,11 +203,11 @@ public final class Histories {
     return linked("ratifier", events).stream().map(Linked::record).toList();
   }
 
-  static List<Offence> evidence() {
+  public static List<Offence> evidence() {
     return List.of(offence(signed("one"), signed("other")));
   }
 
-  static Offence offence(SignedVote one, SignedVote other) {
+  public static Offence offence(SignedVote one, SignedVote other) {
     return new Offence(
         Optional.of(PAIR.chain(ChainKind.ALPHA)), new Evidence.DoubleVote(one, other));
   }
@@ -221,22 +221,22 @@ public final class Histories {
         new CastBallot(ballot, height, hash("transaction " + voter + height)));
   }
 
-  static GovernorEvent.TallyRecorded tally(
+  public static GovernorEvent.TallyRecorded tally(
       long height, BallotCount governors, BallotCount publics) {
     return new GovernorEvent.TallyRecorded(CHAIN, PROPOSAL, height, governors, publics);
   }
 
-  static SignedVote signed(String value) {
+  public static SignedVote signed(String value) {
     Vote vote = new Vote(VoteType.PRECOMMIT, 7, 0, Optional.of(hash(value)), Actors.v(2));
     ChainId chain = PAIR.chain(ChainKind.ALPHA);
     return new SignedVote(vote, Actors.pair(2).sign(vote.signingBytes(chain)));
   }
 
-  static SignedAttestation attestation(int governor) {
+  public static SignedAttestation attestation(int governor) {
     return attestation(governor, PAIR);
   }
 
-  static SignedAttestation attestation(int governor, GenesisPairId pair) {
+  public static SignedAttestation attestation(int governor, GenesisPairId pair) {
     Manifest manifest = new Manifest(1, List.of(hash("chunk")));
     Attestation attestation = new Attestation(pair, manifest, manifest, Actors.v(governor));
     return new SignedAttestation(
@@ -244,12 +244,13 @@ public final class Histories {
   }
 
   /** A stream of these events, rightly linked. */
-  static <E extends Canonical> List<Linked<E>> linked(String stream, List<? extends E> events) {
+  public static <E extends Canonical> List<Linked<E>> linked(
+      String stream, List<? extends E> events) {
     return linked(stream, events, 1_000);
   }
 
   /** As above, one a millisecond from a time on. */
-  static <E extends Canonical> List<Linked<E>> linked(
+  public static <E extends Canonical> List<Linked<E>> linked(
       String stream, List<? extends E> events, long firstMillis) {
     LinkChain chain = LinkChain.start(stream);
     List<Linked<E>> linked = new ArrayList<>();
@@ -262,7 +263,7 @@ public final class Histories {
     return linked;
   }
 
-  static Hash hash(String text) {
+  public static Hash hash(String text) {
     return Sha256.plain(Bytes.utf8(text));
   }
 }

@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernorEvent;
@@ -120,7 +120,7 @@ class LinkChainTest {
     JournalRecord record = LinkChain.start("governor").next(EVENT, CODECS, 1).record();
     GenesisEvent other =
         new GenesisEvent.GenesisImported(
-            new org.alphadelta.core.GenesisPairId(NetworkId.DEVNET, 0, CHAIN, CHAIN));
+            new org.alphadelta.core.chain.GenesisPairId(NetworkId.DEVNET, 0, CHAIN, CHAIN));
     assertThatThrownBy(() -> new Linked<>(record, other))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -16,15 +16,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.alphadelta.Records;
-import org.alphadelta.core.Address;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.TermsBuilder;
+import org.alphadelta.ledger.tree.StateKey;
+import org.alphadelta.ledger.tree.StateTree;
 import org.junit.jupiter.api.Test;
 
 class ChainStateTest {

@@ -2,11 +2,11 @@ package org.alphadelta.ledger;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.alphadelta.core.Anchor;
-import org.alphadelta.core.ChainId;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Header;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Header;
 
 /** A header's fields, to be changed one at a time. */
 public final class Headers {

@@ -1,9 +1,9 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
-import org.alphadelta.chaos.SimStore;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.Header;
+import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
 
 /** A block store in memory that holds the state too, and counts the headers that are read. */
 final class MemoryStore extends SimStore {

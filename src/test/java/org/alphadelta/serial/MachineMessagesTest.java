@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.alphadelta.actor.machine.MachineAgent;
 import org.alphadelta.actor.machine.SeatCoordinator;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.wire.Samples;

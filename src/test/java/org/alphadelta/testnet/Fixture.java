@@ -5,7 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Arrays;
 import java.util.stream.Collectors;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.Generation;
 
 /** JSON as nodes answer it, cut down to what is judged. Single quotes stand for double ones. */
 final class Fixture {

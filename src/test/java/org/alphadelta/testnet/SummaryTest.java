@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.harness.Participant;
 import org.junit.jupiter.api.Test;
 
 /** The document for scripts, and the table for people. */
@@ -68,14 +69,14 @@ class SummaryTest {
             20_002,
             20_003,
             "axtest1y");
-    Round round = new Round(Map.of("v1", Fixture.status(1, 12, 7)));
+    StatusPoll round = new StatusPoll(Map.of("v1", Fixture.status(1, 12, 7)));
     Summary summary =
         new Summary(
             Optional.empty(),
             1,
             2,
             List.of(HELD),
-            List.of(Row.of(v1(), round, "verified"), Row.of(silent, round, "-")));
+            List.of(SummaryRow.of(v1(), round, "verified"), SummaryRow.of(silent, round, "-")));
 
     List<String> lines = summary.text().lines().toList();
 
@@ -98,7 +99,8 @@ class SummaryTest {
   }
 
   private static Summary summary(Optional<ScenarioStep> until, Check... checks) {
-    Row row = Row.of(v1(), new Round(Map.of("v1", Fixture.status(1, 12, 7))), "verified");
+    SummaryRow row =
+        SummaryRow.of(v1(), new StatusPoll(Map.of("v1", Fixture.status(1, 12, 7))), "verified");
     return new Summary(until, 83.26, 7, List.of(checks), List.of(row));
   }
 

@@ -2,8 +2,8 @@ package org.alphadelta.testnet;
 
 import java.util.List;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.Commands;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.cli.root.Commands;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.NodeEvents;

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.harness.StartedProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -154,7 +155,8 @@ class TestnetCommandTest {
   void aSecondRunIsRefusedWhileTheFirstOneRuns() throws Exception {
     RunDirectory run =
         RunDirectory.create(directory, java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5));
-    Started.write(run.processes(), List.of(Started.of("v1", ProcessHandle.current())));
+    StartedProcess.write(
+        run.processes(), List.of(StartedProcess.of("v1", ProcessHandle.current())));
 
     Terminal.Outcome outcome = terminal.type("testnet", "run", "--dir", directory);
 

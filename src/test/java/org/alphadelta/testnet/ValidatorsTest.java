@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,8 +3,9 @@ package org.alphadelta.testnet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.Generation;
 import org.junit.jupiter.api.Test;
 
 /** When a wait is over, on times and heights that are made up. */
@@ -57,7 +58,7 @@ class WatchTest {
   void slowStartsAreToldApartFromSilence() {
     Watch.Patience patience = new Watch.Patience(0, 0);
 
-    assertThat(patience.end(new Round(Map.of()), (Watch.STANDSTILL.toSeconds() + 1) * SECOND))
+    assertThat(patience.end(new StatusPoll(Map.of()), (Watch.STANDSTILL.toSeconds() + 1) * SECOND))
         .get()
         .asString()
         .contains("no node that answers");
@@ -65,7 +66,7 @@ class WatchTest {
 
   @Test
   void aRoundKnowsEachChainOfEachGeneration() {
-    Round round = new Round(Map.of("v1", Fixture.status(1, 12, 7)));
+    StatusPoll round = new StatusPoll(Map.of("v1", Fixture.status(1, 12, 7)));
 
     Generation first = new Generation(NetworkId.TESTNET, 0);
     Generation second = new Generation(NetworkId.TESTNET, 1);
@@ -77,7 +78,7 @@ class WatchTest {
     assertThat(round.height("v2", second, ChainKind.ALPHA)).isEqualTo(-1);
   }
 
-  private static Round at(long alpha) {
-    return new Round(Map.of("v1", Fixture.status(0, alpha, 3)));
+  private static StatusPoll at(long alpha) {
+    return new StatusPoll(Map.of("v1", Fixture.status(0, alpha, 3)));
   }
 }

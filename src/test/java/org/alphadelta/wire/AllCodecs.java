@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Codec;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
 
 /**
  * Every codec of the product, found in its classes: a new one is tested without anybody adding it

@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -216,7 +216,7 @@ class FrameReaderTest {
     var tooLong =
         new PeerMessage.ConsensusFrame(
             ChainKind.ALPHA,
-            new org.alphadelta.consensus.ConsensusMessage.ValueResponse(1, hash(), body));
+            new org.alphadelta.consensus.message.ConsensusMessage.ValueResponse(1, hash(), body));
     assertThat(Frames.fits(tooLong)).isFalse();
     assertThatThrownBy(() -> Frames.encode(tooLong)).isInstanceOf(IllegalStateException.class);
   }

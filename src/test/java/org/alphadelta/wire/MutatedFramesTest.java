@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Decoded;
+import org.alphadelta.core.codec.Decoded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

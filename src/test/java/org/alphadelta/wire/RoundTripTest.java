@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.alphadelta.consensus.ConsensusMessage;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.Decoded;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class RoundTripTest {
       for (int i = 0; i < ROUNDS; i++) {
         PeerMessage.ConsensusFrame frame =
             new PeerMessage.ConsensusFrame(
-                samples.of(org.alphadelta.core.ChainKind.class),
+                samples.of(org.alphadelta.core.chain.ChainKind.class),
                 (ConsensusMessage) samples.of(leaf));
         assertThat(Envelope.decode(frame.frameKind(), new Envelope(frame).canonical()))
             .isEqualTo(new Decoded.Ok<WireMessage>(frame));

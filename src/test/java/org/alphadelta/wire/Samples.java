@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainParameters;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.Manifest;
 
 /**

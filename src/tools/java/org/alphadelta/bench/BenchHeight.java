@@ -4,24 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.alphadelta.consensus.BlockProposal;
-import org.alphadelta.consensus.Driver;
-import org.alphadelta.consensus.DriverInput;
-import org.alphadelta.consensus.Proposers;
-import org.alphadelta.consensus.SignedProposal;
-import org.alphadelta.consensus.SignedVote;
-import org.alphadelta.consensus.Validity;
-import org.alphadelta.consensus.Vote;
-import org.alphadelta.consensus.VoteType;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.round.Driver;
+import org.alphadelta.consensus.round.DriverInput;
+import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.consensus.round.Validity;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Member;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.core.Role;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
 
 /** What an observer's driver takes in until a height is decided in its first round. */
 record BenchHeight(Committee committee) {

@@ -1,6 +1,6 @@
 package org.alphadelta.bench;
 
-import org.alphadelta.cli.Commands;
+import org.alphadelta.cli.root.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

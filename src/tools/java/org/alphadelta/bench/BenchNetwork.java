@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.testnet.Launch;
-import org.alphadelta.testnet.Ports;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.Ports;
 
 /** Real validators of devnet on this machine, made by an operator's commands. */
 final class BenchNetwork implements AutoCloseable {

@@ -5,7 +5,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.NodeHttpClient;
+import org.alphadelta.cli.client.NodeHttpClient;
 
 /** One validator as seen from outside. */
 record BenchNode(Path home, String address, NodeHttpClient client) {

@@ -2,10 +2,10 @@ package org.alphadelta.bench;
 
 import java.io.IOException;
 import java.util.function.Consumer;
-import org.alphadelta.chaos.LiveMember;
-import org.alphadelta.chaos.WireClient;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.wire.PeerMessage.ChainStatus;

@@ -60,10 +60,10 @@ final class Clients implements AutoCloseable {
       long done, long doneBytes, long refused, long unsent, double p50Millis, double p99Millis) {}
 
   /** {@code entries}: of each node one or more, each used by a thread of its own. */
-  Clients(Senders senders, int bytes, List<List<Entry>> entries) {
+  Clients(Senders senders, int bytes, List<List<SubmitChannel>> entries) {
     this.senders = senders;
     this.bytes = bytes;
-    for (List<Entry> node : entries) {
+    for (List<SubmitChannel> node : entries) {
       BlockingQueue<SignedTransaction> queue = new LinkedBlockingQueue<>();
       queues.add(queue);
       node.forEach(
@@ -120,7 +120,7 @@ final class Clients implements AutoCloseable {
     }
   }
 
-  private void send(BlockingQueue<SignedTransaction> queue, Entry entry) {
+  private void send(BlockingQueue<SignedTransaction> queue, SubmitChannel entry) {
     try (entry) {
       while (true) {
         List<SignedTransaction> due = new ArrayList<>(List.of(queue.take()));

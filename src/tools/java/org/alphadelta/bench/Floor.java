@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import org.alphadelta.testnet.Ports;
+import org.alphadelta.harness.Ports;
 
 /** Runs the bare round ({@link FloorRound}) in processes of its own. */
 final class Floor {

@@ -16,7 +16,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.store.DiskFile;
+import org.alphadelta.store.disk.DiskFile;
 
 /**
  * The least that agreement on one block after another costs: propose, prevote, precommit, every

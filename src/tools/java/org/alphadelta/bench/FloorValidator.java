@@ -12,8 +12,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
 
 /**
  * Process of one validator of {@link Floor}. Prints its {@link FloorResult} when its time is over,

@@ -12,12 +12,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.app.Main;
-import org.alphadelta.chaos.LiveMember;
-import org.alphadelta.chaos.LiveNetwork;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.testnet.Memory;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Memory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -18,7 +18,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
-import org.alphadelta.inspect.StateJson;
+import org.alphadelta.inspect.read.StateJson;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** What a network made of a load between two moments. */
-record LoadResult(Moment from, Moment to, Clients.Progress progress) {
+record LoadResult(NetworkSample from, NetworkSample to, Clients.Progress progress) {
   double perSecond(long count) {
     return count / to.processor().seconds(from.processor());
   }

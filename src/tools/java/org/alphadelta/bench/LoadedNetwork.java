@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
-import org.alphadelta.chaos.LiveMember;
-import org.alphadelta.chaos.LiveNetwork;
-import org.alphadelta.chaos.WireClient;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.testnet.Memory;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Memory;
+import org.alphadelta.harness.WireClient;
 
 /** A network of validators that takes one load after the other. */
 record LoadedNetwork(LiveNetwork network, Senders senders) {
@@ -39,7 +39,7 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
     for (LiveMember member : network.members()) {
       List<String> options = new ArrayList<>(java);
-      options.add(MeteredNode.option(Moment.counts(member)));
+      options.add(MeteredNode.option(NetworkSample.counts(member)));
       network.start(member, MeteredNode.class, options);
     }
     awaitBothChains(network);
@@ -99,7 +99,7 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
       throws IOException {
     follow(watch, clients, warmUp);
     clients.take();
-    Moment from = Moment.of(network);
+    NetworkSample from = NetworkSample.of(network);
     List<Long> largest = new ArrayList<>();
     List<Long> anonymous = new ArrayList<>();
     for (int left = seconds; left > 0; left -= SAMPLE_SECONDS) {
@@ -109,7 +109,7 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     }
     Clients.Progress progress = clients.take();
     ObjectNode json =
-        new LoadResult(from, Moment.of(network), progress).json(network.members().size());
+        new LoadResult(from, NetworkSample.of(network), progress).json(network.members().size());
     resident().forEach(json.putArray("resident_mb")::add);
     largest.forEach(json.putArray("resident_mb_each_30_s")::add);
     anonymous.forEach(json.putArray("anonymous_mb_each_30_s")::add);
@@ -137,16 +137,16 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     return new BlockWatch(dial(first), first);
   }
 
-  private List<List<Entry>> entries(Via via, int connections, IntConsumer statuses)
+  private List<List<SubmitChannel>> entries(Via via, int connections, IntConsumer statuses)
       throws IOException {
-    List<List<Entry>> all = new ArrayList<>();
+    List<List<SubmitChannel>> all = new ArrayList<>();
     for (LiveMember member : network.members()) {
-      List<Entry> own = new ArrayList<>();
+      List<SubmitChannel> own = new ArrayList<>();
       switch (via) {
-        case P2P -> own.add(new PeerEntry(dial(member)));
+        case P2P -> own.add(new PeerSubmitChannel(dial(member)));
         case REST -> {
           while (own.size() < connections) {
-            own.add(new RestEntry(new RestConnection(member.restPort()), statuses));
+            own.add(new RestSubmitChannel(new RestConnection(member.restPort()), statuses));
           }
         }
       }

@@ -8,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.alphadelta.app.Main;
-import org.alphadelta.chaos.InterceptedDisk;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.FileDisk;
+import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
 
 /**
  * {@code adn start} over a disk that counts its synced writes, and a verifier that counts the

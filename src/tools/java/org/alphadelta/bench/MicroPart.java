@@ -6,10 +6,10 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.alphadelta.consensus.Driver;
-import org.alphadelta.consensus.DriverInput;
-import org.alphadelta.consensus.SignedVote;
-import org.alphadelta.consensus.VoteKeeper;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.round.Driver;
+import org.alphadelta.consensus.round.DriverInput;
+import org.alphadelta.consensus.round.VoteKeeper;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
@@ -21,7 +21,7 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Execution;
 import org.alphadelta.ledger.ExecutionResult;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.TransactionPool;
+import org.alphadelta.ledger.pool.TransactionPool;
 
 /** The parts that {@code adn bench micro} times. */
 enum MicroPart {

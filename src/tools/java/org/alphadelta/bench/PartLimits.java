@@ -21,7 +21,7 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
-import org.alphadelta.store.LevelEngine;
+import org.alphadelta.store.leveldb.LevelEngine;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.WriteOptions;
 

@@ -16,7 +16,7 @@ import org.alphadelta.actor.governance.GovernorJournal;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
-import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.disk.FileDisk;
 
 /** One life of a {@link GovernorRecorder}, in an actor system with a node's settings. */
 final class RecorderRun implements AutoCloseable {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.alphadelta.consensus.CommitCertificate;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
@@ -22,7 +22,7 @@ import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
-import org.alphadelta.store.LevelBlockStore;
+import org.alphadelta.store.chain.LevelBlockStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -69,8 +69,8 @@ final class UpgradeBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    List<Situation> situations = new ArrayList<>(List.of(Situation.values()));
-    List<String> labels = situations.stream().map(Situation::label).toList();
+    List<UpgradeScenario> situations = new ArrayList<>(List.of(UpgradeScenario.values()));
+    List<String> labels = situations.stream().map(UpgradeScenario::label).toList();
     for (String wanted : only) {
       if (!labels.contains(wanted)) {
         say("--situation: found '" + wanted + "', expected one of " + String.join(", ", labels));
@@ -85,7 +85,7 @@ final class UpgradeBench implements Callable<Integer> {
     json.put("delta_min_alpha_blocks", BenchNetwork.GATE);
     PrintWriter out = spec.commandLine().getOut();
     ArrayNode measured = json.putArray("upgrades");
-    for (Situation situation : situations) {
+    for (UpgradeScenario situation : situations) {
       UpgradeTimes times = measure(situation, base.toAbsolutePath().resolve(situation.label()));
       times.write(measured.addObject());
       (output == Format.text ? out : spec.commandLine().getErr()).println(times.line());
@@ -97,9 +97,10 @@ final class UpgradeBench implements Callable<Integer> {
     return 0;
   }
 
-  private UpgradeTimes measure(Situation situation, Path where)
+  private UpgradeTimes measure(UpgradeScenario situation, Path where)
       throws IOException, InterruptedException {
-    try (BenchNetwork network = BenchNetwork.create(where, Situation.VALIDATORS, blockInterval)) {
+    try (BenchNetwork network =
+        BenchNetwork.create(where, UpgradeScenario.VALIDATORS, blockInterval)) {
       List<BenchNode> nodes = network.nodes();
       for (BenchNode node : nodes) {
         network.start(node);
@@ -175,7 +176,7 @@ final class UpgradeBench implements Callable<Integer> {
     return Optional.of(node.height()).filter(reached -> reached > height);
   }
 
-  private UpgradeTimes times(Situation situation, BenchNode leaver, long activation)
+  private UpgradeTimes times(UpgradeScenario situation, BenchNode leaver, long activation)
       throws InterruptedException {
     long began = until("the activation", () -> leaver.blockTime("alpha", activation, 0));
     long alpha = until("the new Alpha", () -> leaver.blockTime("alpha", 1, 1));

@@ -7,7 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  * the activation block to block 1 of the new Alpha and of the new Delta, and from the Alpha block
  * that opens Delta's gate to the latter.
  */
-record UpgradeTimes(Situation situation, long alphaMillis, long deltaMillis, long afterGateMillis) {
+record UpgradeTimes(
+    UpgradeScenario situation, long alphaMillis, long deltaMillis, long afterGateMillis) {
 
   void write(ObjectNode json) {
     json.put("situation", situation.label());

@@ -1,6 +1,12 @@
 package org.alphadelta.chaos;
 
-import org.alphadelta.cli.Commands;
+import org.alphadelta.chaos.cluster.ClusterFaultsCommand;
+import org.alphadelta.chaos.flood.FloodCommand;
+import org.alphadelta.chaos.kill.KillCommand;
+import org.alphadelta.chaos.sim.SimulateCommand;
+import org.alphadelta.chaos.twins.TwinsCommand;
+import org.alphadelta.chaos.upgrade.UpgradeMatrixCommand;
+import org.alphadelta.cli.root.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -19,7 +25,7 @@ import picocli.CommandLine.Command;
     })
 public final class ChaosMain {
   /** Exit code of a run that found something. */
-  static final int FOUND = 3;
+  public static final int FOUND = 3;
 
   private ChaosMain() {}
 
@@ -27,7 +33,7 @@ public final class ChaosMain {
     System.exit(commandLine().execute(arguments));
   }
 
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     return Commands.strict(new CommandLine(new ChaosMain()));
   }
 }

@@ -3,8 +3,8 @@
  * the real components through them.
  *
  * <p>Never on the class path of a running node. Read first: {@link
- * org.alphadelta.chaos.Simulation}, {@link org.alphadelta.chaos.Twins}, {@link
- * org.alphadelta.chaos.FaultyDisk}.
+ * org.alphadelta.chaos.sim.Simulation}, {@link org.alphadelta.chaos.twins.Twins}, {@link
+ * org.alphadelta.chaos.sim.FaultyDisk}.
  */
 @NullMarked
 package org.alphadelta.chaos;

@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * The archives that supervisors start after a handover. On one host each needs ports of its own.

@@ -13,9 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.core.NetworkId;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.OtherBuilds;
+import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.Ports;
 
 /**
  * Creates keys, homes and both genesis pairs with an operator's commands, without starting a node.

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.Participant;
 
 /** Result of the bootstrap: a home for each validator, and both genesis pairs by their hashes. */
 record BootstrappedNetwork(

@@ -1,8 +1,8 @@
 package org.alphadelta.testnet;
 
 /** One assertion and whether it held, with the numbers it is based on. */
-record Check(String name, boolean ok, String detail) {
-  Check {
+public record Check(String name, boolean ok, String detail) {
+  public Check {
     if (name.isBlank() || detail.isBlank()) {
       throw new IllegalArgumentException(
           "a check has a name and a detail, found '" + name + "', '" + detail + "'");

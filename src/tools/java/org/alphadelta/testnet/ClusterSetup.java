@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.alphadelta.cli.NodeHttpClient;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Postgres;
 
 /** Brings the first validator onto three machines with an operator's commands. */
 record ClusterSetup(RunContext run, Hosts hosts, Postgres database) {

@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.Participant;
 
 /**
  * Takes a validator of three machines through the upgrade, and kills two of them on the way: the
@@ -146,7 +148,7 @@ final class ClusterStep {
         .check(
             Assertions.genesis(
                 "cluster.genesis",
-                AgreementStep.demand(last, "/network/genesis/hash"),
+                ConsensusStep.demand(last, "/network/genesis/hash"),
                 network.second()));
     signs("cluster.signs", last);
   }
@@ -155,7 +157,7 @@ final class ClusterStep {
     Generation target = network.second().generation();
     Participant witness = network.leavers().getLast();
     // The machine itself may be behind, where the signatures are those of the one before it.
-    Round now =
+    StatusPoll now =
         run.watch(List.of(witness))
             .until(
                 STEP,
@@ -194,7 +196,7 @@ final class ClusterStep {
   void noEvidence() {
     int found =
         network.founders().stream()
-            .mapToInt(node -> AgreementStep.demand(node, "/v1/evidence").path("evidence").size())
+            .mapToInt(node -> ConsensusStep.demand(node, "/v1/evidence").path("evidence").size())
             .sum();
     run.runLog()
         .check(
@@ -256,7 +258,7 @@ final class ClusterStep {
     return to;
   }
 
-  private static boolean signs(Round round, Participant machine) {
+  private static boolean signs(StatusPoll round, Participant machine) {
     return round
         .of(machine.name())
         .filter(status -> status.hasNonNull("validator") && !status.path("chains").isEmpty())

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.harness.MissionFailed;
 import picocli.CommandLine;
 
 /**

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Participant;
 
 /**
  * Checks that old chains without a committee have ended, at nodes that still serve them: Alpha with
@@ -34,7 +37,7 @@ final class ConcludedStep {
 
   void run() {
     run.begin(STEP, "nobody stays on " + source + ": both chains have ended, and are served");
-    Round round =
+    StatusPoll round =
         run.watch(keepers)
             .until(
                 STEP,
@@ -47,7 +50,7 @@ final class ConcludedStep {
     }
   }
 
-  private boolean concluded(Round round) {
+  private boolean concluded(StatusPoll round) {
     return keepers.stream()
         .allMatch(
             keeper ->

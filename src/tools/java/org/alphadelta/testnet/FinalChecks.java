@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.alphadelta.harness.Memory;
+import org.alphadelta.harness.Participant;
 
 /**
  * Last checks of a run: memory, state of the nodes, an orderly stop of the processes, and every

@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.Participant;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Checks that the supervisor went on with the mainnet build after exit code 20, and that archives
@@ -55,7 +57,7 @@ final class HandoverStep {
             round -> round.reached(archives, source, activation, 1));
     List<Participant> keepers =
         Stream.concat(archives.stream(), network.stayers().stream()).toList();
-    AgreementStep.sameBlock(run, STEP, keepers, source, ChainKind.ALPHA, activation);
+    ConsensusStep.sameBlock(run, STEP, keepers, source, ChainKind.ALPHA, activation);
     return archives;
   }
 

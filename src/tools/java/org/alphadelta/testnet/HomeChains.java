@@ -3,14 +3,14 @@ package org.alphadelta.testnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.store.ChainDirectory;
-import org.alphadelta.store.ChainPointer;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.StoreDamage;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
 
 /** The chains in a home, and which pair its pointer names. */
 record HomeChains(String pointer, List<String> pairs) {

@@ -3,6 +3,7 @@ package org.alphadelta.testnet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.harness.SystemCommand;
 
 /**
  * Hosts on this machine, each with a loopback address of its own. The first is this process's;

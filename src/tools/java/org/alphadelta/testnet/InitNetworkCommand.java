@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Participant;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +30,7 @@ final class InitNetworkCommand extends AdnCommand {
 
   @Mixin private final RunsOption where = new RunsOption();
 
-  @Mixin private final Numbers numbers = new Numbers();
+  @Mixin private final ChainParameterFlags numbers = new ChainParameterFlags();
 
   InitNetworkCommand(CliContext context, Function<CliContext, CommandLine> commands) {
     super(context.shell());

@@ -16,8 +16,13 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.StartedProcess;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,11 +81,11 @@ final class JoinCommand extends AdnCommand {
   }
 
   private int join(RunDirectory directory, Participant contact) throws IOException {
-    Plan plan = Plan.withoutRun(new Numbers());
+    Plan plan = Plan.withoutRun(new ChainParameterFlags());
     RunContext run =
         new Preparation(context, commands, where.base())
             .runContext(plan, directory, System::nanoTime);
-    Generation generation = Generation.of(AgreementStep.demand(contact, "/network/genesis/hash"));
+    Generation generation = Generation.of(ConsensusStep.demand(contact, "/network/genesis/hash"));
     run.begin(
         STEP,
         name
@@ -108,7 +113,7 @@ final class JoinCommand extends AdnCommand {
     Bootstrap.pin(run, joiner, directory.pins(generation));
     run.start(joiner, false);
     Watch watch = run.watch(List.of(contact, joiner));
-    Round target = watch.now();
+    StatusPoll target = watch.now();
     long alpha = target.height(contact.name(), generation, ChainKind.ALPHA);
     long delta = target.height(contact.name(), generation, ChainKind.DELTA);
     watch.untilTrue(
@@ -137,11 +142,11 @@ final class JoinCommand extends AdnCommand {
   }
 
   /** A node of the network that answers, preferring the newest generation. */
-  private static Participant contact(RunDirectory directory, List<Started> running)
+  private static Participant contact(RunDirectory directory, List<StartedProcess> running)
       throws IOException {
     JsonNode ports = new JsonMapper().readTree(Files.readString(directory.network()));
-    Predicate<Started> stays = one -> ports.path(one.name()).path("stays").asBoolean();
-    for (Started one :
+    Predicate<StartedProcess> stays = one -> ports.path(one.name()).path("stays").asBoolean();
+    for (StartedProcess one :
         Stream.concat(running.stream().filter(stays.negate()), running.stream().filter(stays))
             .toList()) {
       JsonNode entry = ports.path(one.name());

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.Participant;
 
 /**
  * Lets the joiner start with a pin file and one address and restart from its cache; certificates of
@@ -41,17 +43,17 @@ final class JoinStep {
     Up up = started(watch, "the verified genesis at " + joiner);
     run.runLog().check(NodeAssertions.joined(up.genesis(), needed(), up.seconds()));
     caughtUp(watch);
-    JsonNode hashes = AgreementStep.demand(joiner, "/network/genesis/hash");
+    JsonNode hashes = ConsensusStep.demand(joiner, "/network/genesis/hash");
     run.runLog().check(Assertions.genesis("joiner.genesis", hashes, network.second()));
-    AgreementStep.sameBlock(run, STEP, everybody(), generation, ChainKind.ALPHA, 1);
-    AgreementStep.sameBlock(run, STEP, everybody(), generation, ChainKind.DELTA, 1);
+    ConsensusStep.sameBlock(run, STEP, everybody(), generation, ChainKind.ALPHA, 1);
+    ConsensusStep.sameBlock(run, STEP, everybody(), generation, ChainKind.DELTA, 1);
     signs(watch, "joiner.signs", 1, 1);
     restart(watch);
   }
 
   private void restart(Watch watch) {
     run.begin(STEP, joiner + " is stopped and started again");
-    Round before = watch.now();
+    StatusPoll before = watch.now();
     boolean calm = run.stop(joiner);
     run.runLog()
         .check(
@@ -89,7 +91,7 @@ final class JoinStep {
   }
 
   private void caughtUp(Watch watch) {
-    Round now = watch.now();
+    StatusPoll now = watch.now();
     long alpha = newest(now, ChainKind.ALPHA);
     long delta = newest(now, ChainKind.DELTA);
     watch.untilTrue(
@@ -99,7 +101,7 @@ final class JoinStep {
     run.runLog().note(joiner + " has Alpha " + alpha + " and Delta " + delta + " of " + generation);
   }
 
-  private long newest(Round round, ChainKind kind) {
+  private long newest(StatusPoll round, ChainKind kind) {
     return newNetwork.stream()
         .mapToLong(p -> round.height(p.name(), generation, kind))
         .max()

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.Participant;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Takes a Yes voter away before the activation height and brings it back when all others run
@@ -21,7 +23,7 @@ final class LateHandoverStep {
   private final VoteStep.Voted voted;
   private final Participant voter;
   private final Participant restored;
-  private final Absence absence;
+  private final LateNodes absence;
 
   LateHandoverStep(RunContext run, BootstrappedNetwork network, VoteStep.Voted voted) {
     this.run = run;
@@ -29,7 +31,7 @@ final class LateHandoverStep {
     this.voted = voted;
     this.voter = network.leavers().get(1);
     this.restored = network.leavers().get(2);
-    this.absence = new Absence(run, network, Set.of(voter), restored);
+    this.absence = new LateNodes(run, network, Set.of(voter), restored);
   }
 
   /** Stops the voter, lets the others hand over, and brings it back. */
@@ -60,7 +62,7 @@ final class LateHandoverStep {
     signs(restored);
     run.runLog()
         .check(
-            Absence.noOffence(
+            LateNodes.noOffence(
                 STEP, Stream.concat(network.leavers().stream(), keepers.stream()).toList()));
   }
 
@@ -84,7 +86,7 @@ final class LateHandoverStep {
     Generation target = network.second().generation();
     Participant witness = network.leavers().get(0);
     Watch watch = run.watch(network.leavers());
-    Round before = watch.now();
+    StatusPoll before = watch.now();
     long alpha = before.height(witness.name(), target, ChainKind.ALPHA);
     long delta = before.height(witness.name(), target, ChainKind.DELTA);
     watch.untilTrue(

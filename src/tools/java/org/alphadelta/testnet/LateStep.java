@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Participant;
 
 /**
  * Takes nodes away before the activation height and brings them back when all others have finished:
@@ -25,7 +28,7 @@ final class LateStep {
   private final Participant restored;
   private final Participant stayer;
   private final Participant observer;
-  private final Absence absence;
+  private final LateNodes absence;
   private final Generation source;
   private final Generation target;
 
@@ -37,7 +40,7 @@ final class LateStep {
     this.restored = network.leavers().get(2);
     this.stayer = network.stayers().get(0);
     this.observer = network.joiner();
-    this.absence = new Absence(run, network, absent(), restored);
+    this.absence = new LateNodes(run, network, absent(), restored);
     this.source = network.first().generation();
     this.target = network.second().generation();
   }
@@ -69,7 +72,7 @@ final class LateStep {
     goesOn(observer);
     run.runLog()
         .check(
-            Absence.noOffence(
+            LateNodes.noOffence(
                 STEP, Stream.concat(network.founders().stream(), Stream.of(observer)).toList()));
   }
 
@@ -92,7 +95,7 @@ final class LateStep {
             .toList();
     Watch watch = run.watch(nodes);
     Participant witness = network.leavers().get(0);
-    Round before = watch.now();
+    StatusPoll before = watch.now();
     long alpha = before.height(witness.name(), target, ChainKind.ALPHA);
     long delta = before.height(witness.name(), target, ChainKind.DELTA);
     watch.untilTrue(

@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.Postgres;
 
 /**
  * Runs the scenario: bootstrap, agreement, transfer, votes, split, swap, joiner, then memory,
@@ -66,7 +69,7 @@ final class Mission {
         run.plan().scenario().cluster() ? bootstrapCluster() : new Bootstrap(run).run();
     network = Optional.of(made);
     started = made.founders();
-    new AgreementStep(run, made).run();
+    new ConsensusStep(run, made).run();
     Optional<Participant> signing = cluster.map(ClusterStep::start);
     if (run.plan().includes(ScenarioStep.TRANSFER)) {
       new TransferStep(run, made).run();
@@ -158,14 +161,16 @@ final class Mission {
   private Summary end() throws IOException {
     List<Participant> shown =
         network.map(f -> List.copyOf(f.participants().values())).orElse(List.of());
-    Round last = Round.ask(started);
+    StatusPoll last = StatusPoll.ask(started);
     FinalChecks finalChecks = new FinalChecks(run, started);
     finalChecks.stop();
     attempt(() -> finalChecks.decisions(decided)); // files are read faster than nodes are asked
     Map<String, String> journals = started.isEmpty() ? Map.of() : finalChecks.journals();
     finalChecks.time();
-    List<Row> rows =
-        shown.stream().map(p -> Row.of(p, last, journals.getOrDefault(p.name(), "-"))).toList();
+    List<SummaryRow> rows =
+        shown.stream()
+            .map(p -> SummaryRow.of(p, last, journals.getOrDefault(p.name(), "-")))
+            .toList();
     return new Summary(
         run.plan().until(), run.runLog().seconds(), run.plan().seed(), run.runLog().checks(), rows);
   }

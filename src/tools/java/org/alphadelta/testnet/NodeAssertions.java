@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.alphadelta.harness.Memory;
 
 /** Checks of what single nodes, and the system about them, report. Pure. */
 final class NodeAssertions {

@@ -13,7 +13,7 @@ record Plan(
     Scenario scenario,
     boolean keep,
     long seed,
-    Numbers numbers,
+    ChainParameterFlags numbers,
     long maxResidentMib,
     long maxSeconds) {
   /** A JVM with an actor system cannot be smaller, so a lower limit is a mistake. */
@@ -22,7 +22,7 @@ record Plan(
   private static final long RESIDENT_MIB = 400;
 
   /** The plan of a command that starts no scenario. */
-  static Plan withoutRun(Numbers numbers) {
+  static Plan withoutRun(ChainParameterFlags numbers) {
     return new Plan(Optional.empty(), new Scenario(), true, 0, numbers, RESIDENT_MIB, 0);
   }
 

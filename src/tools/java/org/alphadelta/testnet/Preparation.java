@@ -13,7 +13,10 @@ import java.util.function.LongSupplier;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.StartedProcess;
 import picocli.CommandLine;
 
 /** Refuses an impossible plan before anything is created; then creates the context of a run. */
@@ -62,12 +65,16 @@ record Preparation(CliContext context, Function<CliContext, CommandLine> command
   /** The names of the latest run's live processes. */
   private List<String> running() throws IOException {
     Optional<RunDirectory> latest = RunDirectory.latest(base);
-    return latest.isEmpty() ? List.of() : alive(latest.get()).stream().map(Started::name).toList();
+    return latest.isEmpty()
+        ? List.of()
+        : alive(latest.get()).stream().map(StartedProcess::name).toList();
   }
 
   /** The live processes of a run. */
-  static List<Started> alive(RunDirectory directory) throws IOException {
-    return Started.read(directory.processes()).stream().filter(s -> s.alive().isPresent()).toList();
+  static List<StartedProcess> alive(RunDirectory directory) throws IOException {
+    return StartedProcess.read(directory.processes()).stream()
+        .filter(s -> s.alive().isPresent())
+        .toList();
   }
 
   RunContext runContext(Plan plan, LocalDateTime now) throws IOException {

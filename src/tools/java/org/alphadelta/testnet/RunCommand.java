@@ -74,7 +74,7 @@ final class RunCommand extends AdnCommand {
           "Longest run that counts as complete; 0: however long (default: ${DEFAULT-VALUE}).")
   private long maxSeconds;
 
-  @Mixin private final Numbers numbers = new Numbers();
+  @Mixin private final ChainParameterFlags numbers = new ChainParameterFlags();
 
   RunCommand(CliContext context, Function<CliContext, CommandLine> commands) {
     super(context.shell());

@@ -6,7 +6,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongSupplier;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.OtherBuilds;
+import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.Processes;
 
 /** Tools of every step of a run. It holds no results. */
 record RunContext(

@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.alphadelta.harness.Generation;
 
 /** Paths in the directory of one run, like {@code adn-testnet/20260101-120000}. */
 record RunDirectory(Path root) {

@@ -3,8 +3,10 @@ package org.alphadelta.testnet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Progression;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.Postgres;
 import picocli.CommandLine.Option;
 
 /**

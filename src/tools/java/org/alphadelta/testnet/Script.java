@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** {@code commands.sh}: the commands of a run in order, with comments where a person would wait. */
-final class Script {
+public final class Script {
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=@,+-]+");
 
   private final Path file;
@@ -42,11 +42,11 @@ final class Script {
     return "adn " + quoted(arguments);
   }
 
-  static String quoted(List<String> words) {
+  public static String quoted(List<String> words) {
     return words.stream().map(Script::quoted).collect(Collectors.joining(" "));
   }
 
-  static String quoted(String word) {
+  public static String quoted(String word) {
     return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 

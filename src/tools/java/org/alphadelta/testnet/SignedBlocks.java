@@ -2,7 +2,9 @@ package org.alphadelta.testnet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.Participant;
 
 /** Searches the certificates that one node serves for the signature of another. */
 record SignedBlocks(

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.cli.ExitCodes;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Participant;
 
 /** Waits for the activation height at a stayer, and checks the split on both old chains. */
 final class SplitStep {
@@ -142,6 +145,6 @@ final class SplitStep {
   }
 
   private JsonNode committee(ChainKind kind, long height) {
-    return AgreementStep.demand(stayer, "/network/" + kind.label() + "/committee/" + height);
+    return ConsensusStep.demand(stayer, "/network/" + kind.label() + "/committee/" + height);
   }
 }

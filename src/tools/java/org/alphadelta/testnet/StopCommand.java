@@ -11,6 +11,8 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.StartedProcess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -33,7 +35,7 @@ final class StopCommand extends AdnCommand {
       throw CommandFailure.usage(
           where.base().toString(), "no run", "one that 'adn testnet run --keep' left");
     }
-    List<Started> alive = Preparation.alive(latest.get());
+    List<StartedProcess> alive = Preparation.alive(latest.get());
     List<ProcessHandle> handles = new ArrayList<>();
     alive.forEach(s -> s.alive().ifPresent(handles::add));
     List<ProcessHandle> killed = Processes.end(handles, Processes.PATIENCE);
@@ -41,7 +43,7 @@ final class StopCommand extends AdnCommand {
     json.put("directory", latest.get().toString());
     ArrayNode stopped = json.putArray("stopped");
     List<String> lines = new ArrayList<>();
-    for (Started one : alive) {
+    for (StartedProcess one : alive) {
       boolean forced = killed.stream().anyMatch(h -> h.pid() == one.pid());
       stopped.addObject().put("name", one.name()).put("pid", one.pid()).put("killed", forced);
       lines.add(one.name() + " (process " + one.pid() + ") " + (forced ? "was killed" : "ended"));

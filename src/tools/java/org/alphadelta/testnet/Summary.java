@@ -11,7 +11,11 @@ import org.alphadelta.governance.Ballot;
 
 /** Result of a run, as a table for people and as a document for scripts. */
 record Summary(
-    Optional<ScenarioStep> until, double seconds, long seed, List<Check> checks, List<Row> nodes) {
+    Optional<ScenarioStep> until,
+    double seconds,
+    long seed,
+    List<Check> checks,
+    List<SummaryRow> nodes) {
   /** Outcome of a run. */
   enum Result {
     /** All steps ran and all checks held. */
@@ -64,7 +68,7 @@ record Summary(
     return json;
   }
 
-  private static void row(ObjectNode json, Row row) {
+  private static void row(ObjectNode json, SummaryRow row) {
     json.put("name", row.name());
     json.put("vote", vote(row));
     json.put("network", row.network());
@@ -76,7 +80,7 @@ record Summary(
     json.put("home", row.home());
   }
 
-  private static ObjectNode chain(Row.Chain chain) {
+  private static ObjectNode chain(SummaryRow.Chain chain) {
     return JSON.createObjectNode()
         .put("height", chain.height())
         .put("genesis_hash", chain.genesisHash());
@@ -98,7 +102,7 @@ record Summary(
             "genesis d",
             "journal",
             "REST"));
-    for (Row row : nodes) {
+    for (SummaryRow row : nodes) {
       lines.add(
           String.format(
               Locale.ROOT,
@@ -133,7 +137,7 @@ record Summary(
         .orElse("MISSION COMPLETE: all held: " + measured);
   }
 
-  private static String vote(Row row) {
+  private static String vote(SummaryRow row) {
     return row.vote().map(Ballot::label).orElse("none");
   }
 

@@ -3,7 +3,9 @@ package org.alphadelta.testnet;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collection;
 import java.util.List;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.Participant;
 
 /** Waits for the new chains of the Yes voters, and checks them over REST and in the homes. */
 final class SwapStep {
@@ -53,7 +55,7 @@ final class SwapStep {
       completed(watch);
     }
     for (Participant leaver : leavers) {
-      JsonNode hashes = AgreementStep.demand(leaver, "/network/genesis/hash");
+      JsonNode hashes = ConsensusStep.demand(leaver, "/network/genesis/hash");
       run.runLog()
           .check(Assertions.genesis("swap.genesis." + leaver.name(), hashes, network.second()));
     }
@@ -61,8 +63,8 @@ final class SwapStep {
       run.runLog()
           .check(HomeChains.check("swap.files." + stayer.name(), stayer.home(), network.first()));
     }
-    AgreementStep.sameBlock(run, STEP, leavers, target, ChainKind.ALPHA, alpha);
-    AgreementStep.sameBlock(run, STEP, leavers, target, ChainKind.DELTA, DELTA_BLOCKS);
+    ConsensusStep.sameBlock(run, STEP, leavers, target, ChainKind.ALPHA, alpha);
+    ConsensusStep.sameBlock(run, STEP, leavers, target, ChainKind.DELTA, DELTA_BLOCKS);
     linked(least);
     if (!stayers.isEmpty()) {
       stayed();
@@ -85,11 +87,11 @@ final class SwapStep {
 
   private void linked(long least) {
     Participant asked = run.one(leavers);
-    JsonNode genesis = AgreementStep.demand(asked, "/network/genesis");
+    JsonNode genesis = ConsensusStep.demand(asked, "/network/genesis");
     run.runLog().check(Assertions.crossReferences(genesis, network.first().alpha()));
-    JsonNode firstDelta = AgreementStep.demand(asked, "/network/delta/block/1");
+    JsonNode firstDelta = ConsensusStep.demand(asked, "/network/delta/block/1");
     JsonNode anchored =
-        AgreementStep.demand(
+        ConsensusStep.demand(
             asked, "/network/alpha/block/" + Math.max(1, Assertions.anchor(firstDelta)));
     run.runLog().check(Assertions.gate(firstDelta, anchored, least));
     run.runLog().check(Assertions.certified("swap.certificate", firstDelta, network.committee(1)));
@@ -99,7 +101,7 @@ final class SwapStep {
   private void stayed() {
     Watch watch = run.watch(stayers);
     Participant one = stayers.get(0);
-    Round before = watch.now();
+    StatusPoll before = watch.now();
     Generation source = network.first().generation();
     long alpha = before.height(one.name(), source, ChainKind.ALPHA);
     long delta = before.height(one.name(), source, ChainKind.DELTA);
@@ -122,7 +124,7 @@ final class SwapStep {
   }
 
   /** Whether a node reports the last step of this upgrade. */
-  static boolean isCompleted(Round round, Participant participant, VoteStep.Voted voted) {
+  static boolean isCompleted(StatusPoll round, Participant participant, VoteStep.Voted voted) {
     return round
         .of(participant.name())
         .map(status -> status.path("upgrade"))

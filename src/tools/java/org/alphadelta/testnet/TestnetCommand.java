@@ -2,7 +2,7 @@ package org.alphadelta.testnet;
 
 import java.util.function.Function;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.Group;
+import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
       "  adn testnet stop",
       ""
     })
-public final class TestnetCommand extends Group {
+public final class TestnetCommand extends CommandGroup {
   /** Directory of all runs, below the current one. */
   static final String DIRECTORY = "adn-testnet";
 

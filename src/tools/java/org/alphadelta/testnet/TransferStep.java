@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.Participant;
 
 /** Transfers credits to an account that has none, and checks the state of every node. */
 final class TransferStep {
@@ -59,7 +61,7 @@ final class TransferStep {
             round -> round.reached(founders, generation, height, 0));
     Map<String, Long> after = balances(founders, receiver);
     run.runLog().check(moved(before, after, amount, founders.size()));
-    AgreementStep.sameBlock(run, STEP + ".block", founders, generation, ChainKind.ALPHA, height);
+    ConsensusStep.sameBlock(run, STEP + ".block", founders, generation, ChainKind.ALPHA, height);
   }
 
   /** Every node's state shows exactly this increase. */

@@ -3,7 +3,9 @@ package org.alphadelta.testnet;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.Participant;
 
 /** Passes the activation height of a proposal that was not approved, and checks that all stay. */
 final class UnchangedStep {
@@ -47,7 +49,7 @@ final class UnchangedStep {
         .check(
             Assertions.committee(
                 "unchanged.committee",
-                AgreementStep.demand(asked, "/network/alpha/committee/" + after),
+                ConsensusStep.demand(asked, "/network/alpha/committee/" + after),
                 everybody));
     run.runLog()
         .check(
@@ -57,7 +59,7 @@ final class UnchangedStep {
         .check(
             Assertions.certified(
                 "unchanged.delta", block(asked, ChainKind.DELTA, delta + AFTER), everybody));
-    AgreementStep.sameBlock(run, STEP + ".same", founders, source, ChainKind.ALPHA, after);
+    ConsensusStep.sameBlock(run, STEP + ".same", founders, source, ChainKind.ALPHA, after);
     for (Participant founder : founders) {
       run.runLog()
           .check(
@@ -66,6 +68,6 @@ final class UnchangedStep {
   }
 
   private static JsonNode block(Participant asked, ChainKind kind, long height) {
-    return AgreementStep.demand(asked, "/network/" + kind.label() + "/block/" + height);
+    return ConsensusStep.demand(asked, "/network/" + kind.label() + "/block/" + height);
   }
 }

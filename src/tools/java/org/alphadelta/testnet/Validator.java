@@ -1,7 +1,7 @@
 package org.alphadelta.testnet;
 
 import java.util.Optional;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
 
 /**

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
 
 /**

@@ -8,10 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.NetworkId;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Participant;
 
 /**
  * Proposes the second genesis pair, waits until the voters have fetched its parameter files, and
@@ -56,7 +58,7 @@ final class VoteStep {
 
   private Voted propose() {
     Participant proposer = network.of(network.validators().proposer());
-    Round seen = watch.now();
+    StatusPoll seen = watch.now();
     long now =
         founders.stream()
             .mapToLong(
@@ -276,7 +278,7 @@ final class VoteStep {
   }
 
   private static JsonNode tally(Participant asked, String id) {
-    return AgreementStep.demand(asked, "/v1/proposals/" + id + "/tally");
+    return ConsensusStep.demand(asked, "/v1/proposals/" + id + "/tally");
   }
 
   /** A founder that did not make the proposal. */

@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.Processes;
 
 /**
  * Waits for a condition that can be observed from outside. Patience is counted in blocks: a wait
@@ -40,10 +43,10 @@ final class Watch {
    * @param what completes "waiting for ..."
    * @throws MissionFailed when patience ends
    */
-  <T> T until(String step, String what, Function<Round, Optional<T>> question) {
+  <T> T until(String step, String what, Function<StatusPoll, Optional<T>> question) {
     Patience patience = new Patience(nanos.getAsLong(), planned);
     while (true) {
-      Round round = Round.ask(participants);
+      StatusPoll round = StatusPoll.ask(participants);
       Optional<T> answer = question.apply(round);
       if (answer.isPresent()) {
         return answer.get();
@@ -57,12 +60,12 @@ final class Watch {
   }
 
   /** Like {@link #until}, for a plain condition. */
-  void untilTrue(String step, String what, Function<Round, Boolean> condition) {
+  void untilTrue(String step, String what, Function<StatusPoll, Boolean> condition) {
     until(step, what, round -> condition.apply(round) ? Optional.of(round) : Optional.empty());
   }
 
-  Round now() {
-    return Round.ask(participants);
+  StatusPoll now() {
+    return StatusPoll.ask(participants);
   }
 
   private static void pause(String step) {
@@ -87,7 +90,7 @@ final class Watch {
     }
 
     /** Why patience ends, if it does. */
-    Optional<String> end(Round round, long nanos) {
+    Optional<String> end(StatusPoll round, long nanos) {
       Map<String, Long> heights = round.heights();
       heights.forEach(first::putIfAbsent);
       if (!heights.equals(last)) {
@@ -115,7 +118,7 @@ final class Watch {
                   : Optional.empty());
     }
 
-    private static String shown(Round round) {
+    private static String shown(StatusPoll round) {
       Map<String, Long> heights = round.heights();
       if (!heights.isEmpty()) {
         return heights.toString();

@@ -47,20 +47,21 @@ import org.alphadelta.actor.UpgradeProtocol.StartAlpha;
 import org.alphadelta.actor.UpgradeProtocol.StartDelta;
 import org.alphadelta.actor.UpgradeProtocol.Supported;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.Commands;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.cli.root.Commands;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.PinFile;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
-import org.alphadelta.store.ChainPointer;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.swap.cli.UpgradeCommand;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -298,7 +299,7 @@ class ChainSwapTest {
     Files.delete(params);
 
     // The pause is a multiple of what the last preflight took, a stall included.
-    Duration patience = PATIENCE.plus(RetryPause.least(Duration.ofSeconds(10)));
+    Duration patience = PATIENCE.plus(RetryBackoff.least(Duration.ofSeconds(10)));
     life.progress("blocked", patience);
     Files.write(params, content);
     life.progress("preflighted", patience);

@@ -14,19 +14,19 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.StateDivision;
-import org.alphadelta.ledger.StateNode.Leaf;
-import org.alphadelta.ledger.StateOutline;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.GenesisRebuild;
-import org.alphadelta.store.StateFiles;
+import org.alphadelta.ledger.tree.StateNode.Leaf;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.genesis.GenesisRebuild;
 import org.alphadelta.swap.Preflight.Answer;
 import org.alphadelta.swap.Preflight.Check;
 import org.junit.jupiter.api.BeforeEach;
@@ -205,7 +205,7 @@ class PreflightTest {
   private ProposalTerms withAccounts(long count) {
     StateFiles files = new StateFiles(environment.disk(), environment.home().state());
     StateOutline outline =
-        StateDivision.divide(
+        StatePartitioner.divide(
             List.of(Leaf.of(Bytes.utf8("owner"), new Account(5, 0).canonical())).iterator(),
             files::write);
     files.write(outline);

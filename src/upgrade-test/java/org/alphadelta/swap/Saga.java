@@ -22,11 +22,11 @@ import org.alphadelta.actor.UpgradeProtocol.RetireSource;
 import org.alphadelta.actor.UpgradeProtocol.Retry;
 import org.alphadelta.actor.UpgradeProtocol.StartAlpha;
 import org.alphadelta.actor.UpgradeProtocol.StartDelta;
-import org.alphadelta.chaos.FaultyDisk;
+import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.DiskFailure;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
 
 /**
  * One process that carries out an upgrade, without actors: the real work, the real decisions, a

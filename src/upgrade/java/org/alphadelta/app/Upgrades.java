@@ -9,14 +9,14 @@ import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.Setting;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.inspect.MeaningCheck;
+import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.swap.ChainSwap;
 import org.alphadelta.swap.SuccessionCheck;
 import org.alphadelta.swap.SwapCodecs;
-import org.alphadelta.swap.UpgradeCommand;
+import org.alphadelta.swap.cli.UpgradeCommand;
 
 /** Additions of a build that can carry out upgrades. */
 public final class Upgrades {
@@ -37,7 +37,7 @@ public final class Upgrades {
   }
 
   /** Additional checks of what events mean. */
-  public static List<Supplier<MeaningCheck>> rules() {
+  public static List<Supplier<SemanticCheck>> rules() {
     return List.of(() -> new SuccessionCheck(Ed25519.verifier()));
   }
 

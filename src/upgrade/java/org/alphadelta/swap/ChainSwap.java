@@ -24,8 +24,8 @@ import org.alphadelta.actor.UpgradeProtocol.Prepare;
 import org.alphadelta.actor.UpgradeProtocol.Retry;
 import org.alphadelta.actor.UpgradeProtocol.Supported;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.journal.Linked;
 
 /**
@@ -45,9 +45,9 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   private final ActorContext<Command> context;
   private final ActorRef<Notification> node;
   private final SwapWork work;
-  private final Foresight foresight;
+  private final EarlyPreflight foresight;
   private final TimerScheduler<Command> timers;
-  private final RetryPause pause = new RetryPause();
+  private final RetryBackoff pause = new RetryBackoff();
 
   /** The state before the first event. */
   public static Journaled<ChainSwapEvent, ChainSwapState> start() {
@@ -78,7 +78,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
     this.timers = timers;
     this.node = node;
     this.work = work;
-    this.foresight = new Foresight(work::foresee, MonotonicClock.system());
+    this.foresight = new EarlyPreflight(work::foresee, MonotonicClock.system());
   }
 
   @Override

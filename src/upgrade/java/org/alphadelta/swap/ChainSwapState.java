@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeProtocol.Occasion;
 import org.alphadelta.actor.UpgradeStep;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.swap.ChainSwapEvent.Activated;
@@ -61,7 +61,7 @@ public final class ChainSwapState {
   }
 
   /** The activated upgrades, and those that may still be. */
-  List<Upgrade> known() {
+  public List<Upgrade> known() {
     return Stream.concat(line().stream(), pending()).toList();
   }
 

@@ -12,13 +12,13 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.Limits;
 
 /**
@@ -27,10 +27,10 @@ import org.alphadelta.wire.Limits;
  * @param freeSpaceMib mebibytes that the operator wants free
  * @param heapBytes most that the heap of the running node may take
  */
-record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong heapBytes) {
+public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong heapBytes) {
   private static final long MIB = 1024 * 1024;
 
-  enum Answer {
+  public enum Answer {
     OK("ok"),
     NOT_YET("not yet"),
     FAILS("fails");
@@ -41,14 +41,14 @@ record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong hea
       this.label = label;
     }
 
-    String label() {
+    public String label() {
       return label;
     }
   }
 
-  record Check(String name, Answer answer, String detail) {}
+  public record Check(String name, Answer answer, String detail) {}
 
-  List<Check> machineChecks() {
+  public List<Check> machineChecks() {
     List<Check> checks = new ArrayList<>();
     HomeLayout home = environment.home();
     checks.add(written(home));
@@ -73,7 +73,8 @@ record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong hea
   }
 
   /** Whether this build can run the target, or the one that takes over is installed. */
-  static Check build(Predicate<NetworkId> runs, Optional<Launcher> launcher, ProposalTerms terms) {
+  public static Check build(
+      Predicate<NetworkId> runs, Optional<Launcher> launcher, ProposalTerms terms) {
     NetworkId target = terms.targetNetwork();
     String good = runs.test(target) ? "runs " + target : "hands over to the build for " + target;
     return Obstacle.ofBuilds(runs, launcher, UpgradeCertificates.successor(terms))
@@ -82,7 +83,7 @@ record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong hea
   }
 
   /** Parameter files first, because a genesis cannot be rebuilt without them. */
-  List<Check> genesisChecks(GenesisPairId source, ProposalTerms terms) throws IOException {
+  public List<Check> genesisChecks(GenesisPairId source, ProposalTerms terms) throws IOException {
     List<Check> checks = new ArrayList<>();
     checks.add(pinned("alpha parameters", terms.alphaParams()));
     checks.add(pinned("delta parameters", terms.deltaParams()));

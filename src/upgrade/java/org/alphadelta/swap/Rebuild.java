@@ -2,17 +2,17 @@ package org.alphadelta.swap;
 
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.Decoded;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.store.ParameterStore;
-import org.alphadelta.store.StateFiles;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.genesis.ParameterStore;
 
 /**
  * Rebuilds both genesis blocks of a proposal from the parameter files in this home and compares

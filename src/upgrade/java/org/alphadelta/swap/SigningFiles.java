@@ -4,19 +4,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.Role;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.store.AttestationSlot;
-import org.alphadelta.store.ChainDirectory;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.FileSignState;
-import org.alphadelta.store.StoreDamage;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.signing.AttestationSlot;
+import org.alphadelta.store.signing.FileSignState;
 
 /** What a validator's key has on disk for a pair: sign-states, and a governor's attestation. */
 record SigningFiles(NodeEnvironment environment) {

@@ -11,23 +11,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.alphadelta.actor.UpgradeStep;
-import org.alphadelta.core.Canonical;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Role;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.RatifierEvent;
-import org.alphadelta.inspect.BlockClaim;
-import org.alphadelta.inspect.MeaningCheck;
-import org.alphadelta.inspect.RecordedGovernance;
+import org.alphadelta.inspect.read.RecordedGovernance;
+import org.alphadelta.inspect.verify.BlockClaim;
+import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.swap.ChainSwapEvent.Activated;
@@ -50,7 +50,7 @@ import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
  * recorded, Delta only after enough Alpha blocks. The certificate of an activation is verified as a
  * stranger would, trusting the governors of the accepted genesis alone, and held against the votes.
  */
-public final class SuccessionCheck implements MeaningCheck {
+public final class SuccessionCheck implements SemanticCheck {
   private final Map<Hash, RatifierEvent> decisions = new TreeMap<>();
   private final Map<Hash, UpgradeStep> steps = new TreeMap<>();
   private final Map<Hash, Activated> activations = new TreeMap<>();

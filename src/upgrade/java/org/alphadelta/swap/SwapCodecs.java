@@ -132,7 +132,7 @@ public final class SwapCodecs {
                       "The upgrade by proposal "
                           + e.proposal().brief()
                           + " goes on "
-                          + Sentences.of(e.occasion())
+                          + UpgradeStatusText.of(e.occasion())
                           + "; gone is "
                           + e.obstacle().sentence()
                           + "."),

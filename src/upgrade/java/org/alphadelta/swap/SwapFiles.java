@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Role;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.HeapShortage;
@@ -19,13 +19,13 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.store.AtomicFile;
-import org.alphadelta.store.CertificateStore;
-import org.alphadelta.store.ChainDirectory;
-import org.alphadelta.store.ChainPointer;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.RoomOnDisk;
-import org.alphadelta.store.StoreDamage;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.signing.CertificateStore;
 
 /**
  * File operations of an upgrade. Each can be repeated after a crash at any point; none touches a
@@ -101,7 +101,7 @@ public final class SwapFiles {
     if (stores == 0) {
       return Optional.empty();
     }
-    long needed = stores + RoomOnDisk.FLOOR_MIB;
+    long needed = stores + FreeSpaceCheck.FLOOR_MIB;
     long free = environment.home().chains().toFile().getUsableSpace() >> 20;
     return free < needed ? Optional.of(Obstacle.room(needed)) : Optional.empty();
   }

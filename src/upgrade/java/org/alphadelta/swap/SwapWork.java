@@ -30,11 +30,11 @@ import org.alphadelta.actor.UpgradeProtocol.StartDelta;
 import org.alphadelta.actor.UpgradeProtocol.Supported;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.config.Launcher;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.swap.ChainSwapEvent.Activated;
@@ -321,7 +321,7 @@ final class SwapWork {
             .obstacle()
             .or(() -> notHandedOver.filter(any -> upgrade.step() == UpgradeStep.HANDED_OVER))
             .map(Obstacle::sentence),
-        Sentences.of(upgrade),
+        UpgradeStatusText.of(upgrade),
         all.stream().filter(other -> !other.proposal().equals(upgrade.proposal())).toList());
   }
 }

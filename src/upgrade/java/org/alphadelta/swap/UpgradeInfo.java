@@ -3,7 +3,7 @@ package org.alphadelta.swap;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.chain.GenesisPairId;
 
 /**
  * {@code upgrade-info.json}: tells people and supervisors which build goes on, and with what. No

@@ -3,10 +3,10 @@ package org.alphadelta.swap;
 import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.DiskFile;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Writes a file in every folder that an upgrade will write, and deletes it again: only that shows

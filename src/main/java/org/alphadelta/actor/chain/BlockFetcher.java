@@ -10,17 +10,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.actor.RarelySaid;
+import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.core.Decoded;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.ledger.BlockSync;
+import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SyncRule;
+import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -63,7 +63,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final ActorRef<ChainLedger.Taken> taken;
   private final BlockSync<PeerConnection> sync;
   private final MemberHeights heights;
-  private final RarelySaid lacking;
+  private final RateLimitedLog lacking;
   private ChainHead head;
   private long announcedMillis;
 
@@ -99,7 +99,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.clock = environment.monotonic();
     this.head = head;
     this.announcedMillis = clock.millis();
-    this.lacking = new RarelySaid(clock);
+    this.lacking = new RateLimitedLog(clock);
     this.ledger = ledger;
     this.evidence = evidence;
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);

@@ -21,10 +21,10 @@ import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.peer.Peers;
-import org.alphadelta.consensus.Evidence;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -115,7 +115,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final Map<ChainKind, ChainLedger.View> views = new EnumMap<>(ChainKind.class);
   private final Set<ChainKind> marked = EnumSet.noneOf(ChainKind.class);
   private final List<Look> earlyLooks = new ArrayList<>();
-  private final PairWatch watch;
+  private final PairMonitor watch;
   private final PairReports reports;
   private final ActorRef<SnapshotWriter.Command> snapshots;
   private Optional<LoadingChain> delta = Optional.empty();
@@ -139,7 +139,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.pair = pair;
     this.environment = environment;
     this.links = links;
-    this.watch = new PairWatch(pair.id(), environment, context.getLog());
+    this.watch = new PairMonitor(pair.id(), environment, context.getLog());
     this.reports =
         new PairReports(
             pair.id(),

@@ -2,13 +2,13 @@ package org.alphadelta.actor.chain;
 
 import java.time.Duration;
 import java.time.InstantSource;
-import org.alphadelta.consensus.Timeouts;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.ChainParameters;
+import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.ledger.SharedBlocks;
-import org.alphadelta.store.Retention;
+import org.alphadelta.store.chain.Retention;
 
 /**
  * The operator's settings for agreement on this machine, the clocks of block times and of

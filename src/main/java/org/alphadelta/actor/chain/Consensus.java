@@ -19,16 +19,16 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.consensus.ConsensusMessage;
-import org.alphadelta.consensus.Effect;
-import org.alphadelta.consensus.Engine;
-import org.alphadelta.consensus.EngineInput;
-import org.alphadelta.consensus.Evidence;
-import org.alphadelta.consensus.SignedVote;
-import org.alphadelta.consensus.Timeout;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Committee;
+import org.alphadelta.consensus.engine.Effect;
+import org.alphadelta.consensus.engine.Engine;
+import org.alphadelta.consensus.engine.EngineInput;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
@@ -219,8 +219,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     }
   }
 
-  private static org.alphadelta.consensus.PeerIdentity peer(PeerConnection connection) {
-    return new org.alphadelta.consensus.PeerIdentity(connection.name(), connection.validator());
+  private static org.alphadelta.consensus.engine.PeerIdentity peer(PeerConnection connection) {
+    return new org.alphadelta.consensus.engine.PeerIdentity(
+        connection.name(), connection.validator());
   }
 
   private void run(EngineInput input) {

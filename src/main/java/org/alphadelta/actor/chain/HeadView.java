@@ -2,17 +2,17 @@ package org.alphadelta.actor.chain;
 
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Header;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.TransactionPlace;
+import org.alphadelta.ledger.TransactionLocation;
 
 /** A view of a head and the store of its chain. */
-interface HeadView extends LedgerView {
+public interface HeadView extends LedgerView {
   ChainHead head();
 
   BlockStore store();
@@ -66,7 +66,7 @@ interface HeadView extends LedgerView {
 
   @Override
   default Optional<Long> heightOf(Hash transaction) {
-    return store().transaction(transaction).map(TransactionPlace::height);
+    return store().transaction(transaction).map(TransactionLocation::height);
   }
 
   @Override

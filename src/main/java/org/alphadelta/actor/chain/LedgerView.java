@@ -2,9 +2,9 @@ package org.alphadelta.actor.chain;
 
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;

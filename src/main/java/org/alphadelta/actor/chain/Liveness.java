@@ -2,12 +2,12 @@ package org.alphadelta.actor.chain;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Address;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Whether a chain can go on, as one node sees it. {@code idleMillis}: since its newest block came;

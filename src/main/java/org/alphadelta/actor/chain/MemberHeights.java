@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
 
 /**
  * Where this node's chains are, and the heights that the other validators have told it since it

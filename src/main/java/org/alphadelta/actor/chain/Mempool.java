@@ -24,9 +24,9 @@ import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
-import org.alphadelta.ledger.TransactionPool;
-import org.alphadelta.ledger.TransactionPool.Check;
-import org.alphadelta.ledger.TransactionPool.Source;
+import org.alphadelta.ledger.pool.TransactionPool;
+import org.alphadelta.ledger.pool.TransactionPool.Check;
+import org.alphadelta.ledger.pool.TransactionPool.Source;
 
 /**
  * One chain's transactions that wait for a block, for its proposer. It also signs this validator's

@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.alphadelta.core.ChainId;
+import org.alphadelta.core.chain.ChainId;
 
 /**
  * The relays of the chains that take transactions now, so that those of the public port pass

@@ -2,9 +2,9 @@ package org.alphadelta.actor.chain;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.ChainHead;
 
 /**

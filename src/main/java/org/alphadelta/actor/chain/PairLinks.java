@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.peer.Peers;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.GovernanceSnapshot;
 
 /**

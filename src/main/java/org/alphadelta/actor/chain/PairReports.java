@@ -2,8 +2,8 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.GovernanceSnapshots;
 
 /**

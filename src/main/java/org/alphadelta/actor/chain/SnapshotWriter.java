@@ -9,20 +9,20 @@ import akka.actor.typed.javadsl.Behaviors;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.core.Anchor;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.PairSnapshot;
 import org.alphadelta.ledger.SplitProof;
-import org.alphadelta.ledger.StateDivision;
 import org.alphadelta.ledger.StateSnapshot;
-import org.alphadelta.ledger.StateTree;
-import org.alphadelta.store.RoomOnDisk;
-import org.alphadelta.store.SnapshotFiles;
-import org.alphadelta.store.StateFiles;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**
  * Writes snapshots of a pair for joiners: of Alpha at every so many heights, and of Delta at its
@@ -49,7 +49,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private final long every;
   private final boolean prunes;
   private final SnapshotFiles files;
-  private final RoomOnDisk room;
+  private final FreeSpaceCheck room;
 
   private Optional<ChainLedger.View> newestAlpha = Optional.empty();
 
@@ -70,7 +70,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     this.every = environment.settings().retention().snapshots();
     this.prunes = environment.settings().retention().blocks() > 0;
     this.files = new SnapshotFiles(environment.node().disk(), environment.node().home());
-    this.room = new RoomOnDisk(environment.node().home().home(), SPARE_MIB);
+    this.room = new FreeSpaceCheck(environment.node().home().home(), SPARE_MIB);
   }
 
   @Override
@@ -153,7 +153,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     StateFiles trees = files.trees();
     for (StateTree tree : state.trees()) {
       trees.write(
-          StateDivision.divide(
+          StatePartitioner.divide(
               tree.leaves(),
               (part, chunk) -> {
                 requireTimeAndRoom();

@@ -20,11 +20,11 @@ import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.SignatureChecks.Checked;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.core.ChainId;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.TransactionPool.Check;
-import org.alphadelta.ledger.TransactionPool.Source;
+import org.alphadelta.ledger.pool.TransactionPool.Check;
+import org.alphadelta.ledger.pool.TransactionPool.Source;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
@@ -52,7 +52,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private record Screened(Mempool.Screened result) implements Command {}
 
   /** The mempool has what was valid of it. */
-  private record Handled(Offer offer) implements Command {}
+  private record Handled(TransactionBatch offer) implements Command {}
 
   private record Fresh(Mempool.Fresh fresh) implements Command {}
 
@@ -70,13 +70,13 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private final TimerScheduler<Command> timers;
   private final ActorRef<Mempool.Screened> screened;
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
-  private final Map<String, Deque<Offer>> lines = new LinkedHashMap<>();
+  private final Map<String, Deque<TransactionBatch>> lines = new LinkedHashMap<>();
 
   /** Offers whose turn has come. */
-  private final Deque<Offer> due = new ArrayDeque<>();
+  private final Deque<TransactionBatch> due = new ArrayDeque<>();
 
   /** Offers that the mempool is asked about. */
-  private final List<Offer> asked = new ArrayList<>();
+  private final List<TransactionBatch> asked = new ArrayList<>();
 
   /** New transactions by their source. */
   private final Map<Source, List<SignedTransaction>> fresh = new LinkedHashMap<>();
@@ -111,10 +111,10 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Submit(SignedTransaction transaction, ActorRef<CommandResult> replyTo) ->
-          take(new Offer.Submitted(transaction, replyTo));
+          take(new TransactionBatch.Submitted(transaction, replyTo));
       case Event event -> onEvent(event.event());
       case Screened(Mempool.Screened result) -> screened(result.checks());
-      case Handled(Offer offer) -> done(offer);
+      case Handled(TransactionBatch offer) -> done(offer);
       case Fresh(Mempool.Fresh news) -> collect(news);
       case PassDue passDue -> pass();
     }
@@ -137,7 +137,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       case PeerConnection.Received received -> {
         if (received.message() instanceof TransactionGossip gossip) {
           take(
-              new Offer.Gossiped(
+              new TransactionBatch.Gossiped(
                   received,
                   gossip.transactions().stream()
                       .filter(t -> t.transaction().chain().equals(chain))
@@ -148,21 +148,21 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /** Of a peer that is gone only what is being handled is finished. */
-  private static void keepFirst(Deque<Offer> line) {
+  private static void keepFirst(Deque<TransactionBatch> line) {
     while (line.size() > 1) {
       line.removeLast().done();
     }
   }
 
-  private void take(Offer offer) {
-    Deque<Offer> line = lines.computeIfAbsent(offer.line(), key -> new ArrayDeque<>());
+  private void take(TransactionBatch offer) {
+    Deque<TransactionBatch> line = lines.computeIfAbsent(offer.line(), key -> new ArrayDeque<>());
     line.add(offer);
     if (line.size() == 1) {
       screen(offer);
     }
   }
 
-  private void screen(Offer offer) {
+  private void screen(TransactionBatch offer) {
     due.add(offer);
     ask();
   }
@@ -175,7 +175,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     List<Mempool.Batch> batches = new ArrayList<>();
     int room = Limits.MAX_GOSSIPED_TRANSACTIONS;
     do {
-      Offer next = due.remove();
+      TransactionBatch next = due.remove();
       asked.add(next);
       batches.add(new Mempool.Batch(next.transactions(), next.source()));
       room -= Math.max(1, next.transactions().size());
@@ -191,7 +191,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     ask();
   }
 
-  private void screened(Offer offer, List<Check> results) {
+  private void screened(TransactionBatch offer, List<Check> results) {
     List<SignedTransaction> applying =
         IntStream.range(0, results.size())
             .filter(i -> results.get(i) instanceof Check.Applies)
@@ -213,7 +213,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
 
   /** On the thread that has checked: passing the result through this actor would wake another. */
   private static void checked(
-      Offer offer,
+      TransactionBatch offer,
       Checked<SignedTransaction> result,
       ActorRef<Mempool.Command> mempool,
       ActorRef<Command> relay) {
@@ -235,9 +235,9 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /** The next of its line is due: the mempool has this one before it. */
-  private void done(Offer offer) {
+  private void done(TransactionBatch offer) {
     offer.done();
-    Deque<Offer> line = lines.get(offer.line());
+    Deque<TransactionBatch> line = lines.get(offer.line());
     if (line != null) {
       line.remove();
       if (line.isEmpty()) {

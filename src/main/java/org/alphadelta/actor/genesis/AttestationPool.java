@@ -11,18 +11,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.store.AttestationFile;
-import org.alphadelta.store.StoredGenesis;
+import org.alphadelta.store.genesis.AttestationFile;
+import org.alphadelta.store.genesis.StoredGenesis;
 
 /**
  * The genesis pairs that a node serves, and their attestations, which a file of each pair stores

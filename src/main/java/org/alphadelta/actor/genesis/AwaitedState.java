@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.store.SnapshotFiles;
+import org.alphadelta.store.chain.SnapshotFiles;
 
 /**
  * An accepted genesis, until the state that its chains begin with is in this home: a snapshot, if

@@ -3,16 +3,16 @@ package org.alphadelta.actor.genesis;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.CachedGenesisCheck;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.store.CachedGenesis;
-import org.alphadelta.store.FileSignState;
+import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.signing.FileSignState;
 
 /**
  * The generations that certificates prove from this node's pins, and the one of them that it joins.

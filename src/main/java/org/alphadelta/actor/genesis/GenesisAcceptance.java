@@ -8,8 +8,8 @@ import org.alphadelta.genesis.GenesisCommand;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.store.CachedGenesis;
-import org.alphadelta.store.GenesisCache;
+import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.genesis.GenesisCache;
 
 /**
  * Accepts a genesis on this machine: sign-states and own attestation first, then the cache; the

@@ -3,16 +3,16 @@ package org.alphadelta.actor.genesis;
 import java.io.IOException;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Role;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.store.AttestationSlot;
-import org.alphadelta.store.ChainDirectory;
-import org.alphadelta.store.FileSignState;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.signing.AttestationSlot;
+import org.alphadelta.store.signing.FileSignState;
 
 /**
  * Writes what must be on a validator's disk before it accepts a genesis: the sign-states of both

@@ -3,14 +3,14 @@ package org.alphadelta.actor.genesis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.CachedGenesisCheck;
-import org.alphadelta.genesis.GenesisAgreement;
 import org.alphadelta.genesis.GenesisCommand;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.store.CachedGenesis;
+import org.alphadelta.store.genesis.CachedGenesis;
 
 /** A checked genesis that the node may begin with, where it is from, and what speaks for it. */
 record GenesisCandidate(
@@ -31,7 +31,7 @@ record GenesisCandidate(
           new GenesisCommand.Import(pair, check.pins()));
     }
     if (check.agreement(cached.attestations()).result()
-        instanceof GenesisAgreement.Result.Agreed agreed) {
+        instanceof AttestationTally.Result.Agreed agreed) {
       return new GenesisCandidate(
           pair,
           cached.attestations(),

@@ -17,11 +17,11 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.actor.peer.Recipient;
+import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.FollowRule;
-import org.alphadelta.genesis.GenesisAgreement;
 import org.alphadelta.genesis.GenesisCommand;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
@@ -31,8 +31,8 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.store.CertificateStore;
-import org.alphadelta.store.ChunkFiles;
+import org.alphadelta.store.genesis.ChunkFiles;
+import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 
@@ -338,7 +338,7 @@ public final class GenesisFetcher
     if (verified) {
       return Effect().none();
     }
-    List<GenesisAgreement.Heard> heard =
+    List<AttestationTally.Heard> heard =
         search.count(from, checked.result().valid(), environment.verifier());
     heard.stream()
         .flatMap(h -> h.rejection().stream())

@@ -3,25 +3,25 @@ package org.alphadelta.actor.genesis;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.genesis.GenesisAgreement;
+import org.alphadelta.genesis.AttestationTally;
 
 /** How far the governors agree, as the operator reads it. */
 final class GenesisProgress {
   private GenesisProgress() {}
 
-  static GenesisFetcher.Progress of(GenesisAgreement.Result result, long needed) {
+  static GenesisFetcher.Progress of(AttestationTally.Result result, long needed) {
     return switch (result) {
-      case GenesisAgreement.Result.Agreed agreed -> {
+      case AttestationTally.Result.Agreed agreed -> {
         int have = agreed.attestations().size();
         yield new GenesisFetcher.Progress(have, needed, count(have, needed), true);
       }
-      case GenesisAgreement.Result.Short few ->
+      case AttestationTally.Result.Short few ->
           new GenesisFetcher.Progress(
               few.have(),
               few.needed(),
               few.answers().size() > 1 ? differing(few.words(), few.answers()) : few.words(),
               false);
-      case GenesisAgreement.Result.Disputed disputed ->
+      case AttestationTally.Result.Disputed disputed ->
           new GenesisFetcher.Progress(
               disputed.have(),
               disputed.needed(),
@@ -35,9 +35,9 @@ final class GenesisProgress {
   }
 
   /** All answers with their governors, so that the operator knows whom to call. */
-  private static String differing(String count, List<GenesisAgreement.Answer> answers) {
+  private static String differing(String count, List<AttestationTally.Answer> answers) {
     List<String> sides = new ArrayList<>();
-    for (GenesisAgreement.Answer answer : answers) {
+    for (AttestationTally.Answer answer : answers) {
       sides.add(
           answer.pair().alpha().brief()
               + "/"

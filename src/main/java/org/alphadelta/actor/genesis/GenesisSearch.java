@@ -14,24 +14,24 @@ import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Decoded;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.Download;
 import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisAgreement;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.Succession;
-import org.alphadelta.store.ChunkFiles;
+import org.alphadelta.store.genesis.ChunkFiles;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
 
@@ -48,7 +48,7 @@ final class GenesisSearch {
   record Nothing() implements Found {}
 
   /** The complete pair that the governors attested. */
-  record Whole(GenesisPair pair, GenesisAgreement.Result.Agreed agreed) implements Found {}
+  record Whole(GenesisPair pair, AttestationTally.Result.Agreed agreed) implements Found {}
 
   /**
    * What the governors attest is no genesis, or another pair than the one that the succession leads
@@ -91,7 +91,7 @@ final class GenesisSearch {
   /** The succession up to the generation that is searched. */
   private Succession.Line line;
 
-  private GenesisAgreement agreement;
+  private AttestationTally agreement;
   private Optional<Download<PeerConnection>> download = Optional.empty();
   private long ticks;
 
@@ -100,7 +100,7 @@ final class GenesisSearch {
     this.line = new Succession.Line(pins, List.of());
     this.files = files;
     this.heapBytes = heapBytes;
-    this.agreement = GenesisAgreement.of(pins);
+    this.agreement = AttestationTally.of(pins);
   }
 
   /**
@@ -109,7 +109,7 @@ final class GenesisSearch {
    */
   void begin(Succession.Line to, List<DoubleAttestation> known) {
     line = to;
-    agreement = GenesisAgreement.of(line.pins(), known);
+    agreement = AttestationTally.of(line.pins(), known);
     download = Optional.empty();
     asked.clear();
     vouched.clear();
@@ -206,11 +206,11 @@ final class GenesisSearch {
   }
 
   /** Counts attestations; returns the result of each, in their order. */
-  List<GenesisAgreement.Heard> count(
+  List<AttestationTally.Heard> count(
       PeerConnection from, List<SignedAttestation> attestations, SignatureVerifier verifier) {
-    List<GenesisAgreement.Heard> all = new ArrayList<>();
+    List<AttestationTally.Heard> all = new ArrayList<>();
     for (SignedAttestation attestation : attestations) {
-      GenesisAgreement.Heard heard = agreement.with(attestation, verifier);
+      AttestationTally.Heard heard = agreement.with(attestation, verifier);
       agreement = heard.agreement();
       if (heard.rejection().isEmpty()) {
         vouch(from, attestation);
@@ -226,7 +226,7 @@ final class GenesisSearch {
       download = Optional.empty();
     }
     if (download.isPresent()
-        || !(agreement.result() instanceof GenesisAgreement.Result.Agreed agreed)) {
+        || !(agreement.result() instanceof AttestationTally.Result.Agreed agreed)) {
       return new Nothing();
     }
     Optional<GenesisPairId> certified = line.newest();
@@ -254,8 +254,8 @@ final class GenesisSearch {
   }
 
   /** The present agreement on this pair; a governor may have lost its count meanwhile. */
-  private Optional<GenesisAgreement.Result.Agreed> agreed(GenesisPairId pair) {
-    return agreement.result() instanceof GenesisAgreement.Result.Agreed now
+  private Optional<AttestationTally.Result.Agreed> agreed(GenesisPairId pair) {
+    return agreement.result() instanceof AttestationTally.Result.Agreed now
             && now.pair().equals(pair)
         ? Optional.of(now)
         : Optional.empty();
@@ -288,7 +288,7 @@ final class GenesisSearch {
   private Found next() {
     Download<PeerConnection> running = download.orElseThrow();
     if (running.requests().complete()) {
-      GenesisAgreement.Result.Agreed now = agreed(running.agreed().pair()).orElseThrow();
+      AttestationTally.Result.Agreed now = agreed(running.agreed().pair()).orElseThrow();
       Optional<Bytes> alpha = join(running, ChainKind.ALPHA);
       Optional<Bytes> delta = join(running, ChainKind.DELTA);
       if (alpha.isPresent() && delta.isPresent()) {

@@ -16,19 +16,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.RarelySaid;
+import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.ParameterStore;
-import org.alphadelta.store.SnapshotFiles;
-import org.alphadelta.store.StateFiles;
-import org.alphadelta.store.StoredGenesis;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.store.genesis.StoredGenesis;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.StateMessage;
@@ -73,7 +73,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   private final SnapshotFiles snapshots;
   private final StateFiles state;
   private final Map<PeerConnection, Deque<Service>> services = new LinkedHashMap<>();
-  private final RarelySaid unreadable = new RarelySaid(MonotonicClock.system());
+  private final RateLimitedLog unreadable = new RateLimitedLog(MonotonicClock.system());
   private Offer offer = new Offer(Map.of(), List.of(), List.of());
 
   static Behavior<Command> create(NodeEnvironment environment) {

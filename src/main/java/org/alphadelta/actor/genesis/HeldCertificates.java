@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
-import org.alphadelta.store.CertificateStore;
-import org.alphadelta.store.DiskFailure;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.signing.CertificateStore;
 
 /**
  * The upgrade certificates of this home. One is kept when the governors of a held pair prove it, or

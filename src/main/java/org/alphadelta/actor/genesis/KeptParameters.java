@@ -6,11 +6,11 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.core.Cid;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.DiskFailure;
-import org.alphadelta.store.DiskFile;
-import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.ParameterStore;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.ParameterStore;
 
 /**
  * The parameter files that this home has held. One that is lost is taken from peers again even when

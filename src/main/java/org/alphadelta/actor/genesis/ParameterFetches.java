@@ -13,8 +13,8 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.store.ParameterStore;
-import org.alphadelta.store.StateFiles;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.Limits;
 

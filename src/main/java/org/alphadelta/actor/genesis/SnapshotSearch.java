@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Decoded;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.PairSnapshot;
-import org.alphadelta.store.SnapshotFiles;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.wire.StateMessage;
 
 /**

@@ -11,15 +11,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Decoded;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.ChunkRequests;
-import org.alphadelta.ledger.StateChunk;
-import org.alphadelta.ledger.StateOutline;
-import org.alphadelta.ledger.StatePart;
-import org.alphadelta.store.StateFiles;
+import org.alphadelta.ledger.tree.StateChunk;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.wire.StateMessage;
 
 /**

@@ -19,7 +19,7 @@ import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.store.GenesisRebuild;
+import org.alphadelta.store.genesis.GenesisRebuild;
 import org.slf4j.Logger;
 
 /**

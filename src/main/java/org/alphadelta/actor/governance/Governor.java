@@ -21,11 +21,11 @@ import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.Submission;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernanceRejections;
@@ -321,7 +321,8 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     links
         .upgrade()
         .ifPresent(
-            upgrade -> new Prospects(state, snapshot, self).commands().forEach(upgrade::tell));
+            upgrade ->
+                new PendingUpgrades(state, snapshot, self).commands().forEach(upgrade::tell));
   }
 
   private void send(Observe chain, Payload payload) {

@@ -10,7 +10,7 @@ import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.RatifierState;

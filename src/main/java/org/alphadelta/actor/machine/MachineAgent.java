@@ -19,9 +19,9 @@ import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.node.ValidatorPort;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.wire.ListenAddress;
@@ -57,11 +57,12 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
 
   private final MachinePort machine;
   private final HolderRoute route;
-  private final Standing standing;
+  private final MembershipHealth standing;
   private final ActorRef<SeatCoordinator.Report> coordinator;
   private String coordinating = "";
 
-  static Behavior<Command> create(MachinePort machine, HolderRoute route, Standing standing) {
+  static Behavior<Command> create(
+      MachinePort machine, HolderRoute route, MembershipHealth standing) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -72,7 +73,10 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
   }
 
   private MachineAgent(
-      ActorContext<Command> context, MachinePort machine, HolderRoute route, Standing standing) {
+      ActorContext<Command> context,
+      MachinePort machine,
+      HolderRoute route,
+      MembershipHealth standing) {
     super(context);
     context.setLoggerName(MachineAgent.class);
     this.machine = machine;

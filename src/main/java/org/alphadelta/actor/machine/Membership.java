@@ -76,7 +76,7 @@ public final class Membership implements AutoCloseable {
   }
 
   private void live() throws InterruptedException, ExecutionException {
-    Standing standing = new Standing();
+    MembershipHealth standing = new MembershipHealth();
     ActorSystem<MachineAgent.Command> system =
         ActorSystem.create(
             MachineAgent.create(machine, route, standing),
@@ -121,7 +121,7 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private void stay(ActorSystem<?> system, Standing standing)
+  private void stay(ActorSystem<?> system, MembershipHealth standing)
       throws InterruptedException, ExecutionException {
     Cluster cluster = Cluster.get(system);
     ListenAddress self = address(system.address());

@@ -6,7 +6,7 @@ import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
 
 /** The event-sourced actors that every build has, for those who replay a journal without them. */
 public final class JournaledActors {

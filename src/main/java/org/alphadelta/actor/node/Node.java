@@ -30,16 +30,16 @@ import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.actor.peer.Peers;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.store.ChainDirectory;
-import org.alphadelta.store.ChainPointer;
-import org.alphadelta.store.DiskFailure;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.DiskFailure;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
@@ -136,7 +136,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final StatusBoard board;
   private final OpenPairs pairs = new OpenPairs();
   private final NodeQueries queries;
-  private final EarlyOrders early = new EarlyOrders();
+  private final DeferredUpgradeCommands early = new DeferredUpgradeCommands();
   private final ActorRef<GenesisStore.Stored> fetched;
   private StartGate gate;
   private boolean searched;

@@ -19,8 +19,8 @@ import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.actor.peer.Peers;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ScheduledActivation;
 
 /** The actors that live as long as their node, whatever chains it runs. */

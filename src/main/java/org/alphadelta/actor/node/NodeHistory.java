@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.consensus.SignRecord;
-import org.alphadelta.core.ChainId;
+import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.journal.NodeEvent;
-import org.alphadelta.store.SigningFolder;
+import org.alphadelta.store.signing.SigningFolder;
 
 /** State of the stream {@code node}: its newest event, and what is journaled of each sign-state. */
 record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates) {

@@ -16,7 +16,7 @@ import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.store.SigningFolder;
+import org.alphadelta.store.signing.SigningFolder;
 
 /**
  * Journals starts and ends of this process, and what changed in {@code signing/}, whoever changed

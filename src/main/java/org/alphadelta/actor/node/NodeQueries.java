@@ -14,9 +14,9 @@ import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.actor.peer.Peers;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 

@@ -6,9 +6,9 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.peer.PeerSettings;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.FollowRule;
-import org.alphadelta.store.RoomOnDisk;
+import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**
  * Everything a node is started with. {@code runs} takes the network of the pair that runs from now
@@ -25,6 +25,6 @@ public record NodeSetup(
     String build,
     String version,
     NodeStart start,
-    RoomOnDisk room,
+    FreeSpaceCheck room,
     Consumer<NetworkId> runs,
     Consumer<Node.Stop> stop) {}

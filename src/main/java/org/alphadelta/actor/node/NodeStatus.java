@@ -6,12 +6,12 @@ import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.actor.chain.Activity;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.genesis.GenesisSource;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.wire.Scope;
 
 /**

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.chain.ChainPair;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.GenesisPairId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
 
 /**
  * The opened pairs, the one that the node runs now, and those on which its validator still works.

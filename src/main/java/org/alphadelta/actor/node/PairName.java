@@ -1,8 +1,8 @@
 package org.alphadelta.actor.node;
 
 import java.util.Optional;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * How a reader names one of a node's pairs. Without a generation it is the running pair, or the

@@ -2,8 +2,8 @@ package org.alphadelta.actor.node;
 
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.CommandResult;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Payload;
 

@@ -4,7 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import org.alphadelta.actor.RarelySaid;
+import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.core.MonotonicClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,11 +61,11 @@ final class AcceptPause {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptPause.class);
 
   private final Descriptors descriptors;
-  private final RarelySaid said;
+  private final RateLimitedLog said;
 
   AcceptPause(Descriptors descriptors, MonotonicClock clock) {
     this.descriptors = descriptors;
-    this.said = new RarelySaid(clock);
+    this.said = new RateLimitedLog(clock);
   }
 
   /** Whether the next connection may be accepted; if not, it has rested before it says so. */

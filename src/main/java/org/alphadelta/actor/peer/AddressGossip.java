@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.SignatureChecks;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;

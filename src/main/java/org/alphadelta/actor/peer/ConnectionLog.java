@@ -14,9 +14,9 @@ import org.slf4j.event.Level;
 /** What operators read about one connection; of what anybody can cause they read nothing. */
 final class ConnectionLog {
   private final Supplier<Logger> log;
-  private final OtherSide other;
+  private final RemotePeer other;
 
-  ConnectionLog(Supplier<Logger> log, OtherSide other) {
+  ConnectionLog(Supplier<Logger> log, RemotePeer other) {
     this.log = log;
     this.other = other;
   }

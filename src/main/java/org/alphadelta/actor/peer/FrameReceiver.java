@@ -21,7 +21,7 @@ final class FrameReceiver {
   static final int COPIES = 2;
 
   private final PeerMemory memory;
-  private final Supplier<Holder> holder;
+  private final Supplier<CostOwner> holder;
   private final Runnable roomFound;
   private final FrameReader reader = new FrameReader();
   private final ExpectedFrames expected = new ExpectedFrames();
@@ -29,7 +29,7 @@ final class FrameReceiver {
   private boolean asked;
 
   /** {@code roomFound} runs on any thread when a frame that waited for memory can be read on. */
-  FrameReceiver(PeerMemory memory, Supplier<Holder> holder, Runnable roomFound) {
+  FrameReceiver(PeerMemory memory, Supplier<CostOwner> holder, Runnable roomFound) {
     this.memory = memory;
     this.holder = holder;
     this.roomFound = roomFound;

@@ -20,13 +20,13 @@ final class FrameWriter {
 
   private final PeerSocket socket;
   private final PeerMemory memory;
-  private final OtherSide other;
+  private final RemotePeer other;
   private final SendQueue queue = new SendQueue();
   private final IdleDetector progress = new IdleDetector();
   private final Set<PeerMemory.Lease> leases = new HashSet<>();
   private List<Runnable> written = new ArrayList<>();
 
-  FrameWriter(PeerSocket socket, PeerMemory memory, OtherSide other) {
+  FrameWriter(PeerSocket socket, PeerMemory memory, RemotePeer other) {
     this.socket = socket;
     this.memory = memory;
     this.other = other;

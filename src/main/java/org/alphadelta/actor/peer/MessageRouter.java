@@ -25,7 +25,7 @@ final class MessageRouter {
   record Arrived(PeerMessage message, int bytes, Optional<PeerMemory.Lease> lease) {}
 
   private final PeerMemory memory;
-  private final Supplier<Holder> holder;
+  private final Supplier<CostOwner> holder;
   private final Runnable roomFound;
   private final ReadGate gate;
   private final Deque<Arrived> waiting = new ArrayDeque<>();
@@ -35,7 +35,7 @@ final class MessageRouter {
   private Optional<PeerMemory.Lease> room = Optional.empty();
 
   /** {@code roomFound} runs on any thread when {@link #routeWaiting} has something to do. */
-  MessageRouter(PeerMemory memory, Supplier<Holder> holder, Runnable roomFound, ReadGate gate) {
+  MessageRouter(PeerMemory memory, Supplier<CostOwner> holder, Runnable roomFound, ReadGate gate) {
     this.memory = memory;
     this.holder = holder;
     this.roomFound = roomFound;

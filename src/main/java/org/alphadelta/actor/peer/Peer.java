@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Handshake;
 import org.alphadelta.wire.HandshakeMessage;
@@ -97,7 +97,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final FrameWriter writer;
   private final PeerReader reader;
   private final Set<ActorRef<?>> watched = new HashSet<>();
-  private final OtherSide other;
+  private final RemotePeer other;
   private final ConnectionLog log;
   private boolean closing;
   private boolean ended;
@@ -124,7 +124,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     this.origin = connection.origin();
     this.peers = shared.peers();
     ActorRef<Command> self = context.getSelf();
-    this.other = new OtherSide(origin, self);
+    this.other = new RemotePeer(origin, self);
     this.log = new ConnectionLog(context::getLog, other);
     this.reader =
         new PeerReader(

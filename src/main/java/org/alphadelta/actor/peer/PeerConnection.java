@@ -4,8 +4,8 @@ import akka.actor.typed.ActorRef;
 import java.util.Collection;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Scope;
@@ -22,7 +22,7 @@ public record PeerConnection(
     Scope scope,
     boolean inbound,
     String address,
-    PeerStanding standing) {
+    PeerClassification standing) {
 
   /** Each connection has an actor of its own; hundreds of them are looked up all the time. */
   @Override

@@ -39,7 +39,7 @@ final class PeerMemory {
   /** Bytes that one holder uses or waits for. Released once; later calls do nothing. */
   final class Lease {
     private final Part part;
-    private final Holder holder;
+    private final CostOwner holder;
     private final long bytes;
     private final Runnable then;
     private boolean held;
@@ -47,7 +47,7 @@ final class PeerMemory {
     private boolean awaitsPeer;
     private long sinceMillis;
 
-    private Lease(Holder holder, long bytes, Runnable then) {
+    private Lease(CostOwner holder, long bytes, Runnable then) {
       this.part = Part.of(holder.peerClass());
       this.holder = holder;
       this.bytes = bytes;
@@ -93,12 +93,12 @@ final class PeerMemory {
   }
 
   /** Asks for memory that is needed until the peer has sent so much. */
-  Lease forFrame(Holder holder, long bytes, Runnable then) {
+  Lease forFrame(CostOwner holder, long bytes, Runnable then) {
     return ask(new Lease(holder, bytes, then), true);
   }
 
   /** Asks for memory for what this node will make. */
-  Lease forAnswer(Holder holder, long bytes, Runnable then) {
+  Lease forAnswer(CostOwner holder, long bytes, Runnable then) {
     return ask(new Lease(holder, bytes, then), false);
   }
 
@@ -106,7 +106,7 @@ final class PeerMemory {
    * Counts bytes that exist already, because their room was reserved with the question that they
    * answer. They are needed until the peer has read them.
    */
-  synchronized Lease ofAnswer(Holder holder, long bytes) {
+  synchronized Lease ofAnswer(CostOwner holder, long bytes) {
     Lease lease = new Lease(holder, bytes, () -> {});
     lease.awaitsPeer = true;
     hold(lease);

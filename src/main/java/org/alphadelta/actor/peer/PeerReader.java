@@ -5,8 +5,8 @@ import akka.util.ByteString;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Decoded;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.Envelope;
@@ -38,7 +38,7 @@ final class PeerReader {
   /** Of a long frame so many bytes are paid for at a time: all strangers wait for a debt of one. */
   private static final int INSTALMENT_BYTES = 16 * 1024;
 
-  private final OtherSide other;
+  private final RemotePeer other;
   private final Connection connection;
   private final PeerBudgets budgets;
   private final MonotonicClock clock;
@@ -54,7 +54,7 @@ final class PeerReader {
 
   /** {@code roomFound} runs on any thread; {@link #roomFound} is to be called then. */
   PeerReader(
-      OtherSide other,
+      RemotePeer other,
       Connection connection,
       PeerBudgets budgets,
       MonotonicClock clock,
@@ -219,7 +219,7 @@ final class PeerReader {
 
   /** Charges the peer for work; returns how long it is not to be read. */
   Duration spend(long workNanos) {
-    Holder holder = other.holder();
+    CostOwner holder = other.holder();
     return budgets.work().spend(holder.peerClass(), holder.account(), workNanos, clock.nanos());
   }
 

@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Committee;
 
 /**
  * The nodes that know of a chain's upgrade. A node is stale when the upgrade is certain and it does

@@ -15,30 +15,30 @@ import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerClassification;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.actor.peer.PeerStanding;
-import org.alphadelta.consensus.ConsensusMessage;
-import org.alphadelta.consensus.Engine;
-import org.alphadelta.consensus.EngineConfig;
-import org.alphadelta.consensus.Proposers;
-import org.alphadelta.consensus.SignedVote;
-import org.alphadelta.consensus.Timeouts;
-import org.alphadelta.consensus.Vote;
-import org.alphadelta.consensus.VoteType;
+import org.alphadelta.consensus.engine.Engine;
+import org.alphadelta.consensus.engine.EngineConfig;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.store.FileConsensusLog;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.FileSignState;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.FileConsensusLog;
+import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -236,7 +236,7 @@ class ConsensusTest {
               Scope.FULL,
               true,
               "member " + index,
-              new PeerStanding(PeerClass.MEMBER, Optional.empty()));
+              new PeerClassification(PeerClass.MEMBER, Optional.empty()));
     }
 
     org.alphadelta.core.PublicKey key() {

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.alphadelta.core.ChainId;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.Committee;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Member;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Role;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
 import org.junit.jupiter.api.Test;
 
 class MemberHeightsTest {

@@ -14,18 +14,18 @@ import org.alphadelta.Records;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.chaos.SimStore;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.PairSnapshot;
-import org.alphadelta.ledger.StateDivision;
 import org.alphadelta.ledger.StateSnapshot;
-import org.alphadelta.ledger.StateTree;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.store.Retention;
-import org.alphadelta.store.SnapshotFiles;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.chain.SnapshotFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -164,7 +164,7 @@ class SnapshotWriterTest {
         new PairSnapshot(
             StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state()),
             StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state())));
-    files.trees().write(StateDivision.divide(accounts.leaves(), files.trees()::write));
+    files.trees().write(StatePartitioner.divide(accounts.leaves(), files.trees()::write));
     pay();
     chains.alphaTo(10);
     chains.storeAlpha(alpha);

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerClassification;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.actor.peer.PeerStanding;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.ChunkRequests;
-import org.alphadelta.genesis.GenesisAgreement;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.store.ChunkFiles;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.ChunkFiles;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
@@ -39,8 +39,8 @@ class GenesisSearchTest {
       List<SignedAttestation> right, List<SignedAttestation> wrong) {
     List<SignedAttestation> attestations = new ArrayList<>(right);
     attestations.addAll(wrong);
-    GenesisAgreement agreement =
-        GenesisAgreement.of(Pairs.pins(RIGHT)).withAll(attestations, TestChains.VERIFIER);
+    AttestationTally agreement =
+        AttestationTally.of(Pairs.pins(RIGHT)).withAll(attestations, TestChains.VERIFIER);
     return GenesisProgress.of(agreement.result(), 5);
   }
 
@@ -87,7 +87,7 @@ class GenesisSearchTest {
         Scope.BOOTSTRAP,
         false,
         "peer:1",
-        new PeerStanding(PeerClass.STRANGER, Optional.empty()));
+        new PeerClassification(PeerClass.STRANGER, Optional.empty()));
   }
 
   private static long sent(TestInbox<Peer.Command> heard, Class<? extends GenesisMessage> kind) {

@@ -20,9 +20,9 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.store.ChainDirectory;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.HomeLayout;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.store.FileDisk;
+import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -7,7 +7,7 @@ import akka.actor.typed.ActorRef;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.ChainPair;
-import org.alphadelta.core.ChainKind;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;

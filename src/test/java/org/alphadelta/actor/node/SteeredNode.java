@@ -23,22 +23,22 @@ import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.peer.NoPeers;
 import org.alphadelta.actor.peer.PeerSettings;
-import org.alphadelta.core.ChainKind;
-import org.alphadelta.core.GenesisPairId;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.store.ChainDirectory;
-import org.alphadelta.store.Disk;
-import org.alphadelta.store.FileDisk;
-import org.alphadelta.store.FileSignState;
-import org.alphadelta.store.HomeLayout;
-import org.alphadelta.store.Retention;
-import org.alphadelta.store.RoomOnDisk;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -156,7 +156,7 @@ final class SteeredNode implements AutoCloseable {
         "0",
         new NodeStart(
             Hash.of(new byte[Hash.LENGTH]), List.of(), List.of(), SeatReport.ONLY_MACHINE),
-        new RoomOnDisk(directory, 1),
+        new FreeSpaceCheck(directory, 1),
         runs,
         stop);
   }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.core.Committee;
-import org.alphadelta.core.GenesisPairId;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -238,6 +238,6 @@ class AddressBookTest {
         Scope.FULL,
         true,
         "a member",
-        new PeerStanding(peerClass, Optional.of(range)));
+        new PeerClassification(peerClass, Optional.of(range)));
   }
 }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
@@ -54,7 +54,7 @@ class ConnectionSlotsTest {
             scope,
             inbound,
             "peer:1",
-            new PeerStanding(peerClass, Optional.empty())),
+            new PeerClassification(peerClass, Optional.empty())),
         range,
         since);
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
-import org.alphadelta.core.NetworkId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.Test;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.util.ByteString;
 import java.util.concurrent.atomic.AtomicLong;
-import org.alphadelta.consensus.ConsensusMessage;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.wire.FrameRead;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -27,8 +27,8 @@ class FrameReceiverTest {
 
   private final AtomicLong nowNanos = new AtomicLong();
   private final PeerMemory memory = new PeerMemory(1_000_000, nowNanos::get);
-  private final Holder member =
-      new Holder(
+  private final CostOwner member =
+      new CostOwner(
           PeerClass.MEMBER, CostAccount.single("m"), TestInbox.<Peer.Command>create().getRef());
   private final FrameReceiver receiver = new FrameReceiver(memory, () -> member, () -> {});
 

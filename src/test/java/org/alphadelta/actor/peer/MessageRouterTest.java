@@ -6,10 +6,10 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ChainKind;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.NetworkId;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.FrameKind;
@@ -36,7 +36,7 @@ class MessageRouterTest {
           Scope.BOOTSTRAP,
           true,
           "peer:1",
-          new PeerStanding(PeerClass.STRANGER, Optional.empty()));
+          new PeerClassification(PeerClass.STRANGER, Optional.empty()));
   private final TestInbox<PeerConnection.Event> alpha = TestInbox.create("alpha");
   private final TestInbox<PeerConnection.Event> delta = TestInbox.create("delta");
   private final TestInbox<PeerConnection.Event> mempool = TestInbox.create("mempool");
@@ -45,8 +45,8 @@ class MessageRouterTest {
   private final PeerMemory memory = new PeerMemory(Limits.BLOCKS_RESPONSE_BYTES + 10, () -> 0);
   private final ReadGate gate = new ReadGate();
   private int found;
-  private final Holder holder =
-      new Holder(PeerClass.STRANGER, CostAccount.single("peer"), connection.peer());
+  private final CostOwner holder =
+      new CostOwner(PeerClass.STRANGER, CostAccount.single("peer"), connection.peer());
   private final MessageRouter router = new MessageRouter(memory, () -> holder, () -> found++, gate);
   private long last;
 

@@ -16,17 +16,17 @@ class PeerMemoryTest {
   private final PeerMemory memory = new PeerMemory(100, nowNanos::get);
   private final List<String> served = new ArrayList<>();
 
-  private static Holder holder(PeerClass peerClass, String key) {
-    return new Holder(
+  private static CostOwner holder(PeerClass peerClass, String key) {
+    return new CostOwner(
         peerClass, CostAccount.single(key), TestInbox.<Peer.Command>create().getRef());
   }
 
-  private PeerMemory.Lease ask(Holder holder, int bytes) {
+  private PeerMemory.Lease ask(CostOwner holder, int bytes) {
     return memory.forFrame(
         holder, bytes, () -> served.add(holder.account().holder() + " " + bytes));
   }
 
-  private static Holder stranger(String key) {
+  private static CostOwner stranger(String key) {
     return holder(PeerClass.STRANGER, key);
   }
 
@@ -75,8 +75,8 @@ class PeerMemoryTest {
 
   @Test
   void aSlowPeerLosesItsMemoryOnlyWhenOthersWaitForIt() {
-    Holder slow = stranger("slow");
-    Holder busy = stranger("busy");
+    CostOwner slow = stranger("slow");
+    CostOwner busy = stranger("busy");
     ask(slow, 40);
     ask(busy, 60).arrived();
     nowNanos.addAndGet((PeerMemory.GRACE_MILLIS + 1) * 1_000_000);

@@ -9,7 +9,7 @@ import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.testnet.Ports;
+import org.alphadelta.harness.Ports;
 import org.alphadelta.wire.ListenAddress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

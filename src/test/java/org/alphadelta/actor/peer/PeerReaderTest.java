@@ -26,7 +26,7 @@ class PeerReaderTest {
   /** Another connection of the same stranger. */
   private PeerReader connection() {
     return new PeerReader(
-        new OtherSide(
+        new RemotePeer(
             new ConnectionOrigin.Listened(
                 "a stranger", AddressRange.of(InetAddress.getLoopbackAddress())),
             TestInbox.<Peer.Command>create().getRef()),

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.core.Committee;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -93,7 +93,7 @@ class PeersTest {
         scope,
         true,
         "127.0.0.1:2",
-        new PeerStanding(PeerClass.STRANGER, Optional.empty()));
+        new PeerClassification(PeerClass.STRANGER, Optional.empty()));
   }
 
   @Test

@@ -64,8 +64,8 @@ class ReadGateTest {
 
   @Test
   void memoryIsReleasedByTheLastRecipient() {
-    Holder holder =
-        new Holder(
+    CostOwner holder =
+        new CostOwner(
             PeerClass.STRANGER, CostAccount.single("x"), TestInbox.<Peer.Command>create().getRef());
     Optional<PeerMemory.Lease> lease = Optional.of(memory.forFrame(holder, 700, () -> {}));
     long first = gate.delivered(ONE, FrameKind.ATTESTATIONS, 1, lease);

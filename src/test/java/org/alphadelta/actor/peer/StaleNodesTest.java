@@ -39,7 +39,7 @@ class StaleNodesTest {
         Scope.FULL,
         true,
         "peer-" + key,
-        new PeerStanding(peerClass, Optional.empty()));
+        new PeerClassification(peerClass, Optional.empty()));
   }
 
   private List<String> look(long nowMillis) {

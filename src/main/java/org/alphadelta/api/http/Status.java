@@ -1,0 +1,37 @@
+package org.alphadelta.api.http;
+
+/** HTTP status codes in use (RFC 9110). */
+public enum Status {
+  OK(200, "OK"),
+  ACCEPTED(202, "Accepted"),
+  NOT_MODIFIED(304, "Not Modified"),
+  BAD_REQUEST(400, "Bad Request"),
+  UNAUTHORIZED(401, "Unauthorized"),
+  NOT_FOUND(404, "Not Found"),
+  METHOD_NOT_ALLOWED(405, "Method Not Allowed"),
+  REQUEST_TIMEOUT(408, "Request Timeout"),
+  CONFLICT(409, "Conflict"),
+  TOO_LARGE(413, "Content Too Large"),
+  UNSUPPORTED_MEDIA_TYPE(415, "Unsupported Media Type"),
+  UNPROCESSABLE(422, "Unprocessable Content"),
+  TOO_MANY_REQUESTS(429, "Too Many Requests"),
+  UNEXPECTED(500, "Internal Server Error"),
+  NOT_IMPLEMENTED(501, "Not Implemented"),
+  UNAVAILABLE(503, "Service Unavailable");
+
+  private final int code;
+  private final String title;
+
+  Status(int code, String title) {
+    this.code = code;
+    this.title = title;
+  }
+
+  int code() {
+    return code;
+  }
+
+  String title() {
+    return title;
+  }
+}

@@ -1,0 +1,40 @@
+package org.alphadelta.app;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.Persistence;
+import akka.persistence.query.PersistenceQuery;
+import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import akka.stream.javadsl.Sink;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.cluster.Database;
+import org.alphadelta.cluster.SharedJournal;
+
+/**
+ * Reads the shared journal once, beside the start of a machine. Loading its libraries takes longer
+ * than the rest of a take-over, and most machines take the seat once in their life.
+ */
+final class JournalWarmUp {
+  private JournalWarmUp() {}
+
+  static void run(Database database) {
+    Map<String, Object> values =
+        new LinkedHashMap<>(SharedJournal.settings(database, Optional.empty()));
+    values.put("akka.persistence.journal.auto-start-journals", List.of("jdbc-journal"));
+    values.put("akka.loglevel", "OFF");
+    ActorSystem<Void> system =
+        ActorSystem.create(
+            Behaviors.empty(),
+            "rehearsal",
+            StartSettings.bootstrap(values, UsedLibraries.WITH_DATABASE));
+    Persistence.get(system);
+    PersistenceQuery.get(system)
+        .getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, "jdbc-read-journal")
+        .currentEventsByPersistenceId("none", 1, 1)
+        .runWith(Sink.ignore(), system)
+        .whenComplete((done, failure) -> system.terminate());
+  }
+}

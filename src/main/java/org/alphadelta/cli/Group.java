@@ -1,7 +1,0 @@
-package org.alphadelta.cli;
-
-import picocli.CommandLine.Command;
-
-/** A command that only has subcommands; naming it alone is a mistake. */
-@Command
-public abstract class Group extends HelpfulCommand {}

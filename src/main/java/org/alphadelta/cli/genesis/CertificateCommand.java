@@ -1,0 +1,192 @@
+package org.alphadelta.cli.genesis;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.JsonText;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.VerifiedSignatures;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.genesis.UpgradeVerdict;
+import org.alphadelta.store.signing.CertificateStore;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn certificate}: what upgrade certificates prove. Nobody is asked, no home is read. */
+@Command(
+    name = "certificate",
+    description = "Show and verify upgrade certificates, offline.",
+    footer = {
+      "Examples:",
+      "  adn certificate verify node1/signing/certificates/*.certificate --pins pins.json",
+      ""
+    })
+public final class CertificateCommand extends CommandGroup {
+  private CertificateCommand() {}
+
+  public static CommandLine tree(CliContext context) {
+    return new CommandLine(new CertificateCommand())
+        .addSubcommand(new ShowCertificate(context.shell()))
+        .addSubcommand(new VerifyCertificate(context.shell()));
+  }
+
+  @Command(
+      name = "show",
+      description = "Show what a certificate claims, unverified.",
+      footer = {"Examples:", "  adn certificate show upgrade.certificate", ""})
+  static final class ShowCertificate extends AdnCommand {
+    @Parameters(paramLabel = "FILE", description = "Upgrade certificate.")
+    private Path file = Path.of("");
+
+    ShowCertificate(Shell shell) {
+      super(shell);
+    }
+
+    @Override
+    protected int run() throws IOException {
+      UpgradeCertificate certificate = read(file);
+      GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
+      long governors = certificate.committee().keys(Role.GOVERNOR).size();
+      ObjectNode json = JsonText.object();
+      json.put("source", certificate.source().chain().toString());
+      json.put("proposal_id", certificate.proposal().hex());
+      json.put("activation_height", String.valueOf(certificate.activation().height()));
+      json.put("activation_block", certificate.activation().hash().hex());
+      json.put("target", target.toString());
+      json.put("governors", governors);
+      json.put("attestations", certificate.attestations().size());
+      json.put("yes_votes", certificate.yesVotes().size());
+      json.put("stayers", certificate.stayers().size());
+      json.put("bytes", certificate.canonical().length());
+      List<String> lines =
+          json.properties().stream()
+              .map(
+                  field ->
+                      String.format(
+                          Locale.ROOT, "%-18s %s", field.getKey(), field.getValue().asText()))
+              .toList();
+      print(lines, json);
+      return ExitCodes.DONE;
+    }
+  }
+
+  @Command(
+      name = "verify",
+      description =
+          "Verify certificates from the pinned governors alone; exit code 0, 3, or 10 when two"
+              + " contradict each other.",
+      footer = {
+        "Examples:",
+        "  adn certificate verify upgrade.certificate --pins genesis0/pins.json",
+        ""
+      })
+  static final class VerifyCertificate extends AdnCommand {
+    @Parameters(
+        arity = "1..*",
+        paramLabel = "FILE",
+        description = "Upgrade certificates, in any order, one for each generation.")
+    private List<Path> files = List.of();
+
+    @Option(names = "--pins", required = true, paramLabel = "FILE", description = "Pin file.")
+    private Path pins = Path.of("");
+
+    VerifyCertificate(Shell shell) {
+      super(shell);
+    }
+
+    @Override
+    protected int run() throws IOException, ConfigException {
+      Pins pinned = PinFile.read(pins);
+      List<UpgradeCertificate> certificates = new ArrayList<>();
+      for (Path file : files) {
+        certificates.add(read(file));
+      }
+      return switch (Succession.longest(
+          pinned, Optional.empty(), certificates, new VerifiedSignatures(Ed25519.verifier()))) {
+        case Succession.Line line -> follow(pinned, certificates, line);
+        case Succession.Contradiction both ->
+            throw new CommandFailure(
+                ExitCodes.SAFETY_STOP,
+                both.sentence()
+                    + ", in "
+                    + files.get(certificates.indexOf(both.one()))
+                    + " and "
+                    + files.get(certificates.indexOf(both.other())));
+        case Succession.Broken broken -> throw CommandFailure.of(ExitCodes.NO, broken.rejection());
+      };
+    }
+
+    private int follow(Pins pinned, List<UpgradeCertificate> all, Succession.Line line) {
+      for (int i = 0; i < all.size(); i++) {
+        if (!line.certificates().contains(all.get(i))) {
+          throw CommandFailure.no(
+              files.get(i).toString(), why(all.get(i), pinned), "a certificate that follows");
+        }
+      }
+      ObjectNode json = JsonText.object();
+      json.put("verified", true);
+      ArrayNode upgrades = json.putArray("upgrades");
+      List<String> lines = new ArrayList<>();
+      for (UpgradeCertificate certificate : line.certificates()) {
+        GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
+        lines.add(
+            "verified: height "
+                + certificate.activation().height()
+                + " of "
+                + certificate.source().chain()
+                + " led to "
+                + target);
+        upgrades
+            .addObject()
+            .put("proposal_id", certificate.proposal().hex())
+            .put("target", target.toString());
+      }
+      print(lines, json);
+      return ExitCodes.DONE;
+    }
+
+    private static String why(UpgradeCertificate certificate, Pins pinned) {
+      return switch (UpgradeCertificates.verify(
+          certificate, pinned, new VerifiedSignatures(Ed25519.verifier()))) {
+        case UpgradeVerdict.Refused refused -> refused.rejection().sentence();
+        case UpgradeVerdict.Verified twice -> "one that was given twice";
+      };
+    }
+  }
+
+  /** A certificate in its own bytes, or as a home keeps it in {@code signing/certificates}. */
+  private static UpgradeCertificate read(Path file) throws IOException {
+    Bytes found = InputFile.bytes(file, CertificateStore.MAX_FILE_BYTES);
+    return switch (UpgradeCertificate.CODEC.decode(CertificateStore.content(found).orElse(found))) {
+      case Decoded.Ok<UpgradeCertificate>(UpgradeCertificate value) -> value;
+      case Decoded.Malformed<UpgradeCertificate>(var rejection) ->
+          throw CommandFailure.no(
+              file.toString(),
+              "no upgrade certificate (" + rejection.sentence() + ")",
+              "an undamaged one");
+    };
+  }
+}

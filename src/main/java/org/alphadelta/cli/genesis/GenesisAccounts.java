@@ -1,0 +1,92 @@
+package org.alphadelta.cli.genesis;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ProgressLine;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.AccountsCheck;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.ledger.tree.StateChunk;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.FileDisk;
+
+/** The accounts that a genesis does not hold but names: in a home, or in a folder beside a file. */
+public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, Shell shell) {
+  static GenesisAccounts of(GenesisPair pair, StateFiles files, Shell shell) {
+    return new GenesisAccounts(
+        List.of(pair.alpha().parameters(), pair.delta().parameters()), files, shell);
+  }
+
+  static StateFiles beside(Path genesis) {
+    return new StateFiles(
+        new FileDisk(), genesis.toAbsolutePath().resolveSibling(AccountsFile.STATE));
+  }
+
+  /** Both chains may name the same accounts. */
+  private List<AccountsRoot> named() {
+    return chains.stream().flatMap(parameters -> parameters.stored().stream()).distinct().toList();
+  }
+
+  /**
+   * Checks the accounts that are here, and copies them if they are to be elsewhere. Exit code 3
+   * when they are not those that the genesis names.
+   *
+   * @return those that are not here at all
+   */
+  public List<AccountsRoot> check(Optional<StateFiles> copy) {
+    List<AccountsRoot> missing =
+        named().stream().filter(one -> files.encodedOutline(one.root()).isEmpty()).toList();
+    named().stream().filter(one -> !missing.contains(one)).forEach(one -> check(one, copy));
+    return missing;
+  }
+
+  private void check(AccountsRoot accounts, Optional<StateFiles> copy) {
+    StateOutline outline =
+        files
+            .outline(accounts.root())
+            .orElseThrow(() -> damaged("a damaged outline", accounts.toString()));
+    NetworkId network = chains.getFirst().network();
+    AccountsCheck check = new AccountsCheck(network, accounts);
+    // First, because a running node deletes chunks that no outline has.
+    copy.ifPresent(to -> to.write(outline));
+    try (ProgressLine progress = new ProgressLine(shell)) {
+      long done = 0;
+      for (StatePart part : outline.parts()) {
+        StateChunk chunk = chunk(part);
+        require(check.add(chunk));
+        if (part.entries() > 0) {
+          copy.ifPresent(to -> to.write(part, chunk));
+        }
+        done += part.entries();
+        progress.count(done, "of " + accounts.count() + " accounts checked");
+      }
+    }
+    require(check.end());
+    copy.ifPresent(to -> to.checked(network, accounts));
+  }
+
+  private StateChunk chunk(StatePart part) {
+    Hash hash = part.hash();
+    return files
+        .chunk(part)
+        .filter(chunk -> part.check(chunk) instanceof StatePart.Content.Right)
+        .orElseThrow(() -> damaged("no undamaged chunk " + hash, "one with that hash"));
+  }
+
+  private void require(Optional<Rejection> rejection) {
+    GenesisViews.requireSound(files.directory().toString(), rejection);
+  }
+
+  private CommandFailure damaged(String found, String expected) {
+    return CommandFailure.no(files.directory().toString(), found, expected);
+  }
+}

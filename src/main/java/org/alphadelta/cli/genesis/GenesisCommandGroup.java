@@ -1,0 +1,27 @@
+package org.alphadelta.cli.genesis;
+
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandGroup;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code adn genesis}: creates, imports, shows and compares genesis pairs. */
+@Command(
+    name = "genesis",
+    description = "Make, import, verify and compare genesis blocks.",
+    footer = {"Examples:", "  adn genesis hash genesis.pair", ""})
+public final class GenesisCommandGroup extends CommandGroup {
+  private GenesisCommandGroup() {}
+
+  public static CommandLine tree(CliContext context) {
+    return new CommandLine(new GenesisCommandGroup())
+        .addSubcommand(new GenesisCreate(context.shell()))
+        .addSubcommand(new GenesisImport(context))
+        .addSubcommand(new GenesisViews.Export(context))
+        .addSubcommand(new GenesisViews.HashOf(context.shell()))
+        .addSubcommand(new GenesisViews.Show(context.shell()))
+        .addSubcommand(new GenesisViews.Fetch(context))
+        .addSubcommand(new GenesisViews.Verify(context.shell()))
+        .addSubcommand(new GenesisViews.Diff(context.shell()));
+  }
+}

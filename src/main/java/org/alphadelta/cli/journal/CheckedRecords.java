@@ -1,0 +1,71 @@
+package org.alphadelta.cli.journal;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+
+/**
+ * Notes the records that a command had to jump, and those whose links do not hold. An export or an
+ * answer of a node has no checksum that would tell.
+ */
+final class CheckedRecords extends ObservedRecords {
+  private static final int MOST = 200;
+
+  private final Set<String> faults = new LinkedHashSet<>();
+
+  /** The record of each stream that was read last; the next page goes on from it. */
+  private final Map<String, JournalRecord> last = new HashMap<>();
+
+  CheckedRecords(RecordSource source) {
+    super(source);
+  }
+
+  /** A line for each of the first faults among what was read so far. */
+  List<String> faults() {
+    return List.copyOf(faults);
+  }
+
+  @Override
+  protected Consumer<StoredEntry> observer(String stream, long from) {
+    long[] next = {Math.max(1, from)};
+    return entry -> {
+      EventId expected = new EventId(stream, next[0]);
+      next[0] = entry.sequence() + 1;
+      switch (entry) {
+        case StoredEntry.Recorded recorded -> check(expected, recorded.record());
+        case StoredEntry.Unreadable(long sequence, String why) ->
+            add(new Timeline.Skipped(expected, sequence, why).sentence());
+      }
+    };
+  }
+
+  private void check(EventId expected, JournalRecord record) {
+    if (record.sequence() > expected.sequence() && !record.isBeginning()) {
+      add(new Timeline.Skipped(expected, record.sequence() - 1, "not there").sentence());
+    }
+    JournalRecord before = last.put(record.stream(), record);
+    boolean followsAnother =
+        before != null
+            && before.sequence() + 1 == record.sequence()
+            && !before.link().equals(record.previous());
+    if (followsAnother
+        || record.sequence() < expected.sequence()
+        || !record.link().equals(record.expectedLink())) {
+      add(record.id() + " is not linked as it was written; see 'adn journal verify'");
+    }
+  }
+
+  private void add(String fault) {
+    if (faults.size() < MOST) {
+      faults.add(fault);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package org.alphadelta.cli.journal;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.InputFile;
+import org.alphadelta.config.Home;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.verify.Checkpoint;
+import org.alphadelta.inspect.verify.SignedNote;
+
+/** Compares a journal with what {@code adn journal checkpoint} once printed. */
+final class CheckpointFile {
+  private static final long MAX_BYTES = 64 * 1024;
+
+  private CheckpointFile() {}
+
+  /** The key that must have signed: the one named, or that of the journal's home. */
+  static PublicKey key(Optional<String> named, Optional<Home> of) {
+    try {
+      return named
+          .map(PublicKey::ofHex)
+          .or(() -> of.flatMap(home -> KeyFile.publicKey(home.nodeKey())))
+          .orElseThrow(() -> CommandFailure.usage("--node-key", "none", "the key that signed"));
+    } catch (IllegalArgumentException e) {
+      throw CommandFailure.usage(
+          "--node-key", "'" + named.orElse("") + "'", "64 hexadecimal digits");
+    }
+  }
+
+  /** What a file says of one stream; exit code 3 when it says nothing that the key signed. */
+  static Checkpoint of(Path file, PublicKey key, String stream) throws IOException {
+    return notes(file).stream()
+        .map(note -> Map.entry(note, checkpoint(file, note)))
+        .filter(known -> known.getValue().stream().equals(stream))
+        .filter(
+            known -> known.getKey().isSignedBy(known.getValue().origin(), key, Ed25519.verifier()))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                CommandFailure.no(
+                    file.toString(),
+                    "no checkpoint of stream " + stream + " that is signed by " + key,
+                    "what 'adn journal checkpoint' printed"));
+  }
+
+  private static List<SignedNote> notes(Path file) throws IOException {
+    return SignedNote.parse(InputFile.bytes(file, MAX_BYTES).utf8().lines().toList());
+  }
+
+  static List<Finding> compare(Path file, PublicKey key, Journal journal) throws IOException {
+    List<Finding> findings = new ArrayList<>();
+    for (SignedNote note : notes(file)) {
+      Checkpoint checkpoint = checkpoint(file, note);
+      if (note.isSignedBy(checkpoint.origin(), key, Ed25519.verifier())) {
+        checkpoint.missingIn(journal.source()).ifPresent(findings::add);
+      } else {
+        String what = "the checkpoint of " + checkpoint.stream() + " is not signed by " + key;
+        findings.add(Finding.of(Finding.Kind.DAMAGED, file, 0, what));
+      }
+    }
+    return findings;
+  }
+
+  private static Checkpoint checkpoint(Path file, SignedNote note) {
+    try {
+      return Checkpoint.parse(note.text());
+    } catch (IllegalArgumentException e) {
+      throw CommandFailure.no(
+          file.toString(), "other text", "what 'adn journal checkpoint' printed");
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package org.alphadelta.cli.journal;
+
+import java.util.Locale;
+import org.alphadelta.cli.JsonText;
+import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.inspect.read.RecordJson;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.JournalRecord;
+
+/** One line for each event: for people, or a JSON object for programs. */
+record EventLines(EventCodecs codecs, OutputFormat format) {
+  String of(Timeline.Item item) {
+    return switch (item) {
+      case Timeline.Told(JournalRecord record) ->
+          switch (format) {
+            case TEXT -> line(Timeline.time(record.timeMillis()), item, codecs.sentence(record));
+            case JSON -> RecordJson.write(record, codecs).toString();
+          };
+      case Timeline.Skipped skipped ->
+          switch (format) {
+            case TEXT -> line("", item, skipped.sentence());
+            case JSON ->
+                JsonText.object()
+                    .put("stream", skipped.at().stream())
+                    .put("sequence", String.valueOf(skipped.at().sequence()))
+                    .put("last", String.valueOf(skipped.last()))
+                    .put("unreadable", skipped.why())
+                    .toString();
+          };
+    };
+  }
+
+  private static String line(String time, Timeline.Item item, String text) {
+    return String.format(Locale.ROOT, "%-24s  %-20s  %s", time, item.at(), text);
+  }
+}

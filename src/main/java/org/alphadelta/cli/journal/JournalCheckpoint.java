@@ -1,0 +1,76 @@
+package org.alphadelta.cli.journal;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.JsonText;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.inspect.verify.Checkpoint;
+import org.alphadelta.inspect.verify.SignedNote;
+import picocli.CommandLine.Command;
+
+/** {@code adn journal checkpoint}: commits to the journal as it is, to be kept elsewhere. */
+@Command(
+    name = "checkpoint",
+    description =
+        "Print a checkpoint of every stream, signed by the node's key (c2sp.org/tlog-checkpoint)."
+            + " Kept on another machine, it proves later that nobody rewrote the journal.",
+    footer = {
+      "Examples:",
+      "  adn journal checkpoint --home node1",
+      "  adn journal verify --home node1 --checkpoint node1.checkpoint",
+      ""
+    })
+final class JournalCheckpoint extends JournalVerb {
+  private final CliContext context;
+
+  JournalCheckpoint(CliContext context) {
+    super(context);
+    this.context = context;
+  }
+
+  @Override
+  protected int show(Journal journal) throws IOException {
+    Home home =
+        home().orElseThrow(() -> CommandFailure.usage("--home", "none", "the home with the key"));
+    if (journal.isDamaged()) {
+      return ExitCodes.NO; // nobody should keep a promise about it
+    }
+    KeyPair key = key(home);
+    List<String> lines = new ArrayList<>();
+    ObjectNode json = JsonText.object();
+    json.put("node_key", key.publicKey().hex());
+    ArrayNode checkpoints = json.putArray("checkpoints");
+    for (Checkpoint checkpoint : Checkpoint.of(journal.source())) {
+      SignedNote note = SignedNote.sign(checkpoint.text(), checkpoint.origin(), key);
+      note.toString().lines().forEach(lines::add);
+      checkpoints
+          .addObject()
+          .put("origin", checkpoint.origin())
+          .put("size", String.valueOf(checkpoint.size()))
+          .put("root", checkpoint.root().hex())
+          .put("note", note.toString());
+    }
+    print(lines, json);
+    return ExitCodes.DONE;
+  }
+
+  private KeyPair key(Home home) {
+    try {
+      return HomeFiles.nodeKey(HomeFiles.config(home, context));
+    } catch (ConfigException e) {
+      throw new CommandFailure(ExitCodes.USAGE, e.lines());
+    } catch (KeyFileException e) {
+      throw new CommandFailure(ExitCodes.USAGE, String.valueOf(e.getMessage()));
+    }
+  }
+}

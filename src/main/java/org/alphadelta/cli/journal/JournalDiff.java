@@ -1,0 +1,109 @@
+package org.alphadelta.cli.journal;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.JsonText;
+import org.alphadelta.inspect.explain.Story;
+import org.alphadelta.inspect.verify.DecidedFacts;
+import org.alphadelta.inspect.verify.DecidedFacts.Fact;
+import org.alphadelta.journal.EventCodecs;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn journal diff}: whether two nodes saw the same decisions. */
+@Command(
+    name = "diff",
+    description =
+        "Compare what two journals say was decided; exit code 3 if they contradict each other or one is damaged, 4 if they have nothing in common. Times and order are no difference.",
+    footer = {
+      "Examples:",
+      "  adn journal diff node1 node2",
+      "  adn journal diff node1.jsonl http://10.0.0.2:4180",
+      ""
+    })
+final class JournalDiff extends AdnCommand {
+  private static final String PLACE = "A home, what 'adn journal export' has written, or a URL.";
+
+  private final CliContext context;
+
+  @Parameters(index = "0", paramLabel = "A", description = PLACE)
+  private String one = "";
+
+  @Parameters(index = "1", paramLabel = "B", description = PLACE)
+  private String other = "";
+
+  JournalDiff(CliContext context) {
+    super(context.shell());
+    this.context = context;
+  }
+
+  @Override
+  protected int run() throws IOException {
+    Journal a = Journal.of(one, context);
+    Journal b = Journal.of(other, context);
+    CheckedRecords ofA = new CheckedRecords(a.counted(progress()).source());
+    CheckedRecords ofB = new CheckedRecords(b.counted(progress()).source());
+    // One name for a validator, though the two may have begun on different networks.
+    EventCodecs codecs = Story.named(Story.named(context.codecs(), ofB), ofA);
+    DecidedFacts.Both facts = DecidedFacts.of(ofA, ofB, codecs);
+    int exitCode = compare(facts.first(), facts.second());
+    boolean isAWrong = a.report(ofA, a.deletions(codecs), line -> shell().say(one + ": " + line));
+    boolean isBWrong = b.report(ofB, b.deletions(codecs), line -> shell().say(other + ": " + line));
+    return isAWrong || isBWrong ? ExitCodes.NO : exitCode;
+  }
+
+  private int compare(Map<String, Fact> first, Map<String, Fact> second) {
+    List<String> lines = new ArrayList<>();
+    ObjectNode json = JsonText.object();
+    ArrayNode differences = json.putArray("differences");
+    first.forEach(
+        (about, fact) -> {
+          Fact another = second.get(about);
+          if (another != null && fact.contradicts(another)) {
+            lines.add((lines.isEmpty() ? "first difference: " : "differs: ") + about);
+            lines.add("  " + one + ": " + told(fact));
+            lines.add("  " + other + ": " + told(another));
+            differences
+                .addObject()
+                .put("about", about)
+                .put("a", fact.event().toString())
+                .put("b", another.event().toString());
+          }
+        });
+    json.set("only_a", only(one, first, second, lines));
+    json.set("only_b", only(other, second, first, lines));
+    long common = first.keySet().stream().filter(second::containsKey).count();
+    json.put("common", String.valueOf(common));
+    lines.add(common + " facts in both, " + differences.size() + " of them differ");
+    print(lines, json);
+    if (!differences.isEmpty()) {
+      return ExitCodes.NO;
+    }
+    return common == 0 ? ExitCodes.CANNOT_TELL : ExitCodes.DONE;
+  }
+
+  private static ArrayNode only(
+      String place, Map<String, Fact> mine, Map<String, Fact> others, List<String> lines) {
+    List<String> events = new ArrayList<>();
+    mine.forEach(
+        (about, fact) -> {
+          Fact another = others.get(about);
+          if (another == null || another.isReplacedBy(fact)) {
+            lines.add("only " + place + ": " + told(fact));
+            events.add(fact.event().toString());
+          }
+        });
+    return JsonText.array(events);
+  }
+
+  private static String told(Fact fact) {
+    return fact.sentence() + " [" + fact.event() + "]";
+  }
+}

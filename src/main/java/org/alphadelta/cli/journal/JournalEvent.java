@@ -1,0 +1,158 @@
+package org.alphadelta.cli.journal;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.JsonText;
+import org.alphadelta.core.Digits;
+import org.alphadelta.inspect.read.EventLocator;
+import org.alphadelta.inspect.read.RecordJson;
+import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.Correlation;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn journal event}: one event with all that it holds, or that which a byte belongs to. */
+@Command(
+    name = "event",
+    description = "Show all of one event, or which events a byte of a journal's file belongs to.",
+    footer = {
+      "Examples:",
+      "  adn journal event governor 7 --home node1",
+      "  adn journal event --at-byte 000003.log:1234 --home node1",
+      ""
+    })
+final class JournalEvent extends JournalVerb {
+  @Parameters(
+      arity = "0..2",
+      paramLabel = "STREAM SEQUENCE",
+      description = "The event's id, as every command prints it.")
+  private List<String> id = new ArrayList<>();
+
+  @Option(
+      names = "--at-byte",
+      paramLabel = "FILE:BYTE",
+      description = "A byte of a stopped node's journal, as 'adn journal verify' names it.")
+  private Optional<String> place = Optional.empty();
+
+  JournalEvent(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int show(Journal journal) throws IOException {
+    if (place.isPresent() == !id.isEmpty()) {
+      throw CommandFailure.usage(
+          "event", place.isPresent() ? "an id and --at-byte" : "neither", "an id or --at-byte");
+    }
+    return place.isPresent() ? atByte(journal, place.get()) : event(journal);
+  }
+
+  private int event(Journal journal) {
+    EventId wanted = TypedIds.event("event", String.join(" ", id));
+    EventFilterOptions.require(journal, wanted.stream());
+    List<StoredEntry> found = new ArrayList<>();
+    journal.source().read(wanted.stream(), wanted.sequence(), entry -> !found.add(entry));
+    if (found.isEmpty() || found.get(0).sequence() != wanted.sequence()) {
+      throw CommandFailure.no(wanted.toString(), "no such event", "one of the stream");
+    }
+    return switch (found.get(0)) {
+      case StoredEntry.Recorded(long sequence, JournalRecord record) -> show(record);
+      case StoredEntry.Unreadable(long sequence, String why) ->
+          throw CommandFailure.no(wanted.toString(), why, "a record");
+    };
+  }
+
+  private int show(JournalRecord record) {
+    boolean linked = record.link().equals(record.expectedLink());
+    ObjectNode json = RecordJson.write(record, codecs());
+    List<String> lines = new ArrayList<>();
+    lines.add(record.stream() + " " + record.sequence() + ", " + record.manifest());
+    lines.add(Timeline.time(record.timeMillis()));
+    lines.add(codecs().sentence(record));
+    record.correlation().map(Correlation::toString).ifPresent(s -> lines.add("belongs to " + s));
+    record.cause().ifPresent(cause -> lines.add("follows from " + cause));
+    lines.add("link " + record.link() + (linked ? "" : ", expected " + record.expectedLink()));
+    lines.add("after " + record.previous());
+    json.path("event").toPrettyString().lines().forEach(lines::add);
+    print(lines, json);
+    return linked ? ExitCodes.DONE : ExitCodes.NO;
+  }
+
+  private int atByte(Journal journal, String text) throws IOException {
+    Path folder =
+        journal
+            .home()
+            .filter(home -> !journal.running())
+            .map(home -> HomeFiles.layout(home).journal())
+            .orElseThrow(
+                () ->
+                    CommandFailure.usage(
+                        "--at-byte", "no stopped node", "--home of a node that does not run"));
+    int colon = text.lastIndexOf(':');
+    // A start and 'verify -o json' name the file with its folders.
+    String file = text.substring(0, Math.max(0, colon)).replaceFirst("^(.*/)?journal/", "");
+    Path path = folder.resolve(file);
+    if (file.contains("/") || !Files.isRegularFile(path)) {
+      throw CommandFailure.usage("--at-byte", "'" + text + "'", "a file in " + folder + ":BYTE");
+    }
+    long offset = offset(text.substring(colon + 1), Files.size(path));
+    EventLocator.Answer answer = EventLocator.of(folder, file, offset);
+    ObjectNode json = JsonText.object();
+    json.set("events", ids(answer.at()));
+    json.set("before", ids(answer.before()));
+    json.set("after", ids(answer.after()));
+    json.put("damage", answer.damage().map(damage -> damage.what()).orElse(""));
+    print(lines(answer), json);
+    return answer.damage().isPresent() ? ExitCodes.NO : ExitCodes.DONE;
+  }
+
+  private static long offset(String text, long size) {
+    long offset;
+    try {
+      offset = Digits.toLong(text);
+    } catch (IllegalArgumentException e) {
+      offset = -1;
+    }
+    if (offset < 0 || offset >= size) {
+      throw CommandFailure.usage("--at-byte", "byte '" + text + "'", "0 to " + (size - 1));
+    }
+    return offset;
+  }
+
+  private static ArrayNode ids(List<EventId> events) {
+    return JsonText.array(events.stream().map(EventId::toString).toList());
+  }
+
+  private static List<String> lines(EventLocator.Answer answer) {
+    List<String> lines = new ArrayList<>();
+    answer
+        .damage()
+        .ifPresent(d -> lines.add("damaged from byte " + d.offset() + " on: " + d.what()));
+    if (answer.damage().isEmpty()) {
+      lines.add("belongs to " + told(answer.at()));
+    }
+    lines.add("before it: " + told(answer.before()));
+    lines.add("after it: " + told(answer.after()));
+    return lines;
+  }
+
+  private static String told(List<EventId> events) {
+    return events.isEmpty()
+        ? "no event"
+        : String.join(", ", events.stream().map(EventId::toString).toList());
+  }
+}

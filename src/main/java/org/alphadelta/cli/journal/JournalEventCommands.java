@@ -1,0 +1,285 @@
+package org.alphadelta.cli.journal;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.config.Home;
+import org.alphadelta.inspect.read.EventFilter;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.StoreDamage;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands that list events in the order in which they were written, one a line. */
+final class JournalEventCommands {
+  private JournalEventCommands() {}
+
+  /** Prints the events of a filter. */
+  private abstract static class Listing extends JournalVerb {
+    @Mixin private final EventFilterOptions options = new EventFilterOptions();
+
+    Listing(CliContext context) {
+      super(context);
+    }
+
+    protected final EventFilter filter(Journal journal) {
+      return options.filter(journal, codecs());
+    }
+
+    protected final EventLines lines() {
+      return new EventLines(codecs(), format());
+    }
+
+    /** Whether a filter wants an item; what cannot be read may be anything. */
+    protected final boolean isWanted(EventFilter filter, Timeline.Item item) {
+      return switch (item) {
+        case Timeline.Told told -> filter.matches(told.record(), codecs());
+        case Timeline.Skipped skipped -> true;
+      };
+    }
+  }
+
+  @Command(
+      name = "show",
+      description = "Show events in their order, of all streams or of one.",
+      footer = {
+        "Examples:",
+        "  adn journal show governor --home node1",
+        "  adn journal show --home node1 --since 2026-01-31T03:00Z --until 2026-01-31T03:30Z",
+        "  adn journal show --home node1 --type vote-cast -o json",
+        ""
+      })
+  static final class Show extends Listing {
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "STREAM",
+        description = "As 'adn journal streams' lists them (default: all).")
+    private Optional<String> stream = Optional.empty();
+
+    @Option(
+        names = "--from",
+        paramLabel = "SEQUENCE",
+        description = "First event of each stream to show (default: 1).")
+    private long from = 1;
+
+    @Option(
+        names = "--limit",
+        paramLabel = "COUNT",
+        description = "Show at most so many (default: all).")
+    private long limit = Long.MAX_VALUE;
+
+    Show(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int show(Journal journal) {
+      stream.ifPresent(name -> EventFilterOptions.require(journal, name));
+      EventFilter filter = filter(journal);
+      SortedMap<String, Long> first = new TreeMap<>();
+      filter.streams(journal.source()).stream()
+          .filter(name -> stream.isEmpty() || stream.get().equals(name))
+          .forEach(name -> first.put(name, from));
+      boolean isJson = format() == OutputFormat.JSON;
+      if (isJson) {
+        printLine("{\"records\":[");
+      }
+      long[] shown = {0};
+      if (limit > 0) {
+        Timeline.read(
+            journal.source(),
+            first,
+            item -> {
+              if (!isWanted(filter, item)) {
+                return true;
+              }
+              String comma = isJson && shown[0] > 0 ? "," : "";
+              return printLine(comma + lines().of(item)) && ++shown[0] < limit;
+            });
+      }
+      if (isJson) {
+        printLine("]}");
+      }
+      return ExitCodes.DONE;
+    }
+  }
+
+  @Command(
+      name = "grep",
+      description = "Show the events with a text in their line or JSON; exit code 3 for none.",
+      footer = {
+        "Examples:",
+        "  adn journal grep blocked --home node1",
+        "  adn journal grep rejected --home node1 --stream ratifier",
+        ""
+      })
+  static final class Grep extends Listing {
+    @Parameters(paramLabel = "TEXT", description = "Capital and small letters are the same.")
+    private String text = "";
+
+    Grep(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int show(Journal journal) {
+      EventFilter filter = filter(journal);
+      String wanted = text.toLowerCase(Locale.ROOT);
+      EventLines json = new EventLines(codecs(), OutputFormat.JSON);
+      EventLines people = new EventLines(codecs(), OutputFormat.TEXT);
+      long[] found = {0};
+      Timeline.read(
+          journal.source(),
+          filter.streams(journal.source()),
+          item -> {
+            boolean matches =
+                isWanted(filter, item)
+                    && (people.of(item) + json.of(item)).toLowerCase(Locale.ROOT).contains(wanted);
+            found[0] += matches ? 1 : 0;
+            return !matches || printLine(lines().of(item));
+          });
+      return found[0] > 0 ? ExitCodes.DONE : ExitCodes.NO;
+    }
+  }
+
+  @Command(
+      name = "tail",
+      description = "Show the newest events, and with -f those to come, also after a restart.",
+      footer = {
+        "Examples:",
+        "  adn journal tail -n 20 --home node1",
+        "  adn journal tail -f --home node1 --type vote-recorded",
+        ""
+      })
+  static final class Tail extends Listing {
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    @Option(
+        names = "-n",
+        paramLabel = "COUNT",
+        description = "So many of the events that are there (default: 10).")
+    private int count = 10;
+
+    @Option(
+        names = {"-f", "--follow"},
+        description = "Go on with new events until interrupted.")
+    private boolean follow;
+
+    /** Where each stream goes on. */
+    private final SortedMap<String, Long> next = new TreeMap<>();
+
+    /** A home that was read to its end, in which nothing happens until a node runs there. */
+    private Optional<Home> settled = Optional.empty();
+
+    private final FollowedJournal followed = new FollowedJournal(this::journal);
+
+    private Optional<String> trouble = Optional.empty();
+
+    Tail(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int show(Journal journal) throws IOException {
+      if (follow && !journal.running() && journal.home().isEmpty()) {
+        throw CommandFailure.usage("-f", "a file that does not grow", "--home or --node");
+      }
+      EventFilter filter = filter(journal);
+      if (filter.equals(EventFilter.ALL)) {
+        skipOlder(journal.source());
+      }
+      Deque<Timeline.Item> newest = new ArrayDeque<>();
+      read(
+          journal,
+          filter,
+          item -> {
+            newest.add(item);
+            if (newest.size() > count) {
+              newest.remove();
+            }
+            return true;
+          });
+      progress().erase();
+      boolean read = newest.stream().allMatch(item -> printLine(lines().of(item)));
+      while (read && follow && pause()) {
+        read = goOn(filter);
+      }
+      return ExitCodes.DONE;
+    }
+
+    /** No stream has more of the newest events than were asked for. */
+    private void skipOlder(RecordSource source) {
+      for (String stream : source.streams()) {
+        next.put(stream, Math.max(1, source.nearEnd(stream) - count + 1));
+      }
+    }
+
+    /**
+     * A node that does not answer may come back, and files that a node is changing as it starts or
+     * stops can be read a moment later.
+     */
+    private boolean goOn(EventFilter filter) {
+      try {
+        boolean read =
+            settled.isPresent() && AdminFile.ofRunning(settled.get()).isEmpty()
+                || read(followed.current(), filter, item -> printLine(lines().of(item)));
+        trouble = Optional.empty();
+        return read;
+      } catch (CommandFailure failure) {
+        say(String.join("; ", failure.lines()));
+      } catch (IOException | DiskFailure | StoreDamage changing) {
+        say(String.valueOf(changing.getMessage()));
+      }
+      followed.forget();
+      return true;
+    }
+
+    /** Says the same only once. */
+    private void say(String what) {
+      if (!trouble.equals(Optional.of(what))) {
+        shell().say(what);
+      }
+      trouble = Optional.of(what);
+    }
+
+    private boolean read(Journal journal, EventFilter filter, Timeline.Visitor visitor) {
+      filter.streams(journal.source()).forEach(stream -> next.putIfAbsent(stream, 1L));
+      boolean[] more = {true};
+      Timeline.read(
+          journal.source(),
+          Map.copyOf(next),
+          item -> {
+            next.put(item.at().stream(), item.last() + 1);
+            more[0] = !isWanted(filter, item) || visitor.take(item);
+            return more[0];
+          });
+      settled = journal.running() ? Optional.empty() : journal.home();
+      return more[0];
+    }
+
+    private static boolean pause() {
+      try {
+        Thread.sleep(PAUSE);
+        return true;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return false;
+      }
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package org.alphadelta.cli.journal;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.JsonText;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.home.JournalRepair;
+import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.StoreDamage;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Commands for a journal that a node refuses to start with. */
+final class JournalRepairCommands {
+  private JournalRepairCommands() {}
+
+  private static ArrayNode json(ArrayNode into, List<LinkChain> links) {
+    for (LinkChain position : links) {
+      into.addObject()
+          .put("stream", position.stream())
+          .put("sequence", String.valueOf(position.sequence()))
+          .put("link", position.link().hex());
+    }
+    return into;
+  }
+
+  private static List<String> lines(List<LinkChain> links) {
+    return links.stream()
+        .map(p -> String.format(Locale.ROOT, "%-20s %6d  %s", p.stream(), p.sequence(), p.link()))
+        .toList();
+  }
+
+  @Command(
+      name = "anchor",
+      description =
+          "Show the newest links that signing/ remembers of the journal, or make them those that"
+              + " the journal has now.",
+      footer = {
+        "Examples:",
+        "  adn journal anchor --home node1",
+        "  adn journal anchor --accept --home node1",
+        ""
+      })
+  static final class Anchor extends AdnCommand {
+    @Mixin private final HomeOption home = new HomeOption();
+
+    @Option(
+        names = "--accept",
+        description =
+            "Take the journal as it is. For a home from before there were anchors, and for a"
+                + " journal that you know to be right.")
+    private boolean accept;
+
+    Anchor(Shell shell) {
+      super(shell);
+    }
+
+    @Override
+    protected int run() {
+      HomeLayout layout = HomeFiles.layout(home.existing());
+      JournalAnchor anchor = accept ? accepted(layout) : present(layout);
+      ObjectNode json = JsonText.object();
+      json(json.putArray("streams"), anchor.newest());
+      print(anchor.newest().isEmpty() ? List.of("no links") : lines(anchor.newest()), json);
+      return ExitCodes.DONE;
+    }
+
+    private JournalAnchor accepted(HomeLayout layout) {
+      try (HomeLock lock = HomeFiles.lock(home.existing())) {
+        return new JournalRepair(new FileDisk(), layout).accept();
+      } catch (StoreDamage damage) {
+        throw CommandFailure.no(
+            "journal",
+            String.valueOf(damage.getMessage()),
+            "an undamaged one; 'adn journal retire' begins a new one");
+      }
+    }
+
+    private static JournalAnchor present(HomeLayout layout) {
+      return JournalRepair.anchor(layout)
+          .orElseThrow(
+              () ->
+                  new CommandFailure(
+                      ExitCodes.CANNOT_TELL,
+                      layout.journalAnchor() + ": found no file, expected the journal's anchor"));
+    }
+  }
+
+  @Command(
+      name = "retire",
+      description =
+          "Put a damaged journal into quarantine; the next start begins a new one, which names the"
+              + " last readable links.",
+      footer = {"Examples:", "  adn journal retire --home node1 --yes", ""})
+  static final class Retire extends AdnCommand {
+    @Mixin private final HomeOption home = new HomeOption();
+
+    @Option(names = "--yes", description = "Do not ask.")
+    private boolean yes;
+
+    Retire(Shell shell) {
+      super(shell);
+    }
+
+    @Override
+    protected int run() {
+      HomeLayout layout = HomeFiles.layout(home.existing());
+      try (HomeLock lock = HomeFiles.lock(home.existing())) {
+        shell()
+            .confirm(
+                layout.journal()
+                    + " will be moved to "
+                    + layout.quarantine()
+                    + ". What it alone knows, such as this validator's votes that no block holds"
+                    + " yet, is not carried over. Chains and sign-states stay as they are.",
+                yes);
+        JournalRepair.Retired retired = new JournalRepair(new FileDisk(), layout).retire();
+        List<String> lines = new ArrayList<>(lines(retired.links()));
+        lines.add(
+            retired.kept().map(path -> "kept in " + path).orElse("there was no journal to keep"));
+        ObjectNode json = JsonText.object();
+        json.put("kept", retired.kept().map(Object::toString).orElse(""));
+        json(json.putArray("streams"), retired.links());
+        print(lines, json);
+        return ExitCodes.DONE;
+      }
+    }
+  }
+}

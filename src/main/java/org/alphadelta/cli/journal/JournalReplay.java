@@ -1,0 +1,204 @@
+package org.alphadelta.cli.journal;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.alphadelta.actor.Journaled;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.core.Hash;
+import org.alphadelta.inspect.read.StateJson;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code adn journal replay}: the state that each event-sourced actor had at a moment. */
+@Command(
+    name = "replay",
+    description =
+        "Rebuild the state that a node's actors had after an event or at a time. A running node"
+            + " reports the hashes of its own at /v1/journal/state.",
+    footer = {
+      "Examples:",
+      "  adn journal replay --home node1 --stream governor",
+      "  adn journal replay --home node1 --to 2026-01-31T03:12:00Z -o json",
+      ""
+    })
+final class JournalReplay extends JournalVerb {
+  @Option(
+      names = "--to",
+      paramLabel = "EVENT|TIME",
+      description =
+          "Stop after this event, like 'governor 7', or time (default: after the newest event).")
+  private Optional<String> to = Optional.empty();
+
+  @Option(
+      names = "--stream",
+      paramLabel = "STREAM",
+      description = "Show this stream's state alone.")
+  private Optional<String> stream = Optional.empty();
+
+  private static final JsonMapper JSON = new JsonMapper();
+
+  private final Map<String, Journaled<?, ?>> states = new TreeMap<>();
+
+  JournalReplay(CliContext context) {
+    super(context);
+    context.actors().forEach(actor -> states.put(actor.chain().stream(), actor));
+  }
+
+  @Override
+  protected int show(Journal journal) {
+    stream.ifPresent(name -> EventFilterOptions.require(journal, name));
+    Optional<EventId> event =
+        to.filter(TypedIds::isEvent).map(text -> TypedIds.event("--to", text));
+    Optional<Instant> time =
+        to.filter(text -> event.isEmpty()).map(text -> EventFilterOptions.time("--to", text));
+    // Streams that have passed the time; a clock that was set back opens none again.
+    Set<String> past = new HashSet<>();
+    boolean[] reached = {event.isEmpty()};
+    Timeline.read(
+        journal.source(),
+        journal.source().streams(),
+        item -> {
+          if (past.contains(item.at().stream())) {
+            return true;
+          }
+          if (!(item instanceof Timeline.Told(JournalRecord record))) {
+            throw CommandFailure.no("journal", item.at() + " that cannot be read", "all events");
+          }
+          if (time.filter(Instant.ofEpochMilli(record.timeMillis())::isAfter).isPresent()) {
+            past.add(record.stream());
+            return true; // another stream may have earlier ones after it
+          }
+          replay(record);
+          reached[0] |= event.filter(item.at()::equals).isPresent();
+          return event.isEmpty() || !reached[0];
+        });
+    if (!reached[0]) {
+      throw CommandFailure.no("--to", "no event " + event.orElseThrow(), "one of this journal");
+    }
+    return print();
+  }
+
+  private void replay(JournalRecord record) {
+    Journaled<?, ?> state = states.get(record.stream());
+    if (state == null) {
+      return;
+    }
+    if (!(codecs().read(record) instanceof EventReading.Known known)) {
+      throw new CommandFailure(
+          ExitCodes.CANNOT_TELL, record.id() + ": " + codecs().sentence(record));
+    }
+    try {
+      states.put(record.stream(), state.replay(record, known.event()));
+    } catch (IllegalStateException | ClassCastException e) {
+      throw CommandFailure.no(
+          record.id().toString(),
+          "a record that does not follow",
+          "the next one; see 'adn journal verify'");
+    }
+  }
+
+  private int print() {
+    List<Journaled<?, ?>> wanted =
+        states.values().stream()
+            .filter(state -> state.chain().sequence() > 0)
+            .filter(state -> stream.isEmpty() || stream.get().equals(state.chain().stream()))
+            .toList();
+    try {
+      if (format() == OutputFormat.JSON) {
+        try (JsonGenerator out = generator()) {
+          document(wanted, out);
+        }
+      } else if (wanted.isEmpty()) {
+        printLine("no events");
+      } else {
+        for (Journaled<?, ?> state : wanted) {
+          text(state);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return ExitCodes.DONE;
+  }
+
+  private JsonGenerator generator() throws IOException {
+    return JSON.getFactory().createGenerator(new Lines()).useDefaultPrettyPrinter();
+  }
+
+  private void text(Journaled<?, ?> state) throws IOException {
+    LinkChain end = state.chain();
+    Hash hash = StateJson.hash(end, state.state());
+    printLine(end.stream() + " " + end.sequence() + ", state " + hash);
+    try (JsonGenerator out = generator()) {
+      StateJson.write(state.state(), out);
+    }
+  }
+
+  private static void document(List<Journaled<?, ?>> wanted, JsonGenerator out) throws IOException {
+    out.writeStartObject();
+    out.writeArrayFieldStart("streams");
+    for (Journaled<?, ?> state : wanted) {
+      out.writeStartObject();
+      out.writeStringField("stream", state.chain().stream());
+      out.writeStringField("sequence", String.valueOf(state.chain().sequence()));
+      out.writeStringField("link", state.chain().link().hex());
+      out.writeStringField("state_hash", StateJson.hash(state.chain(), state.state()).hex());
+      out.writeFieldName("state");
+      StateJson.write(state.state(), out);
+      out.writeEndObject();
+    }
+    out.writeEndArray();
+    out.writeEndObject();
+  }
+
+  /** Prints each line as soon as it is complete: a state may be larger than the memory as text. */
+  private final class Lines extends Writer {
+    private final StringBuilder line = new StringBuilder();
+
+    @Override
+    public void write(char[] text, int from, int length) {
+      for (int i = from; i < from + length; i++) {
+        if (text[i] == '\n') {
+          end();
+        } else {
+          line.append(text[i]);
+        }
+      }
+    }
+
+    private void end() {
+      if (!line.isEmpty()) {
+        printLine(line.toString());
+      }
+      line.setLength(0);
+    }
+
+    @Override
+    public void flush() {
+      // A line is printed when it is complete.
+    }
+
+    @Override
+    public void close() {
+      end();
+    }
+  }
+}

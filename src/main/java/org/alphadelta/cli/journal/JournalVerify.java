@@ -1,0 +1,140 @@
+package org.alphadelta.cli.journal;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.JsonText;
+import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.inspect.read.VerificationReport;
+import org.alphadelta.inspect.verify.HomeFindings;
+import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.store.disk.HomeLayout;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code adn journal verify}: judges a journal, and with a home the rest of it. */
+@Command(
+    name = "verify",
+    description = "Verify sequence, links, signatures, form and meaning; exit code 0, 3 or 4.",
+    footer = {
+      "Examples:",
+      "  adn journal verify --home node1",
+      "  adn journal verify --node http://127.0.0.1:4180 -o json",
+      ""
+    })
+final class JournalVerify extends AdnCommand {
+  private final CliContext context;
+
+  @Mixin private final JournalReader reader = new JournalReader();
+
+  @Option(
+      names = "--checkpoint",
+      paramLabel = "FILE",
+      description = "Also require that the journal holds what this checkpoint commits to.")
+  private Optional<Path> checkpoint = Optional.empty();
+
+  @Option(
+      names = "--node-key",
+      paramLabel = "KEY",
+      description = "Key that signed the checkpoint, 64 hexadecimal digits (default: the home's).")
+  private Optional<String> nodeKey = Optional.empty();
+
+  JournalVerify(CliContext context) {
+    super(context.shell());
+    this.context = context;
+  }
+
+  @Override
+  protected int run() throws IOException {
+    Journal journal = reader.read(context).counted(progress());
+    VerificationReport report = verify(journal);
+    progress().erase();
+    String verdict = report.verdict().label();
+    List<String> lines = new ArrayList<>();
+    ObjectNode json = JsonText.object();
+    json.put("verdict", verdict);
+    json.put("events", report.events());
+    json.put("streams", report.streams());
+    ArrayNode findings = json.putArray("findings");
+    for (Finding finding : report.findings()) {
+      lines.add(finding.sentence());
+      findings
+          .addObject()
+          .put("kind", finding.kind().label())
+          .put("stream", finding.event().map(EventId::stream).orElse(""))
+          .put("event", finding.event().map(e -> String.valueOf(e.sequence())).orElse(""))
+          .put("file", finding.file().map(Path::toString).orElse(""))
+          .put("byte", finding.file().map(f -> String.valueOf(finding.offset())).orElse(""));
+    }
+    lines.addAll(journal.deletions(context.codecs()));
+    if (format() == OutputFormat.JSON) {
+      lines.forEach(shell()::say); // the document has places, not words
+    }
+    lines.add(verdict + ": " + report.events() + " events in " + report.streams() + " streams");
+    print(lines, json);
+    return report.verdict().exitCode();
+  }
+
+  /** One machine of several, as its follower sees it: its copies of what was signed may be old. */
+  private static List<Finding> ofMachine(Home machine) {
+    HomeLayout own = HomeFiles.layout(machine).follower();
+    return switch (StoppedJournal.read(own)) {
+      case StoppedJournal.InUse running -> HomeFindings.ofRunning(own);
+      case StoppedJournal.Missing none -> HomeFindings.ofStopped(own);
+      case StoppedJournal.Read(StoppedJournal followed) ->
+          Stream.concat(followed.findings(own).stream(), HomeFindings.ofStopped(own).stream())
+              .toList();
+    };
+  }
+
+  private VerificationReport verify(Journal journal) throws IOException {
+    JournalVerifier verifier =
+        new JournalVerifier(context.codecs(), Ed25519.verifier(), context.checks());
+    List<Finding> known = new ArrayList<>(journal.findings());
+    if (checkpoint.isPresent()) {
+      known.addAll(
+          CheckpointFile.compare(
+              checkpoint.get(), CheckpointFile.key(nodeKey, reader.home()), journal));
+    }
+    if (journal.home().isEmpty()) {
+      reader.home().ifPresent(machine -> known.addAll(ofMachine(machine)));
+      return verifier.verify(journal.source(), known);
+    }
+    Home home = journal.home().get();
+    HomeLayout layout = HomeFiles.layout(home);
+    List<Finding> findings = new ArrayList<>(known);
+    findings.addAll(
+        journal.running() ? HomeFindings.ofRunning(layout) : HomeFindings.ofStopped(layout));
+    Optional<Pins> pins = Optional.empty();
+    if (Files.exists(home.pinFile())) {
+      try {
+        pins = Optional.of(PinFile.read(home.pinFile()));
+      } catch (ConfigException e) {
+        findings.add(
+            Finding.of(Finding.Kind.DAMAGED, home.pinFile(), 0, String.join("; ", e.lines())));
+      }
+    } else {
+      findings.add(
+          Finding.of(Finding.Kind.UNKNOWN, home.pinFile(), 0, "no pins to judge the genesis by"));
+    }
+    return verifier.verify(journal.source(), findings, layout, pins);
+  }
+}

@@ -1,0 +1,30 @@
+package org.alphadelta.cli.proposal;
+
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandGroup;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code adn proposal}: drafts, submits, votes on and shows network upgrades. */
+@Command(
+    name = "proposal",
+    description = "Propose network upgrades, verify them, vote on them.",
+    footer = {"Examples:", "  adn proposal list --home node1", ""})
+public final class ProposalCommand extends CommandGroup {
+  private ProposalCommand() {}
+
+  public static CommandLine tree(CliContext context) {
+    CommandLine proposal =
+        new CommandLine(new ProposalCommand())
+            .addSubcommand(new ProposalFileCommands.Draft(context))
+            .addSubcommand(new ProposalFileCommands.Check(context))
+            .addSubcommand(new ProposalVerify(context))
+            .addSubcommand(new ProposalQueryCommands.ListAll(context))
+            .addSubcommand(new ProposalQueryCommands.Show(context))
+            .addSubcommand(new ProposalQueryCommands.Votes(context))
+            .addSubcommand(new ProposalQueryCommands.TallyNow(context))
+            .addSubcommand(new ProposalQueryCommands.Watch(context));
+    ProposalAdminCommands.all(context).forEach(proposal::addSubcommand);
+    return proposal;
+  }
+}

@@ -1,0 +1,175 @@
+package org.alphadelta.cli.proposal;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.JsonText;
+import org.alphadelta.cli.client.CertifiedState;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.genesis.GenesisViews;
+import org.alphadelta.cli.genesis.ParameterFiles;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Mappings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code adn proposal verify}: rebuilds both genesis blocks on this machine from the parameter
+ * files and compares them with what the proposal expects. The proposal counts only as the chain's
+ * committee certified it ({@link CertifiedState}).
+ */
+@Command(
+    name = "verify",
+    description =
+        "Rebuild both genesis blocks and compare them with the proposal; exit code 0, 3 or 4.",
+    footer = {
+      "Examples:",
+      "  adn proposal verify 5f0c000000000000000000000000000000000000000000000000000000000000"
+          + " --home node1",
+      "  adn proposal verify 5f0c000000000000000000000000000000000000000000000000000000000000"
+          + " --node http://127.0.0.1:4180 --pins pins.json --params next",
+      ""
+    })
+final class ProposalVerify extends AdnCommand {
+  private final CliContext context;
+
+  @Parameters(paramLabel = "ID", description = "Proposal id, 64 hexadecimal digits.")
+  private Hash id = Hash.of(new byte[Hash.LENGTH]);
+
+  @Option(names = "--node", paramLabel = "URL", description = "Public port of a node.")
+  private Optional<URI> node = Optional.empty();
+
+  @Option(
+      names = "--home",
+      paramLabel = "DIR",
+      description = "Home of a running node; its params directory is the default of --params.")
+  private Optional<Path> home = Optional.empty();
+
+  @Option(
+      names = "--params",
+      paramLabel = "DIR",
+      description = "Directory with the parameter files.")
+  private Optional<Path> params = Optional.empty();
+
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description =
+          "Pin file whose governors must attest the genesis that --node names; --home has its own.")
+  private Optional<Path> pins = Optional.empty();
+
+  ProposalVerify(CliContext context) {
+    super(context.shell());
+    this.context = context;
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException {
+    NodeOption.requireOne(node, home);
+    NodeHttpClient asked =
+        node.isPresent()
+            ? NodeHttpClient.at(node.get())
+            : NodeOption.publicPort(home.orElseThrow(), context);
+    Path directory =
+        params
+            .or(() -> home.map(h -> HomeFiles.layout(HomeFiles.existing(h)).parameters()))
+            .orElseThrow(
+                () ->
+                    CommandFailure.usage(
+                        "--params", "nothing", "a directory with the parameter files"));
+    GenesisPair source = source(asked);
+    ProposalTerms terms = proposal(asked, source).terms();
+    GenesisParameters alpha = ParameterFiles.parameters(directory, terms.alphaParams());
+    GenesisParameters delta = ParameterFiles.parameters(directory, terms.deltaParams());
+    GenesisPair rebuilt = rebuilt(alpha, delta, source);
+    List<Rejection> differences = new ArrayList<>();
+    GenesisGenerator.firstDifference(rebuilt.alpha().header(), terms.alphaHeader())
+        .ifPresent(differences::add);
+    GenesisGenerator.firstDifference(rebuilt.delta().header(), terms.deltaHeader())
+        .ifPresent(differences::add);
+    GenesisViews.requireSound("proposal " + id.brief(), differences.stream().findFirst());
+    requireHash("alpha", rebuilt.alpha().hash(), terms.alphaExpectedHash());
+    requireHash("delta", rebuilt.delta().hash(), terms.deltaExpectedHash());
+    GenesisViews.requireSound("proposal " + id.brief(), GenesisGenerator.check(rebuilt));
+    tell(terms);
+    return ExitCodes.DONE;
+  }
+
+  /** The chain whose committee has to have certified the proposal. */
+  private GenesisPair source(NodeHttpClient asked) throws IOException, ConfigException {
+    return home.isPresent()
+        ? GenesisViews.held(HomeFiles.existing(home.get()), context)
+        : RemoteGenesis.pair(asked, pins, shell());
+  }
+
+  private GenesisPair rebuilt(
+      GenesisParameters alpha, GenesisParameters delta, GenesisPair source) {
+    try {
+      return GenesisGenerator.pair(alpha, delta, Optional.of(source.id().alpha()));
+    } catch (IllegalArgumentException e) {
+      throw CommandFailure.no(
+          "proposal " + id.brief(),
+          String.valueOf(e.getMessage()),
+          "parameters of alpha and of delta");
+    }
+  }
+
+  private void requireHash(String chain, Hash rebuilt, Hash expected) {
+    if (!rebuilt.equals(expected)) {
+      throw CommandFailure.no(
+          "proposal " + id.brief(),
+          chain + " genesis " + rebuilt + " rebuilt here",
+          expected.hex());
+    }
+  }
+
+  private void tell(ProposalTerms terms) {
+    ObjectNode json = JsonText.object();
+    json.put("proposal_id", id.hex());
+    json.put("verified", true);
+    json.put("alpha_hash", terms.alphaExpectedHash().hex());
+    json.put("delta_hash", terms.deltaExpectedHash().hex());
+    print(
+        List.of(
+            "verified: both genesis blocks rebuilt here are the expected ones",
+            "alpha " + terms.alphaExpectedHash(),
+            "delta " + terms.deltaExpectedHash()),
+        json);
+  }
+
+  /** The proposal as the chain's committee certified it, with the id that follows from it. */
+  private Proposal proposal(NodeHttpClient asked, GenesisPair source) {
+    Bytes value = new CertifiedState(asked, source).value(Mappings.proposal(ChainKind.ALPHA, id));
+    Proposal proposal = RemoteGenesis.decoded(value, Proposal.CODEC);
+    Hash demanded =
+        proposal
+            .terms()
+            .id(source.id().chain(ChainKind.ALPHA), proposal.proposer(), proposal.sequence());
+    if (!demanded.equals(id)) {
+      throw CommandFailure.no(
+          asked.toString(), "a proposal whose content has id " + demanded, id.hex());
+    }
+    return proposal;
+  }
+}

@@ -1,0 +1,181 @@
+package org.alphadelta.cli.root;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Failures;
+import org.alphadelta.cli.HelpSections;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.genesis.CertificateCommand;
+import org.alphadelta.cli.genesis.GenesisCommandGroup;
+import org.alphadelta.cli.journal.JournalCommand;
+import org.alphadelta.cli.node.ConfigCommand;
+import org.alphadelta.cli.node.InitCommand;
+import org.alphadelta.cli.node.KeysCommand;
+import org.alphadelta.cli.node.ProofCommand;
+import org.alphadelta.cli.node.SignerCommand;
+import org.alphadelta.cli.node.StatusCommand;
+import org.alphadelta.cli.node.TxCommand;
+import org.alphadelta.cli.node.VersionCommand;
+import org.alphadelta.cli.proposal.ProposalCommand;
+import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.Bech32m;
+import org.alphadelta.core.Digits;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.Ballot;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.TypeConversionException;
+
+/** Assembles the command {@code adn}. The composition root adds the commands of other packages. */
+public final class Commands {
+  private Commands() {}
+
+  /**
+   * The whole command tree.
+   *
+   * @param extra commands of other packages: instances of classes annotated as picocli commands
+   */
+  public static CommandLine root(CliContext context, List<Object> extra) {
+    return of(
+        context,
+        Stream.concat(byName(context).values().stream().map(Supplier::get), extra.stream())
+            .toList());
+  }
+
+  /** A tree of the command of this name alone, if it is one of this package. */
+  public static Optional<CommandLine> named(CliContext context, String name) {
+    return Optional.ofNullable(byName(context).get(name))
+        .map(command -> of(context, List.of(command.get())));
+  }
+
+  /**
+   * Runs {@code adn version}, which needs no context: that loads every codec. Returns its exit
+   * code.
+   */
+  public static int version(Shell shell, BuildInfo build, String... args) {
+    VersionCommand command = new VersionCommand(shell, build);
+    // To make a parser takes half the time of this command.
+    return args.length == 1
+        ? command.run()
+        : configured(new CommandLine(new RootCommand()).addSubcommand(command), shell)
+            .execute(args);
+  }
+
+  /** A tree of these commands alone. */
+  public static CommandLine of(CliContext context, List<Object> commands) {
+    CommandLine root = new CommandLine(new RootCommand());
+    commands.forEach(root::addSubcommand);
+    return configured(root, context.shell());
+  }
+
+  private static Map<String, Supplier<Object>> byName(CliContext context) {
+    Map<String, Supplier<Object>> all = new LinkedHashMap<>();
+    all.put("init", () -> new InitCommand(context));
+    all.put("status", () -> new StatusCommand(context));
+    all.put("version", () -> new VersionCommand(context.shell(), context.build()));
+    all.put("config", () -> ConfigCommand.tree(context));
+    all.put("keys", () -> KeysCommand.tree(context));
+    all.put("genesis", () -> GenesisCommandGroup.tree(context));
+    all.put("proposal", () -> ProposalCommand.tree(context));
+    all.put("certificate", () -> CertificateCommand.tree(context));
+    all.put("proof", () -> ProofCommand.tree(context));
+    all.put("tx", () -> TxCommand.tree(context));
+    all.put("journal", () -> JournalCommand.tree(context));
+    all.put("signer", () -> SignerCommand.tree(context));
+    return all;
+  }
+
+  private static CommandLine configured(CommandLine root, Shell shell) {
+    strict(root)
+        .setOut(shell.out())
+        .setErr(shell.err())
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .setUsageHelpAutoWidth(false)
+        .setUsageHelpWidth(100)
+        .setColorScheme(CommandLine.Help.defaultColorScheme(shell.colours() ? Ansi.ON : Ansi.OFF))
+        .setExecutionExceptionHandler(new Failures());
+    HelpSections.arrange(root);
+    return root;
+  }
+
+  /**
+   * How every command reads its arguments: ASCII digits, no {@code @file}, a mistake in one visible
+   * line.
+   */
+  public static CommandLine strict(CommandLine root) {
+    converters(root);
+    return root.setExpandAtFiles(false).setParameterExceptionHandler(new Failures());
+  }
+
+  private static void converters(CommandLine root) {
+    root.registerConverter(
+        NetworkId.class, text -> known(text, NetworkId::ofLabel, NetworkId.labels()));
+    root.registerConverter(
+        ChainKind.class, text -> known(text, ChainKind::ofLabel, "alpha, delta"));
+    root.registerConverter(Ballot.class, text -> known(text, Ballot::ofLabel, "yes, no, abstain"));
+    root.registerConverter(Hash.class, text -> read(text, Hash::ofHex, "64 hexadecimal digits"));
+    root.registerConverter(Address.class, Commands::address);
+    for (Class<Integer> type : List.of(Integer.class, int.class)) {
+      root.registerConverter(type, text -> read(text, Digits::toInt, "a whole number"));
+    }
+    for (Class<Long> type : List.of(Long.class, long.class)) {
+      root.registerConverter(type, text -> read(text, Digits::toLong, "a whole number"));
+    }
+    root.registerConverter(Path.class, Commands::path);
+  }
+
+  /** A file name, as far as the process's locale can express it. */
+  private static Path path(String text) {
+    try {
+      return Path.of(text);
+    } catch (InvalidPathException e) {
+      throw new TypeConversionException(
+          "found a file name that the character set of this locale ("
+              + System.getProperty("sun.jnu.encoding", "unknown")
+              + ") cannot express, expected one of UTF-8, like LC_ALL=C.UTF-8");
+    }
+  }
+
+  /** Parses an address of any network, by its prefix. */
+  static Address address(String text) {
+    Optional<NetworkId> network =
+        Bech32m.decode(text)
+            .flatMap(
+                decoded ->
+                    Arrays.stream(NetworkId.values())
+                        .filter(n -> n.addressPrefix().equals(decoded.prefix()))
+                        .findFirst());
+    if (network.isEmpty()) {
+      throw new TypeConversionException(
+          "found '" + text + "', expected an address of " + NetworkId.labels());
+    }
+    return read(text, t -> Address.parse(network.get(), t), "an address");
+  }
+
+  private static <T> T known(String text, Function<String, Optional<T>> reader, String expected) {
+    return reader
+        .apply(text)
+        .orElseThrow(
+            () -> new TypeConversionException("found '" + text + "', expected one of " + expected));
+  }
+
+  private static <T> T read(String text, Function<String, T> reader, String expected) {
+    try {
+      return reader.apply(text);
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException("found '" + text + "', expected " + expected);
+    }
+  }
+}

@@ -1,0 +1,296 @@
+package org.alphadelta.cluster;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.alphadelta.actor.chain.MemberHeights;
+import org.alphadelta.actor.machine.MachinePort;
+import org.alphadelta.actor.machine.MachineView;
+import org.alphadelta.actor.node.SeatStatus;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.config.ClusterKeys;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * This machine among those of its validator: tells the database that it runs, and has {@link
+ * SeatWatch} look at it. A holder that is wrongly taken for dead loses the seat, and the database
+ * refuses its next write.
+ */
+public final class MachinePoller implements MachinePort, AutoCloseable {
+  private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+  private static final Duration LEAVING = Duration.ofSeconds(2);
+
+  /** What can wait is done once in so many looks. */
+  private static final int LOOKS_BETWEEN_CHORES = 4;
+
+  /** A process that was killed and started again finds its own name in use for a while. */
+  private static final Duration NAME_PATIENCE = Duration.ofSeconds(10);
+
+  /** What the other machines saw counts until another coordinator can have told of them. */
+  private static final Duration VIEWS_COUNT = Duration.ofSeconds(12);
+
+  /** After a failover the others still report the server before for a moment. */
+  private static final Duration SETTLING = Duration.ofSeconds(3);
+
+  /** The public keys of this machine. */
+  public record Identity(PublicKey node, PublicKey validator, PublicKey cluster) {}
+
+  private record Others(List<MachineView> views, long atMillis) {}
+
+  private final Database database;
+  private final String name;
+  private final Identity identity;
+  private final HomeLayout home;
+  private final SeatWatch watch;
+  private final Consumer<String> say;
+  private final String process = UUID.randomUUID().toString();
+  private final MonotonicClock clock = MonotonicClock.system();
+  private final Thread thread;
+  private Optional<RuntimeException> failure = Optional.empty();
+  private Optional<SeatWatch.Call> call = Optional.empty();
+  private long named;
+  private long heldEpoch;
+  private volatile SeatStatus status;
+  private volatile Optional<String> server = Optional.empty();
+  private volatile MemberHeights heights = new MemberHeights(clock);
+  private volatile Optional<Listed> self = Optional.empty();
+  private volatile List<Listed> listed = List.of();
+  private volatile Others others = new Others(List.of(), 0);
+
+  /** Begins to look; {@code say} hears when no machine can sign, and when that is over. */
+  public MachinePoller(
+      Database database, HomeLayout home, Identity identity, Consumer<String> say) {
+    this.database = database;
+    this.name = database.machine();
+    this.identity = identity;
+    this.home = home;
+    this.watch = new SeatWatch(name, new FileDisk(), home, clock, say);
+    this.say = say;
+    this.named = clock.millis();
+    this.status =
+        new SeatStatus(name, Optional.empty(), 0, 0, 0, 0, Optional.of("the database is asked"));
+    this.thread = Thread.ofPlatform().daemon().name("machines").start(this::run);
+  }
+
+  /** The seat as this machine last saw it. */
+  public SeatStatus status() {
+    return status;
+  }
+
+  /** For the node that runs from now on. */
+  public MemberHeights nextHeights() {
+    heights = new MemberHeights(clock);
+    return heights;
+  }
+
+  /**
+   * Returns as soon as this machine is to do something about the seat.
+   *
+   * @throws CommandFailure when this machine must not take part
+   */
+  public synchronized SeatWatch.Call await() throws InterruptedException {
+    call = Optional.empty();
+    while (call.isEmpty()) {
+      requireFit();
+      wait();
+    }
+    return call.get();
+  }
+
+  /** Throws why this machine must not take part, if so. */
+  public synchronized void requireFit() {
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
+  }
+
+  /** That another machine writes to another server, if one does: each would have a seat. */
+  public Optional<String> secondPrimary() {
+    Others last = others;
+    MachineView own = view();
+    return last.views().stream()
+        .filter(view -> clock.millis() - last.atMillis() < VIEWS_COUNT.toMillis())
+        .filter(own::contradicts)
+        .findFirst()
+        .map(
+            view ->
+                "two database servers take writes: "
+                    + view.name()
+                    + " has another one than "
+                    + name);
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        try (Connection open = database.watch()) {
+          lookOn(new MachineSession(open, name, process));
+        } catch (SQLException e) {
+          unreachable(String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason"));
+        }
+        Thread.sleep(LOOK_EVERY);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      found(Optional.empty(), Optional.of(e));
+    }
+  }
+
+  private void lookOn(MachineSession session) throws SQLException {
+    session.listen();
+    long agreed = clock.millis();
+    for (long count = 0; !Thread.currentThread().isInterrupted(); count++) {
+      long asked = clock.millis();
+      SeatWatch.Seen seen = watch.look(session);
+      database.requireOwn(seen.look().seat(), identity.validator().hex());
+      ClusterKey.require(seen.look().seat(), home, identity.cluster());
+      server = Optional.of(seen.look().server());
+      boolean contradicted = secondPrimary().isPresent();
+      agreed = contradicted ? agreed : asked;
+      Optional<String> second =
+          asked - agreed > SETTLING.toMillis() ? secondPrimary() : Optional.empty();
+      show(seen.look(), clock.millis() - asked, second);
+      // Only after the comparison: the others wait for this word when the server is new.
+      boolean own = beat(session, second.orElse(""));
+      if (own && count % LOOKS_BETWEEN_CHORES == 0) {
+        doChores(session);
+      }
+      found(seen.call().filter(any -> own && !contradicted), Optional.empty());
+      session.awaitChange(LOOK_EVERY);
+    }
+    session.leave();
+  }
+
+  private synchronized void found(
+      Optional<SeatWatch.Call> next, Optional<RuntimeException> failed) {
+    call = next;
+    failure = failed;
+    notifyAll();
+  }
+
+  private void unreachable(String reason) {
+    SeatStatus last = status;
+    server = Optional.empty();
+    named = clock.millis();
+    show(
+        new SeatStatus(
+            name,
+            last.holder(),
+            last.epoch(),
+            last.takeovers(),
+            last.machines(),
+            last.answerMillis(),
+            Optional.of("the database is out of reach: " + reason)));
+  }
+
+  private void show(SeatPoll look, long answerMillis, Optional<String> second) {
+    Seat seat = look.seat();
+    // The row names a holder that was killed until the next one comes.
+    Optional<String> holder =
+        Optional.of(seat.holder()).filter(any -> !any.isEmpty() && look.free().isEmpty());
+    boolean taken = holder.filter(name::equals).isPresent() && seat.epoch() != heldEpoch;
+    heldEpoch = taken ? seat.epoch() : heldEpoch;
+    show(
+        new SeatStatus(
+            name,
+            holder,
+            seat.epoch(),
+            status.takeovers() + (taken ? 1 : 0),
+            look.running(),
+            answerMillis,
+            second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty()))));
+  }
+
+  private void show(SeatStatus now) {
+    boolean isFirstAnswer = status.epoch() == 0 && now.trouble().isEmpty();
+    if (!now.trouble().equals(status.trouble()) && !isFirstAnswer) {
+      say.accept(
+          now.trouble().map(why -> "cannot sign: " + why).orElse("the database is in order"));
+    }
+    status = now;
+  }
+
+  /** Whether this machine's name is its own. */
+  private boolean beat(MachineSession session, String trouble) throws SQLException {
+    if (session.beat(
+        new MachineSession.Heartbeat(identity.node(), self, heights.heights(), trouble))) {
+      named = clock.millis();
+      return true;
+    }
+    if (clock.millis() - named > NAME_PATIENCE.toMillis()) {
+      throw CommandFailure.usage(
+          ClusterKeys.MACHINE.key(),
+          name + ", which another running machine has",
+          "a name of its own for each");
+    }
+    return false;
+  }
+
+  private void doChores(MachineSession session) throws SQLException {
+    session.requireNoTwin(home, identity.node());
+    listed = session.listed();
+    if (status.held()) {
+      session.forgetStoredBlocks();
+    }
+  }
+
+  @Override
+  public MachineView view() {
+    SeatStatus now = status;
+    return new MachineView(
+        name, server, now.epoch(), now.held(), heights.hears(identity.validator()));
+  }
+
+  @Override
+  public List<Listed> listed() {
+    return listed;
+  }
+
+  @Override
+  public void list(Listed now) {
+    self = Optional.of(now);
+  }
+
+  @Override
+  public void compare(List<MachineView> views) {
+    others = new Others(views, clock.millis());
+  }
+
+  @Override
+  public void move(long epoch, String machine) {
+    try {
+      database.offer(epoch, machine);
+      say.accept("has moved the seat to " + machine + ", which hears far more validators");
+    } catch (SQLException | CommandFailure e) {
+      say.accept("could not move the seat: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public boolean lease(String lease, String owner, Duration time) {
+    try {
+      return database.lease(lease, owner, time);
+    } catch (SQLException | CommandFailure e) {
+      return false;
+    }
+  }
+
+  /** Waits a moment for the last look, which may write to the home, and for the leave. */
+  @Override
+  public void close() {
+    thread.interrupt();
+    try {
+      thread.join(LEAVING);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

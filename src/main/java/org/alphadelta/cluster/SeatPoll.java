@@ -1,0 +1,80 @@
+package org.alphadelta.cluster;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the database says of the seat at one moment.
+ *
+ * @param server tells one running server from every other, also from a copy of it
+ * @param running how many machines run
+ * @param free why any machine may ask for the seat; empty when its holder is alive
+ */
+public record SeatPoll(
+    Seat seat, RollbackDetector now, String server, int running, Optional<String> free) {
+  /**
+   * The session of a holder that was killed ends at once. One that is paused or cut off is silent;
+   * one that has just taken the seat may have no session yet. A server that has just started waits
+   * for every machine to compare it with what it remembers.
+   */
+  private static final String QUESTION =
+      "SELECT "
+          + Seat.COLUMNS
+          + """
+          ,
+            (SELECT system_identifier::text FROM pg_control_system()),
+            left(pg_walfile_name(pg_current_wal_insert_lsn()), 8),
+            pg_wal_lsn_diff(pg_current_wal_flush_lsn(), '0/0')::bigint,
+            (SELECT string_agg(name || ' ' || position, E'\n' ORDER BY name) FROM file),
+            (SELECT string_agg(name, E'\n' ORDER BY name) FROM machine),
+            (SELECT count(*) FROM machine WHERE seen_at > clock_timestamp() - interval '3 s'),
+            extract(epoch FROM pg_postmaster_start_time())::text,
+          CASE WHEN pg_postmaster_start_time() > clock_timestamp() - interval '3 s'
+              AND EXISTS (SELECT FROM machine WHERE seen_at < pg_postmaster_start_time()) THEN NULL
+            WHEN holder = '' AND offered = '' THEN 'no machine had it'
+              WHEN holder = '' AND offered = ? THEN 'it was moved here'
+              WHEN taken_at > clock_timestamp() - interval '3 s' THEN NULL
+              WHEN holder = '' THEN offered || ' did not take it'
+              WHEN NOT EXISTS (SELECT FROM pg_stat_activity
+                WHERE datname = current_database() AND application_name = 'adn seat ' || epoch)
+                THEN 'the session of ' || holder || ' had ended'
+              WHEN NOT EXISTS (SELECT FROM machine
+                WHERE name = holder AND seen_at > clock_timestamp() - interval '3 s')
+                THEN holder || ' was silent'
+            END
+          FROM seat
+          """;
+
+  /** Asks for a machine. */
+  static SeatPoll at(Connection open, String machine) throws SQLException {
+    try (PreparedStatement query = open.prepareStatement(QUESTION)) {
+      query.setString(1, machine);
+      try (ResultSet row = query.executeQuery()) {
+        row.next();
+        Seat seat = Seat.of(row);
+        return new SeatPoll(
+            seat,
+            new RollbackDetector(
+                row.getString(11),
+                row.getString(12),
+                seat.epoch(),
+                row.getLong(13),
+                lines(row, 14),
+                lines(row, 15)),
+            row.getString(17),
+            row.getInt(16),
+            Optional.ofNullable(row.getString(18)));
+      }
+    }
+  }
+
+  private static List<String> lines(ResultSet row, int column) throws SQLException {
+    return Optional.ofNullable(row.getString(column))
+        .map(RollbackDetector::lines)
+        .orElse(List.of());
+  }
+}

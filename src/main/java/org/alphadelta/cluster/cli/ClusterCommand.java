@@ -1,0 +1,25 @@
+package org.alphadelta.cluster.cli;
+
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandGroup;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code adn cluster}: one validator on several machines. */
+@Command(
+    name = "cluster",
+    description = "Run one validator on several machines.",
+    footer = {"Examples:", "  adn cluster status --home node1", ""})
+public final class ClusterCommand extends CommandGroup {
+  private ClusterCommand() {}
+
+  public static CommandLine tree(CliContext context) {
+    return new CommandLine(new ClusterCommand())
+        .addSubcommand(new SchemaCommand(context))
+        .addSubcommand(new ClusterInitCommand(context))
+        .addSubcommand(new ClusterStatusCommand(context))
+        .addSubcommand(SeatCommand.tree(context))
+        .addSubcommand(new MigrateCommand(context))
+        .addSubcommand(new RecoverCommand(context));
+  }
+}

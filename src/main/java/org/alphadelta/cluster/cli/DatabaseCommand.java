@@ -1,0 +1,37 @@
+package org.alphadelta.cluster.cli;
+
+import java.sql.SQLException;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cluster.Database;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.NodeConfig;
+import picocli.CommandLine.Mixin;
+
+/** A command that asks the database that a home names. */
+abstract class DatabaseCommand extends AdnCommand {
+  private final CliContext context;
+
+  @Mixin private final HomeOption home = new HomeOption();
+
+  DatabaseCommand(CliContext context) {
+    super(context.shell());
+    this.context = context;
+  }
+
+  @Override
+  protected final int run() throws ConfigException {
+    NodeConfig config = HomeFiles.config(home.existing(), context);
+    Database database = Database.ofValidator(config);
+    try {
+      return run(database, config);
+    } catch (SQLException e) {
+      throw database.failure(e);
+    }
+  }
+
+  /** Returns the exit code. */
+  abstract int run(Database database, NodeConfig config) throws SQLException;
+}

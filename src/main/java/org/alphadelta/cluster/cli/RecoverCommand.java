@@ -1,0 +1,100 @@
+package org.alphadelta.cluster.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cluster.Database;
+import org.alphadelta.cluster.PositionText;
+import org.alphadelta.cluster.RollbackDetector;
+import org.alphadelta.cluster.Seat;
+import org.alphadelta.cluster.SigningRecovery;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.store.disk.FileDisk;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Shows what is known of a database that may have forgotten signatures, and what is needed. */
+@Command(
+    name = "recover",
+    description =
+        "After a database that was restored: show what each machine remembers. Exit code 3 while"
+            + " nobody may sign.",
+    footer = {
+      "Examples:",
+      "  adn cluster recover --home node1",
+      "  adn cluster recover --complete --home node1",
+      ""
+    })
+final class RecoverCommand extends DatabaseCommand {
+  @Option(
+      names = "--complete",
+      description =
+          "Go on with what the machines remember that have looked: no other one has ever signed"
+              + " later. If one has, the validator may sign twice.")
+  private boolean complete;
+
+  RecoverCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  int run(Database database, NodeConfig config) throws SQLException {
+    SigningRecovery found = database.recollection();
+    found.seat().requireNotHalted();
+    Seat.Doubt doubt = found.seat().doubt();
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("doubt", doubt.exists() ? doubt.reason() : null);
+    if (!doubt.exists()) {
+      print(List.of("the database has every signature"), json);
+      return ExitCodes.DONE;
+    }
+    List<String> lines = new ArrayList<>(List.of("doubt    " + doubt.reason()));
+    machines(found, lines, json);
+    Map<String, String> unaccounted =
+        found.unaccounted(RollbackDetector.seen(new FileDisk(), HomeFiles.layout(config.home())));
+    unaccounted.forEach(json.putObject("unaccounted")::put);
+    unaccounted.forEach(
+        (file, position) ->
+            lines.add(
+                "a missing machine has signed at "
+                    + PositionText.parse(position)
+                    + ", and perhaps later, in "
+                    + file));
+    if (complete) {
+      database.complete(found.seat());
+      lines.add("goes on with what these machines remember");
+    } else {
+      lines.add(
+          found.isComplete()
+              ? "it is brought back by itself"
+              : "needed: the machines that do not run, or the answers of other validators with more"
+                  + " than two thirds of the weight, or --complete");
+    }
+    print(lines, json);
+    return complete ? ExitCodes.DONE : ExitCodes.NO;
+  }
+
+  private static void machines(SigningRecovery found, List<String> lines, ObjectNode json) {
+    ObjectNode remembers = json.putObject("remembers");
+    found
+        .missing()
+        .forEach(
+            (machine, missing) -> {
+              lines.add(
+                  machine
+                      + (missing.isEmpty()
+                          ? ": has signed nothing that the database lacks"
+                          : ": " + missing));
+              ObjectNode signed = remembers.putObject(machine);
+              missing.forEach(signed::put);
+            });
+    found.silent().forEach(json.putArray("silent")::add);
+    found.silent().forEach(machine -> lines.add(machine + ": does not run, or has lost its home"));
+  }
+}

@@ -1,0 +1,34 @@
+package org.alphadelta.cluster.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.sql.SQLException;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cluster.Database;
+import org.alphadelta.cluster.Seat;
+import org.alphadelta.config.NodeConfig;
+import picocli.CommandLine.Command;
+
+/** Takes the right to sign from its holder, for whichever machine asks first. */
+@Command(
+    name = "release",
+    description = "Take the seat from the machine that signs. The first one that asks signs next.",
+    footer = {"Examples:", "  adn cluster seat release --home node1", ""})
+final class ReleaseCommand extends DatabaseCommand {
+  private static final String ANY = "";
+
+  ReleaseCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  int run(Database database, NodeConfig config) throws SQLException {
+    Seat seat = database.overview().seat();
+    seat.requireMovable();
+    database.offer(seat.epoch(), ANY);
+    print(
+        "the seat is free after epoch " + seat.epoch(),
+        JsonNodeFactory.instance.objectNode().put("epoch", seat.epoch()));
+    return ExitCodes.DONE;
+  }
+}

@@ -1,0 +1,319 @@
+package org.alphadelta.consensus.engine;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.Step;
+import org.alphadelta.consensus.round.Driver;
+import org.alphadelta.consensus.round.DriverInput;
+import org.alphadelta.consensus.round.Timeout;
+import org.alphadelta.consensus.round.TimeoutKind;
+import org.alphadelta.consensus.round.Validity;
+import org.alphadelta.consensus.signing.MessageSigner;
+import org.alphadelta.consensus.signing.SafetyViolation;
+import org.alphadelta.consensus.signing.SignState;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
+
+/**
+ * Agreement of one chain, height after height: log, sign-state and signatures around the pure
+ * {@link Driver}. Actor and simulator drive the same engine. It owns no thread, timer or socket: it
+ * returns effects, and nothing that leaves the process is returned before it is durable (rule 19).
+ * One caller at a time.
+ *
+ * <p>After a failed write or a contradiction it returns one {@link Effect.SafetyStop} and from then
+ * on nothing.
+ */
+public final class Engine {
+  /** For people and status routes. No round before the first. */
+  public record View(
+      long height, Optional<Integer> round, Step step, boolean exchanging, boolean decided) {}
+
+  /** Ports to the disk; nothing leaves the process before both are synced. */
+  public record Storage(ConsensusLog log, SignState signState) {}
+
+  private final EngineConfig config;
+  private final Optional<MessageSigner> signer;
+  private final EffectWriter writer;
+  private final Replay replay;
+  private final MessageValidator validator;
+  private final NextHeightBuffer nextHeight = new NextHeightBuffer();
+  private final DepartedKeys departed;
+  private Optional<HeightState> current = Optional.empty();
+  private boolean stopped;
+
+  /**
+   * @param key empty for an observer, which follows and signs nothing
+   */
+  public Engine(
+      EngineConfig config,
+      Storage storage,
+      SignatureVerifier verifier,
+      ValueIdCheck names,
+      Optional<Signer> key) {
+    this.config = config;
+    this.signer = key.map(s -> new MessageSigner(config.chain(), s, storage.signState()));
+    this.writer = new EffectWriter(config, storage.log(), signer);
+    this.replay = new Replay(storage.log(), signer, writer);
+    this.validator = new MessageValidator(writer, config, verifier, names, signer);
+    this.departed = new DepartedKeys(config.chain(), verifier);
+  }
+
+  /**
+   * Handles one input; the effects are in order. Returns nothing more after a {@link
+   * Effect.SafetyStop}.
+   */
+  public List<Effect> handle(EngineInput input) {
+    if (stopped) {
+      return List.of();
+    }
+    writer.begin();
+    try {
+      take(input);
+      askForMissing();
+      return writer.end();
+    } catch (SafetyViolation e) {
+      return stop(e.reason());
+    } catch (IOException e) {
+      return stop("a write or read of log or sign-state failed: " + e.getMessage());
+    }
+  }
+
+  /** The chain that is agreed on. */
+  public ChainId chain() {
+    return config.chain();
+  }
+
+  public Optional<View> view() {
+    return current.map(
+        height ->
+            new View(
+                height.number,
+                height.driver.round().round(),
+                height.driver.round().step(),
+                height.is(HeightState.Phase.EXCHANGING),
+                height.decision.isPresent()));
+  }
+
+  private List<Effect> stop(String reason) {
+    stopped = true;
+    return List.of(new Effect.SafetyStop(reason));
+  }
+
+  private void take(EngineInput input) throws IOException, SafetyViolation {
+    switch (input) {
+      case EngineInput.StartHeight in -> start(in);
+      case EngineInput.StopAfter in -> {
+        if (signer.isPresent()) {
+          signer.get().stopAfter(in.height());
+        }
+        writer.emit(new Effect.Marked(in.height()));
+      }
+      case EngineInput.CommitteeSplit in -> {
+        departed.split(in);
+        nextHeight.messages().forEach(this::accuseDeparted); // they came before the split was known
+      }
+      case EngineInput.Receive in -> {
+        accuseDeparted(in.message());
+        receive(in);
+      }
+      case EngineInput.SeeOwn in -> {
+        if (signer.isPresent()) {
+          signer.get().compare(new OwnMessage.OfVote(in.vote()));
+        }
+      }
+      case EngineInput.MeetPeer in -> current.ifPresent(height -> meet(height, in.peer()));
+      case EngineInput.ForgetPeer in -> {
+        nextHeight.forget(in.name());
+        current.ifPresent(height -> height.forget(in.name()));
+      }
+      case EngineInput.Elapse in -> elapse(in.timeout());
+      case EngineInput.ValueBuilt in -> valueBuilt(in);
+      case EngineInput.ValueValidated in -> valueValidated(in);
+      case EngineInput.HeightSynced in ->
+          current.filter(height -> height.number <= in.height()).ifPresent(HeightState::close);
+    }
+  }
+
+  /** Even when no height is being agreed on. */
+  private void accuseDeparted(ConsensusMessage message) {
+    departed.in(message).forEach(evidence -> writer.emit(new Effect.EvidenceFound(evidence)));
+  }
+
+  private void start(EngineInput.StartHeight in) throws IOException, SafetyViolation {
+    if (current.filter(height -> height.number >= in.height()).isPresent()) {
+      return;
+    }
+    boolean member =
+        signer.isPresent()
+            && in.committee().contains(signer.get().key())
+            && signer.get().mayEverSign(in.height());
+    Driver.Setup setup =
+        new Driver.Setup(
+            in.height(),
+            in.committee(),
+            config.proposers(),
+            member ? signer.map(MessageSigner::key) : Optional.empty());
+    HeightState height = new HeightState(in.height(), in.committee(), Driver.of(setup));
+    current = Optional.of(height);
+    replay.of(height);
+    validateAgain(height);
+    if (height.decision.isPresent()) {
+      writer.announce(height);
+    } else if (member && !signer.get().hasSigned() && !height.exchanged(signer.get().key())) {
+      height.exchange();
+      writer.append(new LogEntry.Acting(false));
+      writer.drive(height, new DriverInput.Act(false));
+      query(height);
+    } else {
+      act(height);
+    }
+    for (EngineInput.Receive kept : nextHeight.take(in.height())) {
+      receive(kept);
+    }
+  }
+
+  /**
+   * Takes part: first signs the messages that a replay found missing, then evaluates the
+   * conditions.
+   */
+  private void act(HeightState height) throws IOException, SafetyViolation {
+    height.act();
+    boolean resumed = height.driver.round().round().isPresent();
+    height.outputs.addAll(height.unsigned);
+    height.unsigned.clear();
+    writer.append(new LogEntry.Acting(true));
+    writer.drive(height, new DriverInput.Act(true));
+    if (resumed) {
+      OwnMessages.repeat(height).forEach(writer::emit);
+    }
+  }
+
+  /** Requests again validations that were under way when the process ended. */
+  private void validateAgain(HeightState height) {
+    for (Hash value : height.bodies.keySet()) {
+      if (!height.driver.validated(value)) {
+        writer.emit(height.validation(value));
+      }
+    }
+  }
+
+  private void receive(EngineInput.Receive in) throws IOException, SafetyViolation {
+    if (current.isEmpty()) {
+      return;
+    }
+    HeightState height = current.get();
+    long named = in.message().height();
+    if (named == height.number + 1 && !(in.message() instanceof ConsensusMessage.HeightQuery)) {
+      nextHeight.keep(in, height.committee);
+    } else {
+      validator.receive(height, in, nextHeight);
+      if (height.is(HeightState.Phase.EXCHANGING) && height.exchanged(signer.orElseThrow().key())) {
+        act(height);
+      }
+    }
+  }
+
+  private void elapse(Timeout timeout) throws IOException, SafetyViolation {
+    Optional<HeightState> open = open(timeout.height());
+    if (open.isEmpty()) {
+      return;
+    }
+    HeightState height = open.get();
+    if (timeout.round() != height.timedRound()) {
+      return;
+    }
+    if (timeout.kind() == TimeoutKind.REPAIR) {
+      repair(height);
+    } else if (height.is(HeightState.Phase.ACTING) && height.driver.awaits(timeout)) {
+      writer.append(new LogEntry.Elapsed(timeout));
+      writer.drive(height, new DriverInput.Elapsed(timeout));
+    }
+  }
+
+  /**
+   * The round lasts too long: repeats own messages and requests missing ones, because direct links
+   * lose messages.
+   */
+  private void repair(HeightState height) {
+    if (height.is(HeightState.Phase.ACTING)) {
+      OwnMessages.repeat(height).forEach(writer::emit);
+      height.driver.missing().forEach(l -> height.missing.put(l.value(), l.holders()));
+    }
+    query(height);
+  }
+
+  private void query(HeightState height) {
+    height.ask();
+    writer.emit(new Effect.Broadcast(new ConsensusMessage.HeightQuery(height.number)));
+    writer.schedule(height, TimeoutKind.REPAIR, height.timedRound());
+  }
+
+  /**
+   * A chain begins before its connections do, after a start and after an upgrade: a member that
+   * connects later gets the open query at once, not with the next repair.
+   */
+  private void meet(HeightState height, PeerIdentity peer) {
+    if (height.isAsking() && peer.validator().filter(height.committee::contains).isPresent()) {
+      writer.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
+    }
+  }
+
+  private void valueBuilt(EngineInput.ValueBuilt in) throws IOException, SafetyViolation {
+    Optional<HeightState> acting =
+        open(in.height())
+            .filter(height -> height.is(HeightState.Phase.ACTING))
+            .filter(height -> height.driver.awaits(in.round()));
+    if (acting.isEmpty()) {
+      return;
+    }
+    HeightState height = acting.get();
+    writer.append(new LogEntry.Built(in.round(), in.value(), in.body()));
+    height.bodies.put(in.value(), in.body());
+    writer.drive(height, new DriverInput.Built(in.round(), in.value()));
+  }
+
+  private void valueValidated(EngineInput.ValueValidated in) throws IOException, SafetyViolation {
+    Optional<HeightState> awaiting =
+        open(in.height())
+            .filter(height -> height.bodies.containsKey(in.value()))
+            .filter(height -> !height.driver.validated(in.value()));
+    if (awaiting.isPresent()) {
+      HeightState height = awaiting.get();
+      writer.append(new LogEntry.Judged(in.value(), in.refusal().isEmpty()));
+      writer.drive(height, new DriverInput.Validated(in.value(), Validity.of(in.refusal())));
+    }
+  }
+
+  /** The current height, if it is this one and not closed. */
+  private Optional<HeightState> open(long height) {
+    return current.filter(c -> c.number == height && !c.isClosed());
+  }
+
+  /**
+   * Requests values that matter now: bodies from their holders, and validations once more a round,
+   * because a candidate may have had to give way to others, and when a quorum has voted for the
+   * value. What came with the same message is not requested.
+   */
+  private void askForMissing() {
+    current.filter(height -> !height.isClosed()).ifPresent(this::askForMissing);
+    current.ifPresent(height -> height.missing.clear());
+  }
+
+  private void askForMissing(HeightState height) {
+    height.missing.forEach(
+        (Hash value, List<org.alphadelta.core.PublicKey> holders) -> {
+          if (!height.bodies.containsKey(value)) {
+            writer.emit(
+                new Effect.SendToMembers(
+                    holders, new ConsensusMessage.ValueRequest(height.number, value)));
+          } else if (!height.driver.validated(value) && height.needsValidation(value)) {
+            writer.emit(height.validation(value));
+          }
+        });
+  }
+}

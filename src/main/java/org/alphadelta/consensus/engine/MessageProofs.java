@@ -1,0 +1,76 @@
+package org.alphadelta.consensus.engine;
+
+import java.util.Optional;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.Certificates;
+import org.alphadelta.consensus.message.ConsensusRejections;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainId;
+
+/** Whether proposals, votes and certificates of peers prove what they claim. */
+record MessageProofs(ChainId chain, SignatureVerifier verifier) {
+  /** Why nobody may have proposed this in its round. */
+  Optional<Rejection> wrong(HeightState height, SignedProposal signed) {
+    BlockProposal proposal = signed.proposal();
+    PublicKey proposer = height.driver.proposer(proposal.round());
+    if (!proposer.equals(proposal.proposer())) {
+      return Optional.of(ConsensusRejections.notTheProposer(proposal.proposer(), proposer));
+    }
+    Optional<Rejection> later =
+        proposal
+            .validRound()
+            .filter(vr -> vr >= proposal.round())
+            .map(vr -> ConsensusRejections.badValidRound(vr, proposal.round()));
+    return later.or(() -> foreign(height, signed));
+  }
+
+  private static Optional<Rejection> foreign(HeightState height, SignedProposal signed) {
+    BlockProposal proposal = signed.proposal();
+    return signed
+        .polka()
+        .filter(
+            p ->
+                p.height() != height.number
+                    || proposal.validRound().filter(vr -> vr == p.round()).isEmpty()
+                    || !p.value().equals(proposal.value()))
+        .map(p -> ConsensusRejections.foreignCertificate());
+  }
+
+  Optional<Rejection> unproven(HeightState height, SignedProposal signed) {
+    BlockProposal proposal = signed.proposal();
+    if (!verifier.verify(proposal.proposer(), proposal.signingBytes(chain), signed.signature())) {
+      return Optional.of(ConsensusRejections.badSignature(proposal.proposer()));
+    }
+    if (signed.polka().isEmpty() || knownPolka(height, proposal).isPresent()) {
+      return Optional.empty();
+    }
+    return unproven(height, signed.polka().get());
+  }
+
+  /** An unverified certificate whose polka is known is replaced by the known one. */
+  SignedProposal proven(HeightState height, SignedProposal signed) {
+    return new SignedProposal(
+        signed.proposal(),
+        signed.signature(),
+        knownPolka(height, signed.proposal()).or(signed::polka));
+  }
+
+  private static Optional<PolkaCertificate> knownPolka(HeightState height, BlockProposal proposal) {
+    return proposal.validRound().flatMap(vr -> height.driver.polka(vr, proposal.value()));
+  }
+
+  Optional<Rejection> unproven(HeightState height, PolkaCertificate certificate) {
+    return Certificates.verify(
+        certificate, chain, height.committee, verifier, height.driver::holds);
+  }
+
+  boolean genuine(SignedVote signed) {
+    return verifier.verify(
+        signed.vote().validator(), signed.vote().signingBytes(chain), signed.signature());
+  }
+}

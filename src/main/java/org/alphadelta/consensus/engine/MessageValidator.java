@@ -1,0 +1,272 @@
+package org.alphadelta.consensus.engine;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.ConsensusRejections;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.round.DriverInput;
+import org.alphadelta.consensus.signing.MessageSigner;
+import org.alphadelta.consensus.signing.SafetyViolation;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+
+/**
+ * Validates peers' messages about the current height: range, membership and need first, signatures
+ * next; only then is anything kept, logged and given to the driver (rules 13, 14, 16).
+ */
+final class MessageValidator {
+  /** Most votes of a height answer that are sent or read. */
+  static final int MAX_ANSWER_VOTES = 4_000;
+
+  static final int MAX_ANSWER_PROPOSALS = 400;
+
+  /** Votes of the next height that are verified for one answer. */
+  static final int MAX_WAITING_VOTES = 256;
+
+  private final EffectWriter writer;
+  private final EngineConfig config;
+  private final MessageProofs proofs;
+  private final ValueIdCheck names;
+  private final Optional<MessageSigner> signer;
+
+  MessageValidator(
+      EffectWriter writer,
+      EngineConfig config,
+      SignatureVerifier verifier,
+      ValueIdCheck names,
+      Optional<MessageSigner> signer) {
+    this.writer = writer;
+    this.config = config;
+    this.proofs = new MessageProofs(config.chain(), verifier);
+    this.names = names;
+    this.signer = signer;
+  }
+
+  void receive(HeightState height, EngineInput.Receive in, NextHeightBuffer next)
+      throws IOException, SafetyViolation {
+    PeerIdentity peer = in.peer();
+    if (in.message() instanceof ConsensusMessage.HeightQuery query) {
+      onHeightQuery(height, peer, query.height(), next);
+      return;
+    }
+    if (in.message().height() != height.number) {
+      return;
+    }
+    if (in.message() instanceof ConsensusMessage.ValueRequest request) {
+      onValueRequest(height, peer, request.value());
+      return;
+    }
+    if (height.isClosed()) {
+      return; // rule 12; peers that are behind are served above
+    }
+    switch (in.message()) {
+      case ConsensusMessage.ProposalMessage m -> onProposal(height, peer, m.proposal(), m.body());
+      case ConsensusMessage.VoteMessage m -> onVote(height, peer, m.vote());
+      case ConsensusMessage.PolkaMessage m -> onPolka(height, peer, m.certificate());
+      case ConsensusMessage.ValueRequest m -> {}
+      case ConsensusMessage.ValueResponse m -> onBody(height, peer, m.value(), m.body());
+      case ConsensusMessage.HeightQuery m -> {}
+      case ConsensusMessage.HeightAnswer m -> onHeightAnswer(height, peer, m);
+    }
+  }
+
+  private void onVote(HeightState height, PeerIdentity peer, SignedVote signed)
+      throws IOException, SafetyViolation {
+    Vote vote = signed.vote();
+    if (!height.committee.contains(vote.validator())) {
+      refuse(peer, ConsensusRejections.notAMember(vote.validator()));
+      return;
+    }
+    if (height.driver.holds(signed)) {
+      return;
+    }
+    boolean mine = mine(vote.validator());
+    if (!mine && !needs(height, peer, vote)) {
+      return;
+    }
+    if (!proofs.genuine(signed)) {
+      refuse(peer, ConsensusRejections.badSignature(vote.validator()));
+      return;
+    }
+    if (mine) {
+      signer.orElseThrow().compare(new OwnMessage.OfVote(signed));
+      return;
+    }
+    height.accuse(vote);
+    writer.append(new LogEntry.VoteReceived(signed));
+    writer.drive(height, new DriverInput.VoteSeen(signed));
+  }
+
+  /** Whether a vote can have an effect; checked before its signature. */
+  private static boolean needs(HeightState height, PeerIdentity peer, Vote vote) {
+    return height.driver.useful(vote)
+        && !height.alreadyAccused(vote)
+        && height.hasRoomFor(peer, vote.validator(), vote.round());
+  }
+
+  private void onProposal(
+      HeightState height, PeerIdentity peer, SignedProposal signed, Optional<Bytes> body)
+      throws IOException, SafetyViolation {
+    BlockProposal proposal = signed.proposal();
+    Optional<Rejection> wrong = proofs.wrong(height, signed);
+    if (wrong.isPresent()) {
+      refuse(peer, wrong.get());
+      return;
+    }
+    boolean mine = mine(proposal.proposer());
+    boolean held = height.driver.holds(proposal);
+    if (!held && !mine && !height.hasRoomFor(peer, proposal.proposer(), proposal.round())) {
+      return;
+    }
+    if (!held && (mine || height.driver.keeps(proposal))) {
+      Optional<Rejection> unproven = proofs.unproven(height, signed);
+      if (unproven.isPresent()) {
+        refuse(peer, unproven.get());
+        return;
+      }
+      if (mine) {
+        signer.orElseThrow().compare(new OwnMessage.OfProposal(proposal, signed.signature()));
+        return;
+      }
+      SignedProposal proven = proofs.proven(height, signed);
+      writer.append(new LogEntry.ProposalReceived(proven));
+      writer.drive(height, new DriverInput.ProposalSeen(proven));
+    }
+    if (body.isPresent()) {
+      onBody(height, peer, proposal.value(), body.get());
+    }
+  }
+
+  private void onPolka(HeightState height, PeerIdentity peer, PolkaCertificate certificate)
+      throws IOException, SafetyViolation {
+    if (height.driver.knowsPolka(certificate.round(), certificate.value())
+        || !height.limits.firstShown(peer, certificate.round(), certificate.value())) {
+      return;
+    }
+    Optional<Rejection> unproven = proofs.unproven(height, certificate);
+    if (unproven.isPresent()) {
+      refuse(peer, unproven.get());
+      return;
+    }
+    for (VoteSignature one : certificate.signatures()) {
+      if (mine(one.validator())) {
+        signer
+            .orElseThrow()
+            .compare(
+                new OwnMessage.OfVote(
+                    new SignedVote(certificate.vote(one.validator()), one.signature())));
+      }
+    }
+    writer.append(new LogEntry.PolkaReceived(certificate));
+    writer.drive(height, new DriverInput.PolkaSeen(certificate));
+  }
+
+  private void onBody(HeightState height, PeerIdentity peer, Hash value, Bytes body)
+      throws IOException, SafetyViolation {
+    if (height.bodies.containsKey(value) || !height.driver.wants(value)) {
+      return;
+    }
+    if (!names.names(value, body)) {
+      refuse(peer, ConsensusRejections.bodyMismatch(value));
+      return;
+    }
+    writer.append(new LogEntry.BodyReceived(value, body));
+    height.bodies.put(value, body);
+    writer.emit(height.validation(value));
+  }
+
+  private void onValueRequest(HeightState height, PeerIdentity peer, Hash value) {
+    Optional<Bytes> body = Optional.ofNullable(height.bodies.get(value));
+    if (body.isPresent() && height.limits.servesValue(peer, value)) {
+      writer.emit(
+          new Effect.Send(
+              peer, new ConsensusMessage.ValueResponse(height.number, value, body.get())));
+    }
+  }
+
+  /**
+   * Answers at once, even during our own exchange, so that no nodes wait for each other in a circle
+   * (rule 25). A peer that asks about a past height gets no answer: its votes are gone here, and an
+   * empty answer would let a restored validator sign there again. It has to sync first. A peer that
+   * asks about a later height gets the votes that wait here for it: among them may be its own.
+   */
+  private void onHeightQuery(
+      HeightState height, PeerIdentity peer, long asked, NextHeightBuffer next) {
+    if (asked < height.number || !height.limits.servesHeight(peer)) {
+      return;
+    }
+    ConsensusMessage.HeightAnswer answer =
+        asked == height.number
+            ? height.driver.answer(MAX_ANSWER_VOTES)
+            : new ConsensusMessage.HeightAnswer(
+                asked, List.of(), waiting(height, peer, next.votes(asked)), List.of());
+    writer.emit(new Effect.Send(peer, answer));
+    if (peer.validator().filter(height::awaitsAnswer).isPresent()) {
+      // it may not have been there when we asked
+      writer.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
+    }
+  }
+
+  /** The genuine ones, those of the peer itself first. */
+  private List<SignedVote> waiting(HeightState height, PeerIdentity peer, List<SignedVote> votes) {
+    Predicate<SignedVote> own =
+        vote -> peer.validator().filter(vote.vote().validator()::equals).isPresent();
+    return Stream.concat(votes.stream().filter(own), votes.stream().filter(own.negate()))
+        .filter(vote -> height.committee.contains(vote.vote().validator()))
+        .limit(MAX_WAITING_VOTES)
+        .filter(proofs::genuine)
+        .toList();
+  }
+
+  /** Accepts one answer per peer and query. */
+  private void onHeightAnswer(
+      HeightState height, PeerIdentity peer, ConsensusMessage.HeightAnswer answer)
+      throws IOException, SafetyViolation {
+    if (!height.firstAnswer(peer)) {
+      return;
+    }
+    int size = answer.votes().size();
+    if (size > MAX_ANSWER_VOTES
+        || answer.proposals().size() + answer.polkas().size() > MAX_ANSWER_PROPOSALS) {
+      refuse(peer, ConsensusRejections.answerTooLong(size, MAX_ANSWER_VOTES));
+      return;
+    }
+    for (SignedProposal proposal : answer.proposals()) {
+      if (proposal.proposal().height() == height.number) {
+        onProposal(height, peer, proposal, Optional.empty());
+      }
+    }
+    for (SignedVote vote : answer.votes()) {
+      if (vote.vote().height() == height.number && !height.isClosed()) {
+        onVote(height, peer, vote);
+      }
+    }
+    for (PolkaCertificate polka : answer.polkas()) {
+      if (polka.height() == height.number && !height.isClosed()) {
+        onPolka(height, peer, polka);
+      }
+    }
+    peer.validator().ifPresent(height::answered);
+  }
+
+  private boolean mine(PublicKey key) {
+    return signer.filter(signer -> signer.key().equals(key)).isPresent();
+  }
+
+  private void refuse(PeerIdentity peer, Rejection reason) {
+    writer.emit(new Effect.PeerRefused(peer, reason));
+  }
+}

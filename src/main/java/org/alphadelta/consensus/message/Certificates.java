@@ -1,0 +1,91 @@
+package org.alphadelta.consensus.message;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+
+/**
+ * Verifies certificates by rule 16 (their constructors refuse a signer that comes twice): the
+ * signers and their weight first, signatures last, over bytes that are rebuilt here. The caller
+ * supplies the committee of that height.
+ */
+public final class Certificates {
+  /** Cap of a certificate, with one signature of each member. Bytes. */
+  public static final int MAX_BYTES = 32 * 1024;
+
+  private Certificates() {}
+
+  /** Empty when the certificate proves that its committee decided its value. */
+  public static Optional<Rejection> verify(
+      CommitCertificate certificate,
+      ChainId chain,
+      Committee committee,
+      SignatureVerifier verifier) {
+    List<SignedVote> votes =
+        certificate.signatures().stream()
+            .map(one -> new SignedVote(certificate.vote(one.validator()), one.signature()))
+            .toList();
+    return checkSigners(certificate.signatures(), committee)
+        .or(() -> checkSignatures(votes, chain, verifier));
+  }
+
+  /** Empty when the certificate proves that a quorum of its committee prevoted its value. */
+  public static Optional<Rejection> verify(
+      PolkaCertificate certificate,
+      ChainId chain,
+      Committee committee,
+      SignatureVerifier verifier) {
+    return verify(certificate, chain, committee, verifier, vote -> false);
+  }
+
+  /** Like the other; votes that are {@code held} were verified before. */
+  public static Optional<Rejection> verify(
+      PolkaCertificate certificate,
+      ChainId chain,
+      Committee committee,
+      SignatureVerifier verifier,
+      Predicate<SignedVote> held) {
+    List<SignedVote> unknown =
+        certificate.signatures().stream()
+            .map(one -> new SignedVote(certificate.vote(one.validator()), one.signature()))
+            .filter(held.negate())
+            .toList();
+    return checkSigners(certificate.signatures(), committee)
+        .or(() -> checkSignatures(unknown, chain, verifier));
+  }
+
+  private static Optional<Rejection> checkSigners(
+      List<VoteSignature> signatures, Committee committee) {
+    for (VoteSignature one : signatures) {
+      if (!committee.contains(one.validator())) {
+        return Optional.of(ConsensusRejections.unknownSigner(one.validator()));
+      }
+    }
+    if (!Quorum.agreement(signatures.size(), committee.size())) {
+      return Optional.of(
+          ConsensusRejections.tooLittleWeight(
+              signatures.size(), Quorum.agreementNeeded(committee.size())));
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Rejection> checkSignatures(
+      List<SignedVote> votes, ChainId chain, SignatureVerifier verifier) {
+    BiPredicate<SignedVote, SignatureVerifier> genuine =
+        (one, by) ->
+            by.verify(one.vote().validator(), one.vote().signingBytes(chain), one.signature());
+    verifier.expect(votes, genuine);
+    for (SignedVote one : votes) {
+      if (!genuine.test(one, verifier)) {
+        return Optional.of(ConsensusRejections.badCertificateSignature(one.vote().validator()));
+      }
+    }
+    return Optional.empty();
+  }
+}

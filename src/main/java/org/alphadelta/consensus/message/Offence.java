@@ -1,0 +1,34 @@
+package org.alphadelta.consensus.message;
+
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+
+/**
+ * Evidence with the chain on which its messages were signed, without which nobody can verify them.
+ * Earlier versions recorded the evidence alone.
+ */
+public record Offence(Optional<ChainId> chain, Evidence evidence) implements Canonical {
+  public static final Codec<Offence> CODEC =
+      Codec.of(
+          "offence",
+          Evidence.MAX_BYTES + Codec.SMALL_BYTES,
+          Field.optional(1, "chain", FieldType.message(ChainId.CODEC), Offence::chain),
+          Field.of(2, "evidence", FieldType.message(Evidence.CODEC), Offence::evidence),
+          Offence::new);
+
+  /** The layout of an offence without its chain: the evidence alone. */
+  public static Codec<Offence> withoutChain() {
+    return Evidence.CODEC.as(
+        evidence -> new Offence(Optional.empty(), evidence), Offence::evidence);
+  }
+
+  @Override
+  public Bytes canonical() {
+    return chain.isPresent() ? CODEC.encode(this) : evidence.canonical();
+  }
+}

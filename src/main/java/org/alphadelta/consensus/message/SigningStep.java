@@ -1,0 +1,46 @@
+package org.alphadelta.consensus.message;
+
+import java.util.Optional;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
+
+/** The messages that a validator signs in one round, in their order. */
+public enum SigningStep implements Numbered, Labeled {
+  /** Before the first message of a round. */
+  NONE(0),
+  PROPOSAL(1),
+  PREVOTE(2),
+  PRECOMMIT(3);
+
+  /** As a field of a value. */
+  public static final FieldType<SigningStep> TYPE =
+      Numbered.type("signing step", SigningStep.class);
+
+  private final int number;
+
+  SigningStep(int number) {
+    this.number = number;
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+
+  static SigningStep of(VoteType type) {
+    return switch (type) {
+      case PREVOTE -> PREVOTE;
+      case PRECOMMIT -> PRECOMMIT;
+    };
+  }
+
+  public static Optional<SigningStep> ofLabel(String label) {
+    return Labeled.of(SigningStep.class, label);
+  }
+
+  @Override
+  public String toString() {
+    return label();
+  }
+}

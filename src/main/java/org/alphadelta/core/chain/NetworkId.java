@@ -1,0 +1,50 @@
+package org.alphadelta.core.chain;
+
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
+
+/** A network, by its number in every signed byte string. Lower numbers are nearer to production. */
+public enum NetworkId implements Numbered, Labeled {
+  MAINNET(0, "ax"),
+  TESTNET(1, "axtest"),
+  DEVNET(2, "axdev");
+
+  /** As a field of a value. */
+  public static final FieldType<NetworkId> TYPE = Numbered.type("network", NetworkId.class);
+
+  private final int number;
+  private final String addressPrefix;
+
+  NetworkId(int number, String addressPrefix) {
+    this.number = number;
+    this.addressPrefix = addressPrefix;
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+
+  /** The human-readable part of this network's bech32m addresses. */
+  public String addressPrefix() {
+    return addressPrefix;
+  }
+
+  public static Optional<NetworkId> ofLabel(String label) {
+    return Labeled.of(NetworkId.class, label);
+  }
+
+  /** "mainnet, testnet, devnet", for error messages. */
+  public static String labels() {
+    return Arrays.stream(values()).map(NetworkId::label).collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public String toString() {
+    return label();
+  }
+}

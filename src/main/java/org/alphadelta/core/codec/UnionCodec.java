@@ -1,0 +1,88 @@
+package org.alphadelta.core.codec;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** The codec of a sealed family whose members have no field number in common. */
+public final class UnionCodec<T> extends Codec<T> {
+  private final List<Class<?>> types;
+  private final List<Codec<? extends T>> codecs;
+
+  UnionCodec(String type, int cap, List<Class<?>> types, List<Codec<? extends T>> codecs) {
+    super(type, cap);
+    this.types = List.copyOf(types);
+    this.codecs = List.copyOf(codecs);
+  }
+
+  @Override
+  public List<Field.Line> lines() {
+    return codecs.stream().flatMap(c -> c.lines().stream()).toList();
+  }
+
+  @Override
+  boolean holds(int number) {
+    return codecs.stream().anyMatch(c -> c.holds(number));
+  }
+
+  @Override
+  @SuppressWarnings("unchecked")
+  void write(CanonicalWriter out, T value) {
+    int index = types.indexOf(value.getClass());
+    ((Codec<T>) codecs.get(index)).write(out, value);
+  }
+
+  @Override
+  T read(CanonicalReader in, int end) {
+    int start = in.at();
+    int number = end == start ? 0 : in.peekField(type(), end);
+    for (Codec<? extends T> codec : codecs) {
+      if (codec.holds(number)) {
+        return codec.read(in, end);
+      }
+    }
+    throw in.refused(type(), start, "field " + number, "a field of " + type());
+  }
+
+  /** Collects the members of a family that {@link Codec#union} began. */
+  public static final class Members<T> {
+    private final String type;
+    private final int cap;
+    private final Class<T> sealed;
+    private final List<Class<?>> types = new ArrayList<>();
+    private final List<Codec<? extends T>> codecs = new ArrayList<>();
+
+    Members(String type, int cap, Class<T> sealed) {
+      this.type = type;
+      this.cap = cap;
+      this.sealed = sealed;
+    }
+
+    public <W extends T> Members<T> with(Class<W> member, Codec<W> codec) {
+      types.add(member);
+      codecs.add(Objects.requireNonNull(codec, "a cycle of classes"));
+      return this;
+    }
+
+    /**
+     * Completes the codec.
+     *
+     * @throws IllegalStateException when a member is missing, or two have a field in common
+     */
+    public Codec<T> complete() {
+      if (!types.containsAll(Family.members(sealed))) {
+        throw new IllegalStateException("found " + types + " of " + sealed + ", expected all");
+      }
+      long numbers = codecs.stream().flatMap(c -> c.lines().stream()).count();
+      if (codecs.stream()
+              .flatMap(c -> c.lines().stream())
+              .map(Field.Line::number)
+              .distinct()
+              .count()
+          != numbers) {
+        throw new IllegalStateException("two members of " + sealed + " have a field in common");
+      }
+      return new UnionCodec<>(type, cap, types, codecs);
+    }
+  }
+}

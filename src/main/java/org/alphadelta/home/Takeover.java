@@ -1,0 +1,243 @@
+package org.alphadelta.home;
+
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.genesis.GenesisCache;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.AttestationSlot;
+import org.alphadelta.store.signing.CertificateStore;
+
+/**
+ * Takes over a home that another build has handed over to mainnet. Its genesis is trusted because
+ * upgrade certificates lead from the operator's pins to it; nobody edits a file.
+ *
+ * <p>What belongs to earlier networks becomes {@link HomeLayout#archive}, a home of its own. It is
+ * put together beside: copies of configuration, certificates, parameter files and states, then the
+ * journal, then the chains, the one that was left last at the end. Until then every step is
+ * repeated after a crash, and whoever finds the archive finds all of it. {@code signing/} stays.
+ * The caller holds the home's lock and has checked its files.
+ */
+public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
+  private static final int CONFIGURATION_LIMIT = 1 << 20;
+
+  /** The mainnet pair that a home goes on with; empty when none was handed over. */
+  public static Optional<GenesisPairId> handedOver(Disk disk, HomeLayout home) {
+    return disk.exists(home.upgradeInfo())
+        ? GenesisFiles.read(disk, home).pairs().stream()
+            .map(GenesisSummary::pair)
+            .max(GenesisPairId.BY_SUCCESSION)
+        : Optional.empty();
+  }
+
+  /**
+   * Verifies the pair and puts the earlier networks aside, unless that is done; returns the pair's
+   * governors.
+   *
+   * @throws StoreDamage when the home does not prove the pair, or this key has attested another one
+   */
+  public Pins run(Pins pinned, GenesisPairId pair, Optional<? extends Signer> validator) {
+    GenesisPair genesis = genesis(pair);
+    Pins proven = pins(pinned, pair);
+    Optional<Rejection> wrong = GenesisGenerator.check(genesis, proven);
+    if (wrong.isPresent()) {
+      throw new StoreDamage(home.genesis(pair), 0, wrong.get().sentence());
+    }
+    List<GenesisPair> earlier = earlier(genesis);
+    if (!earlier.isEmpty()) {
+      validator.ifPresent(key -> attest(genesis, key));
+      putAside(genesis, earlier);
+    }
+    if (disk.exists(unfinished().home())) {
+      disk.rename(unfinished().home(), home.archive().home());
+      disk.syncDirectory(home.home());
+    }
+    return proven;
+  }
+
+  /**
+   * The pair that an archive of this home serves: the one that it points to, or the one that it has
+   * left as long as no takeover has begun.
+   */
+  public Optional<GenesisPairId> archived() {
+    return handedOver(disk, home)
+        .filter(pair -> !disk.exists(unfinished().home()))
+        .flatMap(pair -> earlier(genesis(pair)).reversed().stream().findFirst())
+        .map(GenesisPair::id)
+        .or(() -> handedOver(disk, home))
+        .or(() -> new ChainPointer(disk, home).read());
+  }
+
+  /** Whether the earlier networks are still to be put aside for the pair that was handed over. */
+  public boolean isDue(GenesisPairId pair) {
+    return GenesisFiles.read(disk, home).pairs().stream()
+        .anyMatch(one -> one.pair().network() != pair.network());
+  }
+
+  /** The pair in the cache, which is not the newest one after an upgrade of the validator. */
+  public Optional<GenesisPairId> cached() {
+    return cache(home).read() instanceof GenesisCache.Valid valid
+        ? Optional.of(valid.genesis().pair().id())
+        : Optional.empty();
+  }
+
+  /**
+   * The governors of a pair of this home, proven by its certificates from the pinned ones.
+   *
+   * @throws StoreDamage when no certificates lead to the pair, or when two contradict each other
+   */
+  public Pins pins(Pins pinned, GenesisPairId pair) {
+    if (pinned.network() == pair.network() && pinned.generation() == pair.generation()) {
+      return pinned;
+    }
+    List<UpgradeCertificate> until =
+        new CertificateStore(disk, home)
+            .all().stream().filter(c -> !c.source().hash().equals(pair.alpha())).toList();
+    return switch (Succession.longest(pinned, Optional.empty(), until, verifier)) {
+      case Succession.Line line when line.newest().filter(pair::equals).isPresent() -> line.pins();
+      case Succession.Contradiction both -> throw unproven(both.sentence());
+      case Succession.Line line -> throw unproven(noLine(pinned, pair));
+      case Succession.Broken broken -> throw unproven(noLine(pinned, pair));
+    };
+  }
+
+  private static String noLine(Pins pinned, GenesisPairId pair) {
+    return "found no certificates that lead from the pinned governors of "
+        + pinned.network()
+        + " g"
+        + pinned.generation()
+        + " to "
+        + pair;
+  }
+
+  private StoreDamage unproven(String what) {
+    return new StoreDamage(home.certificates(), 0, what);
+  }
+
+  private GenesisPair genesis(GenesisPairId pair) {
+    return new ChainDirectory(disk, home, pair)
+        .genesis()
+        .orElseThrow(
+            () -> new StoreDamage(home.genesis(pair), 0, "no such file, expected " + pair));
+  }
+
+  /** The pairs of other networks, the direct predecessor last. */
+  private List<GenesisPair> earlier(GenesisPair now) {
+    Optional<?> predecessor = now.alpha().header().predecessor();
+    return ChainDirectory.all(disk, home).stream()
+        .filter(pair -> pair.id().network() != now.id().network())
+        .sorted(
+            Comparator.comparing(
+                pair -> predecessor.filter(pair.alpha().hash()::equals).isPresent()))
+        .toList();
+  }
+
+  /** A governor of mainnet attests its genesis here, because the other build does not run it. */
+  private void attest(GenesisPair genesis, Signer key) {
+    boolean governor =
+        genesis.committee().role(key.publicKey()).filter(role -> role == Role.GOVERNOR).isPresent();
+    GenesisPairId id = genesis.id();
+    if (governor
+        && new AttestationSlot(disk, home, id.network(), id.generation(), key.publicKey())
+                .attest(genesis, key)
+            instanceof AttestationSlot.Refused refused) {
+      throw new StoreDamage(
+          home.attestation(id.network().number(), id.generation(), key.publicKey()),
+          0,
+          "this governor has attested " + refused.earlier().attestation().pair() + ", found " + id);
+    }
+  }
+
+  private HomeLayout unfinished() {
+    return new HomeLayout(home.home().resolve("archive.new"));
+  }
+
+  private void putAside(GenesisPair now, List<GenesisPair> earlier) {
+    HomeLayout archive = unfinished();
+    GenesisPair last = earlier.get(earlier.size() - 1);
+    disk.mkdirs(archive.chains());
+    copy(home.config(), archive.config());
+    copy(home.pins(), archive.pins());
+    CertificateStore proofs = new CertificateStore(disk, archive);
+    new CertificateStore(disk, home).all().forEach(proofs::keep);
+    Stream.concat(earlier.stream(), Stream.of(now))
+        .forEach(
+            pair -> new SnapshotFiles(disk, home).copy(pair, new SnapshotFiles(disk, archive)));
+    copyParameters(archive);
+    journal(archive);
+    cache(archive).write(new CachedGenesis(last, List.of()));
+    cache(home).write(new CachedGenesis(now, List.of()));
+    new ChainPointer(disk, home).pointAt(now.id());
+    new ChainPointer(disk, archive).pointAt(last.id());
+    for (GenesisPair pair : earlier) {
+      move(Path.of(pair.id().directory()), home.chains(), archive.chains());
+    }
+  }
+
+  /** A validator that is late and has lost them can ask nobody else: mainnet refuses it. */
+  private void copyParameters(HomeLayout archive) {
+    ParameterStore files = new ParameterStore(disk, home);
+    for (Cid cid : files.list()) {
+      if (files.read(cid) instanceof ParameterStore.Found(Bytes content)) {
+        new ParameterStore(disk, archive).write(content);
+      }
+    }
+  }
+
+  private GenesisCache cache(HomeLayout of) {
+    return new GenesisCache(disk, of, cached -> Optional.empty());
+  }
+
+  /**
+   * The next journal names the last links of this one. The anchor comes first: a journal may always
+   * be longer than its anchor, and then the links are read again.
+   */
+  private void journal(HomeLayout archive) {
+    if (!disk.exists(archive.journal())) {
+      List<LinkChain> links = JournalRepair.last(home.journal());
+      try (AnchorFile anchor = AnchorFile.open(disk, home).orElseThrow()) {
+        anchor.replace(JournalAnchor.after(links).canonical());
+      }
+      move(home.home().relativize(home.journal()), home.home(), archive.home());
+    }
+    new JournalRepair(disk, archive).accept();
+  }
+
+  private void copy(Path from, Path to) {
+    disk.read(from, CONFIGURATION_LIMIT)
+        .ifPresent(content -> new AtomicFile(disk, to).replace(content));
+  }
+
+  private void move(Path name, Path from, Path to) {
+    disk.rename(from.resolve(name), to.resolve(name));
+    disk.syncDirectory(to);
+    disk.syncDirectory(from);
+  }
+}

@@ -1,0 +1,145 @@
+package org.alphadelta.inspect.explain;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.core.Hash;
+import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.inspect.read.EventJson;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
+
+/** Tells how a node joined its network, why it stopped, and what happened at a height. */
+public final class NodeStories {
+  private NodeStories() {}
+
+  private interface Reader {
+    void take(JournalRecord record, Object event);
+  }
+
+  private static void read(
+      RecordSource source, List<String> streams, EventCodecs codecs, Reader reader) {
+    Timeline.read(
+        source,
+        source.streams().stream().filter(streams::contains).toList(),
+        item -> {
+          if (item instanceof Timeline.Told(JournalRecord record)
+              && codecs.read(record) instanceof EventReading.Known known) {
+            reader.take(record, known.event());
+          }
+          return true;
+        });
+  }
+
+  /** On whose word a genesis was accepted; {@code alpha}: the hash of Alpha's, or any. */
+  public static Story join(Optional<Hash> alpha, RecordSource source, EventCodecs codecs) {
+    Story.Draft draft = new Story.Draft(codecs);
+    read(
+        source,
+        List.of(Streams.GENESIS),
+        codecs,
+        (record, event) -> {
+          if (event instanceof GenesisEvent genesis
+              && alpha.filter(hash -> !hash.equals(genesis.pair().alpha())).isEmpty()) {
+            draft.say(record);
+            if (genesis instanceof GenesisEvent.GenesisAccepted accepted) {
+              draft.say(attested(accepted, codecs), record.id());
+            }
+          }
+        });
+    return draft.story();
+  }
+
+  private static String attested(GenesisEvent.GenesisAccepted accepted, EventCodecs codecs) {
+    return "These governors attested it: "
+        + String.join(
+            ", ",
+            accepted.attestations().stream()
+                .map(
+                    signed -> codecs.name(accepted.pair().alpha(), signed.attestation().governor()))
+                .toList())
+        + ".";
+  }
+
+  /**
+   * Why a process ended: the end that {@code event} records, or the newest one. A process that was
+   * killed recorded none, so the start after it tells.
+   */
+  public static Story stop(Optional<EventId> event, RecordSource source, EventCodecs codecs) {
+    Ends ends = new Ends(event, codecs);
+    read(source, source.streams(), codecs, ends);
+    return ends.story;
+  }
+
+  private static final class Ends implements Reader {
+    private final Optional<EventId> wanted;
+    private final EventCodecs codecs;
+    private Optional<JournalRecord> before = Optional.empty();
+    private boolean running;
+    private Story story = new Story(List.of());
+
+    private Ends(Optional<EventId> wanted, EventCodecs codecs) {
+      this.wanted = wanted;
+      this.codecs = codecs;
+    }
+
+    @Override
+    public void take(JournalRecord record, Object event) {
+      boolean stopped = event instanceof NodeEvent.NodeStopped;
+      boolean started = event instanceof NodeEvent.NodeStarted;
+      boolean isEnd = stopped || (started && running);
+      if (isEnd && wanted.filter(id -> !id.equals(record.id())).isEmpty()) {
+        Story.Draft draft = new Story.Draft(codecs);
+        before.ifPresent(
+            last ->
+                draft.say(
+                    "The last event before the end was at "
+                        + Timeline.time(last.timeMillis())
+                        + ": "
+                        + codecs.sentence(last),
+                    last.id()));
+        draft.say(record);
+        story = draft.story();
+      }
+      running = started || (running && !stopped);
+      before = Optional.of(record);
+    }
+  }
+
+  /** Every event that names a height of any chain. */
+  public static Story height(long height, RecordSource source, EventCodecs codecs) {
+    Story.Draft draft = new Story.Draft(codecs);
+    String wanted = Long.toString(height);
+    read(
+        source,
+        source.streams(),
+        codecs,
+        (record, event) -> {
+          if (names(EventJson.of(event), wanted)) {
+            draft.say(record);
+          }
+        });
+    return draft.story();
+  }
+
+  private static boolean names(JsonNode json, String height) {
+    for (Map.Entry<String, JsonNode> field : json.properties()) {
+      if (field.getKey().endsWith("height") && field.getValue().asText().equals(height)) {
+        return true;
+      }
+    }
+    for (JsonNode child : json) {
+      if (names(child, height)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,292 @@
+package org.alphadelta.inspect.explain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Approval;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.Decision;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.Correlation;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
+
+/**
+ * Tells of one proposal and the upgrade that it became: who voted what, what was decided by which
+ * rule, what this node did about it, and whether it was running.
+ */
+public final class ProposalStory {
+  /** The rules of {@link Approval} in words. */
+  private static final Map<String, String> RULES =
+      Map.of(
+          "governors_yes", "governors that voted yes",
+          "committed_governors", "committed governors",
+          "committed_public", "committed public validators",
+          "committed_of_new_committee", "committed members of the new committee",
+          "committed_governors_of_new_committee", "committed governors of the new committee");
+
+  private final Hash id;
+  private final EventCodecs codecs;
+  private final Story.Draft draft;
+  private final Downtime downtime;
+  private final Map<PublicKey, Vote> votes = new TreeMap<>();
+  private Optional<Vote> own = Optional.empty();
+  private Optional<GovernorEvent.ProposalRecorded> proposal = Optional.empty();
+  private Optional<RatifierEvent> decision = Optional.empty();
+  private Optional<EventId> decidedAt = Optional.empty();
+
+  /** The newest approval of another proposal, which makes this one lapse. */
+  private Optional<JournalRecord> other = Optional.empty();
+
+  /** What keeps the upgrade from going on. */
+  private Optional<EventId> blocked = Optional.empty();
+
+  private boolean upgraded;
+
+  private record Vote(Hash chain, Ballot ballot, Role role, EventId at) {}
+
+  private ProposalStory(Hash id, EventCodecs codecs, BlockTimes times) {
+    this.id = id;
+    this.codecs = codecs;
+    this.draft = new Story.Draft(codecs);
+    this.downtime = new Downtime(draft, times);
+  }
+
+  public static Story of(Hash proposal, RecordSource source, EventCodecs codecs, BlockTimes times) {
+    ProposalStory story = new ProposalStory(proposal, codecs, times);
+    Timeline.records(source, story::take);
+    story.end();
+    return story.draft.story();
+  }
+
+  /** The proposal to which anything happened last. */
+  public static Optional<Hash> newest(RecordSource source, EventCodecs codecs) {
+    return last(
+        source,
+        record -> codecs.subject(record).filter(of -> of.subject() != Correlation.Subject.JOIN));
+  }
+
+  /** The last proposal that was approved, or that this node prepared for. */
+  public static Optional<Hash> newestUpgrade(RecordSource source, EventCodecs codecs) {
+    return last(
+        source,
+        record ->
+            codecs
+                .subject(record)
+                .filter(
+                    of ->
+                        of.subject() == Correlation.Subject.UPGRADE
+                            ? !is(record, "dropped")
+                            : is(record, "proposal-approved")));
+  }
+
+  private static Optional<Hash> last(
+      RecordSource source, Function<JournalRecord, Optional<Correlation>> subject) {
+    List<Hash> last = new ArrayList<>();
+    Timeline.records(
+        source,
+        record ->
+            subject
+                .apply(record)
+                .ifPresent(
+                    found -> {
+                      last.clear();
+                      last.add(found.id());
+                    }));
+    return last.stream().findFirst();
+  }
+
+  /** By name, because a build without upgrades reads their records too. */
+  private static boolean is(JournalRecord record, String kind) {
+    return EventCodecs.kind(record.manifest()).equals(kind);
+  }
+
+  private void take(JournalRecord record) {
+    Optional<Correlation> subject =
+        codecs
+            .subject(record)
+            .filter(of -> of.id().equals(id) && of.subject() != Correlation.Subject.JOIN);
+    if (subject.isPresent()) {
+      tell(record, subject.get().subject());
+    } else if (is(record, "proposal-approved")) {
+      other = Optional.of(record);
+    } else if (record.stream().equals(Streams.NODE)
+        && codecs.read(record) instanceof EventReading.Known known
+        && known.event() instanceof NodeEvent event) {
+      downtime.see(record, event);
+    }
+  }
+
+  /** An event that this class does not know says its own sentence, so that none is left out. */
+  private void tell(JournalRecord record, Correlation.Subject subject) {
+    EventReading reading = codecs.read(record);
+    // The decision brings its status with it.
+    boolean followsStart = !is(record, "status-recorded") && downtime.tell();
+    if (reading instanceof EventReading.Known known
+        && known.event() instanceof GovernorEvent event) {
+      governor(record, event);
+    } else if (reading instanceof EventReading.Known known
+        && known.event() instanceof RatifierEvent event) {
+      tellVotes();
+      downtime.tellDecision(record, event, followsStart);
+      decided(record, event);
+    } else if (subject == Correlation.Subject.UPGRADE) {
+      upgraded(record);
+    } else {
+      draft.say(record);
+    }
+  }
+
+  private void governor(JournalRecord record, GovernorEvent event) {
+    switch (event) {
+      case GovernorEvent.ProposalRecorded e -> {
+        proposal = Optional.of(e);
+        draft.say(record);
+      }
+      case GovernorEvent.VoteRecorded e ->
+          votes.put(e.voter(), new Vote(e.chain(), e.cast().ballot(), e.role(), record.id()));
+      case GovernorEvent.VoteCast e -> {
+        own = Optional.of(new Vote(e.chain(), e.ballot(), Role.GOVERNOR, record.id()));
+        draft.say(record);
+      }
+      case GovernorEvent.Own e -> draft.say(record);
+      case GovernorEvent.ReadinessRecorded e -> attested(record, e);
+      case GovernorEvent.TallyRecorded e -> {}
+      case GovernorEvent.StatusRecorded e -> {}
+    }
+  }
+
+  /** Only readiness that differs is worth a sentence. */
+  private void attested(JournalRecord record, GovernorEvent.ReadinessRecorded event) {
+    if (proposal
+        .filter(p -> !Approval.matches(p.proposal().terms(), event.readiness()))
+        .isPresent()) {
+      draft.say(record);
+      draft.say(
+          codecs.name(event.chain(), event.voter())
+              + " computed another genesis than the proposal expects.",
+          record.id());
+    }
+  }
+
+  private void decided(JournalRecord record, RatifierEvent event) {
+
+    draft.say(record);
+    decision = Optional.of(event);
+    decidedAt = Optional.of(record.id());
+    Optional<Decision> rules =
+        switch (event) {
+          case RatifierEvent.ProposalApproved e -> e.decision();
+          case RatifierEvent.ProposalClosed e when e.status() == ProposalStatus.REJECTED ->
+              e.decision();
+          case RatifierEvent.ProposalClosed e -> Optional.empty();
+        };
+    rules.ifPresent(decided -> decided.rules().forEach(rule -> draft.say(told(rule), record.id())));
+    if (event instanceof RatifierEvent.ProposalClosed closed) {
+      closed(record, closed.status());
+    }
+  }
+
+  private void closed(JournalRecord record, ProposalStatus status) {
+    switch (status) {
+      case WITHDRAWN -> draft.say("Its proposer withdrew it.", record.id());
+      case LAPSED ->
+          draft.say(
+              "A chain approves one upgrade only, and another one came first.",
+              other
+                  .map(approved -> List.of(approved.id(), record.id()))
+                  .orElse(List.of(record.id())));
+      case REJECTED, OPEN, APPROVED -> {}
+    }
+  }
+
+  private static String told(Approval.Rule rule) {
+    return (rule.ok() ? "Enough " : "Not enough ")
+        + RULES.getOrDefault(rule.name(), rule.name())
+        + ": needed "
+        + rule.need()
+        + ", had "
+        + rule.have()
+        + ".";
+  }
+
+  private void tellVotes() {
+    for (Role role : Role.values()) {
+      for (Ballot ballot : Ballot.values()) {
+        List<String> voters = new ArrayList<>();
+        List<EventId> events = new ArrayList<>();
+        votes.forEach(
+            (voter, vote) -> {
+              if (vote.role() == role && vote.ballot() == ballot) {
+                voters.add(codecs.name(vote.chain(), voter));
+                events.add(vote.at());
+              }
+            });
+        if (!voters.isEmpty()) {
+          String who = role == Role.GOVERNOR ? "Governors" : "Public validators";
+          draft.say(who + " that voted " + ballot + ": " + String.join(", ", voters) + ".", events);
+        }
+      }
+    }
+    votes.clear();
+  }
+
+  private void upgraded(JournalRecord record) {
+    upgraded = decision.isPresent() || upgraded;
+    blocked = is(record, "blocked") ? Optional.of(record.id()) : Optional.empty();
+    draft.say(record);
+  }
+
+  private void end() {
+    if (decision.isEmpty() || blocked.isPresent()) {
+      downtime.tell();
+    }
+    tellVotes(); // a node that catches up may record them after the decision
+    if (decision.isEmpty()) {
+      proposal.ifPresent(
+          open ->
+              draft.say(
+                  "No decision is recorded: votes count up to height "
+                      + open.proposal().votingEndsHeight()
+                      + ", and height "
+                      + open.proposal().terms().activationHeight()
+                      + " decides.",
+                  draft.last().orElseThrow()));
+    } else if (decision.get() instanceof RatifierEvent.ProposalApproved
+        && (!upgraded || blocked.isPresent())) {
+      stayed();
+    }
+  }
+
+  private void stayed() {
+    EventId decided = decidedAt.orElseThrow();
+    if (own.filter(vote -> vote.ballot() == Ballot.YES).isPresent()) {
+      draft.say(
+          blocked.isPresent()
+              ? "This validator voted yes, but its upgrade is still blocked."
+              : "This validator voted yes, but no step of its upgrade is recorded yet.",
+          Stream.of(own.map(Vote::at), blocked, decidedAt).flatMap(Optional::stream).toList());
+    } else {
+      draft.say(
+          "This node stays on its chain: "
+              + own.map(vote -> "it voted " + vote.ballot()).orElse("it cast no vote")
+              + ".",
+          own.map(vote -> List.of(vote.at(), decided)).orElse(List.of(decided)));
+    }
+  }
+}

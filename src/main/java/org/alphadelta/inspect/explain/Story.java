@@ -1,0 +1,88 @@
+package org.alphadelta.inspect.explain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.PairStarted;
+import org.alphadelta.journal.Streams;
+
+/** What happened, in sentences; empty when the journal knows nothing of it. */
+public record Story(List<Sentence> sentences) {
+  /** A sentence and the events that it rests on. */
+  public record Sentence(String text, List<EventId> events) {
+    public Sentence {
+      events = List.copyOf(events);
+    }
+
+    /** For people: the events follow in brackets. */
+    @Override
+    public String toString() {
+      return text + " [" + String.join(", ", events.stream().map(EventId::toString).toList()) + "]";
+    }
+  }
+
+  public Story {
+    sentences = List.copyOf(sentences);
+  }
+
+  /** Codecs whose sentences name validators as on the networks of a journal. */
+  public static EventCodecs named(EventCodecs codecs, RecordSource source) {
+    EventCodecs[] named = {codecs};
+    List<String> without = List.of(Streams.GOVERNOR, Streams.RATIFIER, Streams.NODE);
+    Timeline.read(
+        source,
+        source.streams().stream().filter(stream -> !without.contains(stream)).toList(),
+        item -> {
+          if (item instanceof Timeline.Told told
+              && codecs.read(told.record()) instanceof EventReading.Known known) {
+            if (known.event() instanceof GenesisEvent event) {
+              named[0] = named[0].knowing(event.pair());
+            } else if (known.event() instanceof PairStarted event) {
+              named[0] = named[0].knowing(event.target());
+            }
+          }
+          return true;
+        });
+    return named[0];
+  }
+
+  /** Collects sentences. */
+  static final class Draft {
+    private final EventCodecs codecs;
+    private final List<Sentence> sentences = new ArrayList<>();
+
+    Draft(EventCodecs codecs) {
+      this.codecs = codecs;
+    }
+
+    void say(String text, List<EventId> events) {
+      sentences.add(new Sentence(text, events));
+    }
+
+    void say(String text, EventId event) {
+      say(text, List.of(event));
+    }
+
+    /** Says what the event says of itself. */
+    void say(JournalRecord record) {
+      say(codecs.sentence(record), record.id());
+    }
+
+    Optional<EventId> last() {
+      return sentences.isEmpty()
+          ? Optional.empty()
+          : Optional.of(sentences.getLast().events().getLast());
+    }
+
+    Story story() {
+      return new Story(sentences);
+    }
+  }
+}

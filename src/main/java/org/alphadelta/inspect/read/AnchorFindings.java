@@ -1,0 +1,102 @@
+package org.alphadelta.inspect.read;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Hash;
+import org.alphadelta.home.JournalRepair;
+import org.alphadelta.journal.AnchorMismatch;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
+
+/** Compares records with the journal's anchor. */
+public final class AnchorFindings {
+  private AnchorFindings() {}
+
+  /** An anchor that was read, or what is wrong with it. */
+  public sealed interface Comparison {
+    List<Finding> with(RecordSource source);
+  }
+
+  private record Anchored(JournalAnchor anchor) implements Comparison {
+    @Override
+    public List<Finding> with(RecordSource source) {
+      return of(anchor, source);
+    }
+  }
+
+  private record Nothing(Finding finding) implements Comparison {
+    @Override
+    public List<Finding> with(RecordSource source) {
+      return List.of(finding);
+    }
+  }
+
+  /** Reads the anchor; of a running node this must be done before its records are read. */
+  public static Comparison begin(HomeLayout home) {
+    try {
+      return JournalRepair.anchor(home)
+          .<Comparison>map(Anchored::new)
+          .orElseGet(
+              () ->
+                  new Nothing(
+                      Finding.of(
+                          Finding.Kind.UNKNOWN,
+                          home.journalAnchor(),
+                          0,
+                          "no such file, so nobody can tell whether the journal was rewritten")));
+    } catch (StoreDamage damage) {
+      return new Nothing(
+          Finding.of(Finding.Kind.DAMAGED, damage.file(), damage.offset(), "no valid anchor"));
+    } catch (DiskFailure failure) {
+      return new Nothing(
+          Finding.of(Finding.Kind.DAMAGED, failure.file(), 0, StoreDamage.of(failure).what()));
+    }
+  }
+
+  private static List<Finding> of(JournalAnchor anchor, RecordSource source) {
+    List<Finding> findings = new ArrayList<>();
+    for (LinkChain known : anchor.newest()) {
+      Optional<Hash> link = link(source, known);
+      long last = link.isPresent() ? known.sequence() : last(source, known.stream());
+      JournalAnchor.judge(known, last, link).map(AnchorFindings::finding).ifPresent(findings::add);
+    }
+    return findings;
+  }
+
+  /** The link of the record that the anchor names. */
+  private static Optional<Hash> link(RecordSource source, LinkChain known) {
+    List<StoredEntry> found = new ArrayList<>();
+    source.read(known.stream(), known.sequence(), entry -> !found.add(entry));
+    return found.stream()
+        .filter(StoredEntry.Recorded.class::isInstance)
+        .map(entry -> ((StoredEntry.Recorded) entry).record())
+        .flatMap(record -> record.linkAt(known.sequence()).stream())
+        .findFirst();
+  }
+
+  private static long last(RecordSource source, String stream) {
+    long[] last = new long[1];
+    source.read(
+        stream,
+        1,
+        entry -> {
+          last[0] = entry.sequence();
+          return true;
+        });
+    return last[0];
+  }
+
+  private static Finding finding(AnchorMismatch mismatch) {
+    return switch (mismatch) {
+      case AnchorMismatch.RolledBack(String stream, long last, long anchored) ->
+          Finding.of(Finding.Kind.ROLLED_BACK, new EventId(stream, anchored), mismatch.sentence());
+      case AnchorMismatch.Rewritten(String stream, long sequence, Hash found, Hash anchored) ->
+          Finding.of(Finding.Kind.REWRITTEN, new EventId(stream, sequence), mismatch.sentence());
+    };
+  }
+}

@@ -1,0 +1,90 @@
+package org.alphadelta.inspect.read;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.lang.reflect.RecordComponent;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+
+/**
+ * Renders any event as a JSON tree by its record components: bytes, hashes, keys and signatures in
+ * hexadecimal, 64-bit numbers as text, enums by their label, members of sealed families with their
+ * {@code type}. For people and tools; never hashed.
+ */
+public final class EventJson {
+  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+  /** Reflection is asked once for each type, not for each of a million events. */
+  private static final Map<Class<?>, Map<String, RecordComponent>> COMPONENTS =
+      new ConcurrentHashMap<>();
+
+  private static final Map<Class<?>, Boolean> IS_OF_A_FAMILY = new ConcurrentHashMap<>();
+
+  private EventJson() {}
+
+  public static JsonNode of(Object value) {
+    return switch (value) {
+      case Bytes bytes -> JSON.textNode(bytes.hex());
+      case Hash hash -> JSON.textNode(hash.hex());
+      case PublicKey key -> JSON.textNode(key.hex());
+      case Signature signature -> JSON.textNode(signature.bytes().hex());
+      case Cid cid -> JSON.textNode(cid.toString());
+      case Integer number -> JSON.numberNode(number);
+      case Boolean truth -> JSON.booleanNode(truth);
+      case Optional<?> optional -> optional.map(EventJson::of).orElse(JSON.nullNode());
+      case Iterable<?> list -> array(list);
+      case Record record -> object(record);
+      default -> JSON.textNode(value.toString());
+    };
+  }
+
+  private static ArrayNode array(Iterable<?> list) {
+    ArrayNode array = JSON.arrayNode();
+    list.forEach(element -> array.add(of(element)));
+    return array;
+  }
+
+  private static ObjectNode object(Record value) {
+    ObjectNode object = JSON.objectNode();
+    Class<?> type = value.getClass();
+    if (IS_OF_A_FAMILY.computeIfAbsent(
+        type, member -> Stream.of(member.getInterfaces()).anyMatch(Class::isSealed))) {
+      object.put("type", type.getSimpleName());
+    }
+    COMPONENTS
+        .computeIfAbsent(type, EventJson::components)
+        .forEach((name, component) -> object.set(name, of(component(value, component))));
+    return object;
+  }
+
+  private static Map<String, RecordComponent> components(Class<?> type) {
+    Map<String, RecordComponent> byName = new LinkedHashMap<>();
+    for (RecordComponent component : type.getRecordComponents()) {
+      byName.put(snake(component.getName()), component);
+    }
+    return byName;
+  }
+
+  private static Object component(Record value, RecordComponent component) {
+    try {
+      return component.getAccessor().invoke(value);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("an event's components are public: " + component, e);
+    }
+  }
+
+  private static String snake(String camel) {
+    return camel.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,102 @@
+package org.alphadelta.inspect.read;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelEntries;
+
+/**
+ * The streams of an Akka Persistence journal, read from its files one entry at a time. LevelDB
+ * itself is not asked: it changes a database by opening it, and stops at the first damage.
+ *
+ * @param numbers what Akka calls the streams
+ * @param counters the highest sequence number that the store remembers of a stream
+ */
+public record JournalFiles(
+    Path directory, SortedMap<String, Integer> numbers, Map<String, Long> counters)
+    implements RecordSource {
+  public JournalFiles {
+    numbers = new TreeMap<>(numbers);
+    counters = Map.copyOf(counters);
+  }
+
+  @Override
+  public List<String> streams() {
+    return List.copyOf(numbers.keySet());
+  }
+
+  @Override
+  public OptionalLong highest(String stream) {
+    Long counter = counters.get(stream);
+    return counter == null ? OptionalLong.empty() : OptionalLong.of(counter);
+  }
+
+  @Override
+  public void read(String stream, long from, Visitor visitor) {
+    Integer number = numbers.get(stream);
+    if (number != null) {
+      OneForEach records = new OneForEach(visitor);
+      try {
+        LevelEntries.walk(
+            directory,
+            new LevelEntries.Range(AkkaKey.record(number, from), AkkaKey.record(number + 1, 0)),
+            records);
+      } catch (DiskFailure failure) {
+        // The check of the files names it, and the records end here. Without permission this
+        // throws.
+        StoreDamage.of(failure);
+      }
+      records.end();
+    }
+  }
+
+  /**
+   * Passes on one entry for each sequence number. Nothing is ever written twice or deleted, so a
+   * second entry of a record is not its writer's.
+   */
+  private static final class OneForEach implements LevelEntries.Visitor {
+    private final Visitor visitor;
+    private Optional<StoredEntry> last = Optional.empty();
+
+    private OneForEach(Visitor visitor) {
+      this.visitor = visitor;
+    }
+
+    @Override
+    public boolean take(LevelEntries.Entry found) {
+      Optional<StoredEntry> next = entry(found);
+      if (next.isEmpty()) {
+        return true;
+      }
+      long sequence = next.get().sequence();
+      if (last.filter(entry -> entry.sequence() == sequence).isPresent()) {
+        last = Optional.of(new StoredEntry.Unreadable(sequence, "a record that was changed later"));
+        return true;
+      }
+      boolean more = last.isEmpty() || visitor.take(last.get());
+      last = more ? next : Optional.empty();
+      return more;
+    }
+
+    private void end() {
+      last.ifPresent(visitor::take);
+    }
+
+    private static Optional<StoredEntry> entry(LevelEntries.Entry found) {
+      if (found.key().length != AkkaKey.BYTES) {
+        return Optional.empty(); // not Akka's: a damage
+      }
+      AkkaKey key = AkkaKey.of(found.key());
+      return Optional.of(
+          key.kind() == AkkaKey.Kind.RECORD && found.value().isPresent()
+              ? StoredEntry.of(key.sequence(), found.value().get())
+              : new StoredEntry.Unreadable(key.sequence(), "a deletion mark"));
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package org.alphadelta.inspect.read;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.journal.AnchorMismatch;
+import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.store.leveldb.LevelFiles;
+
+/**
+ * One pass over the entries of a journal's files, in whatever order they lie there, that keeps a
+ * few numbers a stream: enough to say whether each is whole, linked, and the one that the anchor
+ * names. The events themselves are judged by {@link JournalVerifier}.
+ */
+public final class JournalScan implements LevelFiles.Entries {
+  private final JournalAnchor anchor;
+  private final SortedMap<Integer, Links> streams = new TreeMap<>();
+  private final Map<Integer, String> names = new TreeMap<>();
+  private final SortedMap<Integer, Long> counters = new TreeMap<>();
+  private final List<LevelFiles.Damage> damages = new ArrayList<>();
+
+  public JournalScan(JournalAnchor anchor) {
+    this.anchor = anchor;
+  }
+
+  @Override
+  public void take(Path file, long offset, long change, byte[] name, Optional<byte[]> value) {
+    AkkaKey key = AkkaKey.of(name);
+    if (value.isEmpty() || key.kind() == AkkaKey.Kind.DELETION) {
+      damages.add(
+          new LevelFiles.Damage(file, offset, "a deletion, though nothing is ever deleted"));
+      return;
+    }
+    byte[] content = value.get();
+    switch (key.kind()) {
+      case NAME -> names.put(key.mapping(), Bytes.of(content).utf8());
+      case COUNTER -> counters.merge(key.stream(), counter(Bytes.of(content)), Long::max);
+      case DELETION -> {}
+      case RECORD -> {
+        counters.putIfAbsent(key.stream(), 0L);
+        switch (StoredEntry.of(key.sequence(), content)) {
+          case StoredEntry.Recorded recorded ->
+              streams
+                  .computeIfAbsent(key.stream(), number -> new Links(recorded.record().stream()))
+                  .take(recorded.record(), file, offset);
+          case StoredEntry.Unreadable unreadable ->
+              damages.add(new LevelFiles.Damage(file, offset, unreadable.why()));
+        }
+      }
+    }
+  }
+
+  /** A pass that is enough for {@link #source}, and several times as fast: it decodes no record. */
+  LevelFiles.Entries withoutRecords() {
+    return (file, offset, change, name, value) -> {
+      AkkaKey key = AkkaKey.of(name);
+      if (key.kind() == AkkaKey.Kind.RECORD) {
+        counters.putIfAbsent(key.stream(), 0L);
+      } else {
+        take(file, offset, change, name, value);
+      }
+    };
+  }
+
+  private static long counter(Bytes content) {
+    if (content.length() != Long.BYTES) {
+      throw new IllegalArgumentException("a counter of " + content.length() + " bytes");
+    }
+    return ByteBuffer.wrap(content.toArray()).getLong();
+  }
+
+  /** The streams, to be read in order from the same files; to be asked after the pass. */
+  public JournalFiles source(Path journal) {
+    SortedMap<String, Integer> numbers = new TreeMap<>();
+    Map<String, Long> highest = new TreeMap<>();
+    counters.forEach(
+        (number, counter) -> {
+          String name = names.getOrDefault(number, "");
+          // A second stream of one name would hide the first.
+          String unique = name.isEmpty() || numbers.containsKey(name) ? "unnamed-" + number : name;
+          numbers.put(unique, number);
+          if (counter > 0) {
+            highest.put(unique, counter);
+          }
+        });
+    return new JournalFiles(journal, numbers, highest);
+  }
+
+  /** What is wrong with the streams, each with its place; to be asked after the pass. */
+  public List<LevelFiles.Damage> damages(Path journal) {
+    List<LevelFiles.Damage> found = new ArrayList<>(damages);
+    streams.forEach(
+        (number, stream) -> {
+          String expected = names.getOrDefault(number, "");
+          if (!stream.name.equals(expected) || !stream.isWhole()) {
+            found.add(stream.damage("the records of stream '" + expected + "' do not follow"));
+          }
+        });
+    LevelFiles.Torn end = LevelFiles.end(journal);
+    for (LinkChain known : anchor.newest()) {
+      mismatch(known)
+          .ifPresent(
+              mismatch ->
+                  found.add(
+                      mismatch instanceof AnchorMismatch.Rewritten
+                          ? stream(known).orElseThrow().damage(mismatch.sentence())
+                          : new LevelFiles.Damage(end.file(), end.offset(), mismatch.sentence())));
+    }
+    return found;
+  }
+
+  private Optional<AnchorMismatch> mismatch(LinkChain known) {
+    return stream(known)
+        .map(stream -> JournalAnchor.judge(known, stream.highest, stream.anchored))
+        .orElseGet(() -> JournalAnchor.judge(known, 0, Optional.empty()));
+  }
+
+  private Optional<Links> stream(LinkChain known) {
+    return streams.values().stream().filter(s -> s.name.equals(known.stream())).findFirst();
+  }
+
+  /** The newest link of every stream. */
+  public List<LinkChain> newest() {
+    return newest(List.of());
+  }
+
+  /** As {@link #newest()}; {@code others} count where this journal ends before them. */
+  public List<LinkChain> newest(List<LinkChain> others) {
+    SortedMap<String, LinkChain> newest = new TreeMap<>();
+    Stream.concat(
+            others.stream(),
+            streams.values().stream().map(s -> new LinkChain(s.name, s.highest, s.newest)))
+        .forEach(
+            link ->
+                newest.merge(
+                    link.stream(),
+                    link,
+                    (one, other) -> one.sequence() > other.sequence() ? one : other));
+    return List.copyOf(newest.values());
+  }
+
+  /** What is known of one stream. */
+  private final class Links {
+    private final String name;
+    private final long known;
+    private long records;
+    private Optional<JournalRecord> beginning = Optional.empty();
+    private long highest;
+    private Hash newest = JournalRecord.NOTHING_BEFORE;
+    private Optional<Hash> anchored = Optional.empty();
+    private Optional<Path> file = Optional.empty();
+    private long offset;
+    private boolean sound = true;
+
+    /**
+     * The sum over all links, less that over all predecessors. In a whole stream each link but the
+     * last is a predecessor, so only the last remains, in whatever order the records come.
+     */
+    private long links;
+
+    private Links(String name) {
+      this.name = name;
+      this.known = anchor.of(name).map(LinkChain::sequence).orElse(0L);
+    }
+
+    private void take(JournalRecord record, Path from, long at) {
+      sound &= record.stream().equals(name) && record.link().equals(record.expectedLink());
+      records++;
+      links +=
+          mark(record.sequence(), record.link()) - mark(record.sequence() - 1, record.previous());
+      anchored = record.linkAt(known).or(() -> anchored);
+      if (record.isBeginning()) {
+        sound &= beginning.isEmpty();
+        beginning = Optional.of(record);
+      }
+      if (record.sequence() > highest) {
+        highest = record.sequence();
+        newest = record.link();
+        file = Optional.of(from);
+        offset = at;
+      }
+    }
+
+    private boolean isWhole() {
+      if (!sound || beginning.isEmpty()) {
+        return false;
+      }
+      long before = beginning.get().sequence() - 1;
+      return records == highest - before
+          && links == mark(highest, newest) - mark(before, beginning.get().previous());
+    }
+
+    private LevelFiles.Damage damage(String what) {
+      return new LevelFiles.Damage(file.orElseThrow(), offset, what);
+    }
+
+    private static long mark(long sequence, Hash link) {
+      return (2 * sequence + 1) * ByteBuffer.wrap(link.bytes().toArray()).getLong();
+    }
+  }
+}

@@ -1,0 +1,259 @@
+package org.alphadelta.inspect.read;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Approval;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.Decision;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.GovernorEvent.ProposalRecorded;
+import org.alphadelta.governance.GovernorEvent.ReadinessRecorded;
+import org.alphadelta.governance.GovernorEvent.StatusRecorded;
+import org.alphadelta.governance.GovernorEvent.TallyRecorded;
+import org.alphadelta.governance.GovernorEvent.VoteRecorded;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.governance.RatifierEvent.ProposalApproved;
+import org.alphadelta.governance.RatifierEvent.ProposalClosed;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+
+/**
+ * What a journal says about each proposal: its terms, the last vote of every voter, and the
+ * approval. Held against the approval's own rules, and against an upgrade certificate, whose votes
+ * are signed and whose authors a forger would need.
+ */
+public final class RecordedGovernance {
+  private final Map<Hash, Story> stories = new TreeMap<>();
+
+  /** An event and its place. */
+  public record Told<E>(EventId at, E event) {}
+
+  /** Something that contradicts an event. */
+  public record Objection(EventId event, String what) {}
+
+  private static final class Story {
+    private Optional<Told<Proposal>> proposal = Optional.empty();
+    private Optional<Told<StatusRecorded>> status = Optional.empty();
+    private Optional<Told<ProposalApproved>> approved = Optional.empty();
+    private final Map<PublicKey, Told<VoteRecorded>> votes = new TreeMap<>();
+    private final Map<PublicKey, ReadinessRecorded> ready = new TreeMap<>();
+
+    private SortedSet<PublicKey> yes() {
+      return votes.values().stream()
+          .filter(vote -> vote.event().cast().ballot() == Ballot.YES)
+          .map(vote -> vote.event().voter())
+          .collect(Collectors.toCollection(TreeSet::new));
+    }
+  }
+
+  /** Takes the next event of any stream; those of governor and ratifier count. */
+  public void see(JournalRecord record, Canonical event) {
+    EventId at = record.id();
+    if (event instanceof GovernorEvent recorded) {
+      see(at, recorded);
+    } else if (event instanceof RatifierEvent decided) {
+      see(at, decided);
+    }
+  }
+
+  private void see(EventId at, GovernorEvent event) {
+    switch (event) {
+      case ProposalRecorded e ->
+          story(e.proposal().id()).proposal = Optional.of(new Told<>(at, e.proposal()));
+      case VoteRecorded e -> story(e.proposal()).votes.put(e.voter(), new Told<>(at, e));
+      case ReadinessRecorded e -> story(e.proposal()).ready.put(e.voter(), e);
+      case StatusRecorded e -> {
+        if (e.status() == ProposalStatus.APPROVED) {
+          story(e.proposal()).status = Optional.of(new Told<>(at, e));
+        } else {
+          stories.remove(e.proposal()); // nothing follows from it
+        }
+      }
+      case TallyRecorded e -> {} // counted again from the votes
+      case GovernorEvent.Own e -> {} // counts once the chain has it
+    }
+  }
+
+  private void see(EventId at, RatifierEvent event) {
+    switch (event) {
+      case ProposalApproved e -> story(e.proposal()).approved = Optional.of(new Told<>(at, e));
+      case ProposalClosed e -> {}
+    }
+  }
+
+  /** The last vote of every voter, by the Alpha chain it was cast on. */
+  public Map<Hash, List<Told<VoteRecorded>>> votes() {
+    return stories.values().stream()
+        .flatMap(story -> story.votes.values().stream())
+        .collect(
+            Collectors.groupingBy(vote -> vote.event().chain(), TreeMap::new, Collectors.toList()));
+  }
+
+  public Collection<Told<ProposalApproved>> approvals() {
+    return stories.values().stream().flatMap(story -> story.approved.stream()).toList();
+  }
+
+  /** Whether everything about an approved proposal is recorded: its status comes last. */
+  public boolean isComplete(Hash proposal) {
+    return story(proposal).proposal.isPresent() && story(proposal).status.isPresent();
+  }
+
+  /**
+   * Holds an approval against the recorded votes. The committee is those who stay and those who
+   * voted Yes, so thresholds count everybody, whether or not they answered.
+   */
+  public List<Objection> against(Told<ProposalApproved> approval) {
+    ProposalApproved approved = approval.event();
+    Story story = story(approved.proposal());
+    List<Objection> objections = new ArrayList<>();
+    List<Member> members = new ArrayList<>(approved.stayers().members());
+    for (Told<VoteRecorded> vote : story.votes.values()) {
+      VoteRecorded cast = vote.event();
+      boolean yes = cast.cast().ballot() == Ballot.YES;
+      boolean stays = approved.stayers().contains(cast.voter());
+      if (yes && stays) {
+        objections.add(new Objection(vote.at(), "a yes of " + cast.voter() + ", which stays"));
+      } else if (yes) {
+        members.add(new Member(cast.voter(), cast.role()));
+      } else if (!approved.stayers().role(cast.voter()).equals(Optional.of(cast.role()))) {
+        objections.add(
+            new Objection(
+                vote.at(),
+                "a vote of " + cast.voter() + ", no " + cast.role() + " of the committee"));
+      }
+    }
+    if (objections.isEmpty() && story.proposal.isPresent()) {
+      Committee committee = Committee.of(members);
+      rules(story, story.proposal.get().event(), committee, approval, objections);
+    }
+    return objections;
+  }
+
+  private static void rules(
+      Story story,
+      Proposal proposal,
+      Committee committee,
+      Told<ProposalApproved> approval,
+      List<Objection> objections) {
+    Approval counted =
+        Approval.of(proposal.terms(), committee, story.yes(), committed(story, proposal.terms()));
+    counted.rules().stream()
+        .filter(rule -> !rule.ok())
+        .forEach(
+            rule ->
+                objections.add(
+                    new Objection(
+                        approval.at(),
+                        "an approval with "
+                            + rule.name()
+                            + " "
+                            + rule.have()
+                            + ", needed "
+                            + rule.need())));
+    if (approval.event().height() != proposal.terms().activationHeight()) {
+      objections.add(
+          new Objection(
+              approval.at(),
+              "an approval at height "
+                  + approval.event().height()
+                  + ", expected "
+                  + proposal.terms().activationHeight()));
+    }
+    approval
+        .event()
+        .decision()
+        .filter(said -> !said.equals(Decision.of(counted, committee)))
+        .ifPresent(
+            said ->
+                objections.add(new Objection(approval.at(), "rules that the votes do not give")));
+  }
+
+  /** Validators that voted Yes, are of the new committee and, where the terms ask for it, ready. */
+  private static SortedSet<PublicKey> committed(Story story, ProposalTerms terms) {
+    SortedSet<PublicKey> committed = new TreeSet<>(story.yes());
+    committed.retainAll(terms.successor().keys());
+    if (terms.readinessRequired()) {
+      committed.removeIf(
+          key ->
+              Optional.ofNullable(story.ready.get(key))
+                  .filter(ready -> Approval.matches(terms, ready.readiness()))
+                  .isEmpty());
+    }
+    return committed;
+  }
+
+  /** Holds the record of a proposal against its certificate, which must be verified. */
+  public List<Objection> against(UpgradeCertificate certificate) {
+    Story story = story(certificate.proposal());
+    List<Objection> objections = new ArrayList<>();
+    story
+        .proposal
+        .filter(told -> !told.event().terms().equals(certificate.terms()))
+        .ifPresent(
+            told -> objections.add(new Objection(told.at(), "terms that are not certified")));
+    story
+        .approved
+        .filter(
+            told ->
+                !told.event().block().equals(certificate.activation().hash())
+                    || !told.event().stayers().equals(certificate.stayers()))
+        .ifPresent(
+            told ->
+                objections.add(new Objection(told.at(), "another block or split than certified")));
+    votes(story, certificate, isComplete(certificate.proposal()), objections);
+    return objections;
+  }
+
+  /** Each recorded vote against the committee and the signatures that a certificate carries. */
+  private static void votes(
+      Story story, UpgradeCertificate certificate, boolean complete, List<Objection> objections) {
+    Map<PublicKey, Hash> signed = new TreeMap<>();
+    certificate.yesVotes().forEach(v -> signed.put(v.transaction().sender(), v.id()));
+    for (Told<VoteRecorded> vote : story.votes.values()) {
+      VoteRecorded cast = vote.event();
+      boolean yes = cast.cast().ballot() == Ballot.YES;
+      Optional<Hash> certified = Optional.ofNullable(signed.remove(cast.voter()));
+      if (!certificate.committee().role(cast.voter()).equals(Optional.of(cast.role()))) {
+        objections.add(
+            new Objection(
+                vote.at(),
+                "a vote of " + cast.voter() + ", no " + cast.role() + " of the committee"));
+      } else if (yes
+          ? !certified.equals(Optional.of(cast.cast().transaction()))
+          : certified.isPresent()) {
+        objections.add(
+            new Objection(
+                vote.at(),
+                "a vote "
+                    + cast.cast().ballot()
+                    + " of "
+                    + cast.voter()
+                    + ", which its signature in the certificate contradicts"));
+      }
+    }
+    if (complete && !signed.isEmpty()) {
+      EventId at = story.status.orElseThrow().at();
+      objections.add(new Objection(at, "closed without the certified yes of " + signed.keySet()));
+    }
+  }
+
+  private Story story(Hash proposal) {
+    return stories.computeIfAbsent(proposal, id -> new Story());
+  }
+}

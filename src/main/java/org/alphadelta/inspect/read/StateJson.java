@@ -1,0 +1,131 @@
+package org.alphadelta.inspect.read;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.journal.LinkChain;
+
+/**
+ * Writes the state of an event-sourced actor as JSON, by its fields; what has canonical bytes as
+ * {@link EventJson} does. Two processes of one version that saw the same events write the same
+ * text. It is never in memory as a whole.
+ */
+public final class StateJson {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  private StateJson() {}
+
+  /** Commits to the state after the event at a position; comparable within one version. */
+  public static Hash hash(LinkChain position, Object state) {
+    Pieces pieces = new Pieces();
+    try (JsonGenerator out = JSON.getFactory().createGenerator(pieces)) {
+      write(state, out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Sha256.tagged("adn/journal-state", position.canonical(), pieces.end().bytes());
+  }
+
+  /** Writes a state, or a part of it, where the generator is. */
+  public static void write(Object value, JsonGenerator out) throws IOException {
+    switch (value) {
+      case Canonical canonical -> out.writeTree(EventJson.of(canonical));
+      case Enum<?> member -> out.writeTree(EventJson.of(member));
+      case Optional<?> optional when optional.isPresent() -> write(optional.get(), out);
+      case Optional<?> optional -> out.writeNull();
+      case Map<?, ?> map -> {
+        out.writeStartObject();
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+          out.writeFieldName(name(entry.getKey()));
+          write(entry.getValue(), out);
+        }
+        out.writeEndObject();
+      }
+      case Iterable<?> list -> {
+        out.writeStartArray();
+        for (Object element : list) {
+          write(element, out);
+        }
+        out.writeEndArray();
+      }
+      case Bytes bytes -> out.writeTree(EventJson.of(bytes));
+      case Object other when other.getClass().getName().startsWith("org.alphadelta.") ->
+          fields(other, out);
+      default -> out.writeTree(EventJson.of(value));
+    }
+  }
+
+  /** Keys are short. */
+  private static String name(Object key) throws IOException {
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    try (JsonGenerator out = JSON.getFactory().createGenerator(text)) {
+      write(key, out);
+    }
+    JsonNode node = JSON.readTree(text.toByteArray());
+    return node.isValueNode() ? node.asText() : CanonicalJson.of(node);
+  }
+
+  /** The one field of a value stands for it. */
+  private static void fields(Object value, JsonGenerator out) throws IOException {
+    List<Field> fields =
+        Arrays.stream(value.getClass().getDeclaredFields())
+            .filter(field -> !Modifier.isStatic(field.getModifiers()))
+            .toList();
+    if (fields.size() == 1) {
+      write(content(value, fields.getFirst()), out);
+      return;
+    }
+    out.writeStartObject();
+    for (Field field : fields) {
+      out.writeFieldName(field.getName());
+      write(content(value, field), out);
+    }
+    out.writeEndObject();
+  }
+
+  private static Object content(Object value, Field field) {
+    try {
+      field.setAccessible(true);
+      return field.get(value);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("our own fields are accessible: " + field, e);
+    }
+  }
+
+  /** Hashes bytes piece by piece, each with the hash of those before it. */
+  private static final class Pieces extends OutputStream {
+    private static final int PIECE = 64 * 1024;
+
+    private final byte[] piece = new byte[PIECE];
+    private int size;
+    private Hash before = Hash.of(new byte[Hash.LENGTH]);
+
+    @Override
+    public void write(int next) {
+      piece[size++] = (byte) next;
+      if (size == PIECE) {
+        end();
+      }
+    }
+
+    private Hash end() {
+      before = Sha256.plain(before.bytes(), Bytes.between(piece, 0, size));
+      size = 0;
+      return before;
+    }
+  }
+}

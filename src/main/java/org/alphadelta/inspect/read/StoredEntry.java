@@ -1,0 +1,53 @@
+package org.alphadelta.inspect.read;
+
+import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.journal.AkkaEnvelope;
+import org.alphadelta.journal.JournalRecord;
+
+/** One entry of a stream in the store. */
+public sealed interface StoredEntry {
+  /** The store's sequence number, from 1. */
+  long sequence();
+
+  /** A record, not verified yet. */
+  record Recorded(long sequence, JournalRecord record) implements StoredEntry {}
+
+  /** Bytes that are not a record of ours. */
+  record Unreadable(long sequence, String why) implements StoredEntry {}
+
+  /** Reads Akka's envelope of one event. */
+  static StoredEntry of(long sequence, byte[] envelope) {
+    AkkaEnvelope read;
+    try {
+      read = AkkaEnvelope.parse(envelope);
+    } catch (IllegalArgumentException e) {
+      return new Unreadable(sequence, String.valueOf(e.getMessage()));
+    }
+    if (!read.holdsRecord()) {
+      return new Unreadable(
+          sequence,
+          "an event of serializer "
+              + read.serializer()
+              + " with manifest '"
+              + read.manifest().utf8()
+              + "', expected a journal record");
+    }
+    if (read.sequence() != sequence) {
+      return new Unreadable(
+          sequence, "an envelope with sequence " + read.sequence() + ", expected " + sequence);
+    }
+    return switch (JournalRecord.CODEC.decode(read.payload())) {
+      case Decoded.Ok<JournalRecord> ok when !ok.value().stream().equals(read.persistenceId()) ->
+          new Unreadable(
+              sequence,
+              "a record of "
+                  + ok.value().stream()
+                  + " with the persistence id '"
+                  + read.persistenceId()
+                  + "'");
+      case Decoded.Ok<JournalRecord> ok -> new Recorded(sequence, ok.value());
+      case Decoded.Malformed<JournalRecord> malformed ->
+          new Unreadable(sequence, malformed.rejection().sentence());
+    };
+  }
+}

@@ -1,0 +1,215 @@
+package org.alphadelta.inspect.read;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+
+/**
+ * The records of all streams in the order in which they were written: by time, and none before the
+ * record that caused it, because a clock may be set back. A page of each stream is in memory.
+ */
+public final class Timeline {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  private static final int PAGE = 4_000;
+  private static final long PAGE_BYTES = 1024 * 1024;
+
+  /** A record, or records that should be there. */
+  public sealed interface Item {
+    /** The first record that this is about. */
+    EventId at();
+
+    /** The sequence number of the last one. */
+    long last();
+  }
+
+  public record Told(JournalRecord record) implements Item {
+    @Override
+    public long last() {
+      return record.sequence();
+    }
+
+    @Override
+    public EventId at() {
+      return record.id();
+    }
+  }
+
+  /** Records that cannot be read, up to {@code last}; the stream goes on after them. */
+  public record Skipped(EventId at, long last, String why) implements Item {
+    /** For people. */
+    public String sentence() {
+      return at + (last > at.sequence() ? " to " + last : "") + " cannot be read: " + why;
+    }
+  }
+
+  /** Takes an item; returns whether to go on. */
+  public interface Visitor {
+    boolean take(Item item);
+  }
+
+  private final RecordSource source;
+  private final List<Cursor> open = new ArrayList<>();
+
+  private Timeline(RecordSource source) {
+    this.source = source;
+  }
+
+  /** A record's time as people read it: to the millisecond, in UTC. */
+  public static String time(long millis) {
+    return TIME.format(Instant.ofEpochMilli(millis));
+  }
+
+  /** Visits every record that can be read. */
+  public static void records(RecordSource source, Consumer<JournalRecord> visitor) {
+    read(
+        source,
+        source.streams(),
+        item -> {
+          if (item instanceof Told told) {
+            visitor.accept(told.record());
+          }
+          return true;
+        });
+  }
+
+  /** Visits whole streams. */
+  public static void read(RecordSource source, List<String> streams, Visitor visitor) {
+    SortedMap<String, Long> from = new TreeMap<>();
+    streams.forEach(stream -> from.put(stream, 1L));
+    read(source, from, visitor);
+  }
+
+  /** Visits streams, each from a sequence number on. */
+  public static void read(RecordSource source, Map<String, Long> from, Visitor visitor) {
+    Timeline timeline = new Timeline(source);
+    from.forEach((stream, first) -> timeline.add(timeline.new Cursor(stream, first)));
+    boolean more = true;
+    while (more && !timeline.open.isEmpty()) {
+      Cursor next = timeline.next();
+      Item item = next.items.remove();
+      timeline.open.remove(next);
+      timeline.add(next);
+      more = visitor.take(item);
+    }
+  }
+
+  private void add(Cursor cursor) {
+    if (cursor.fill()) {
+      open.add(cursor);
+    }
+  }
+
+  private Cursor next() {
+    Cursor next =
+        open.stream()
+            .min(Comparator.comparingLong(Cursor::time).thenComparing(cursor -> cursor.stream))
+            .orElseThrow();
+    // At most once for each stream: the causes of a forged journal may form a circle.
+    for (int i = 0; i < open.size(); i++) {
+      Optional<Cursor> cause = next.cause().flatMap(this::waiting);
+      if (cause.isEmpty()) {
+        return next;
+      }
+      next = cause.get();
+    }
+    return next;
+  }
+
+  /** The stream whose next record is not after this one. */
+  private Optional<Cursor> waiting(EventId cause) {
+    return open.stream()
+        .filter(cursor -> cursor.stream.equals(cause.stream()))
+        .filter(cursor -> cursor.items.element().at().sequence() <= cause.sequence())
+        .findFirst();
+  }
+
+  /** One stream, of which some records were read ahead. */
+  private final class Cursor {
+    private final String stream;
+    private final Deque<Item> items = new ArrayDeque<>();
+    private long next;
+    private long time;
+    private boolean ended;
+
+    private Cursor(String stream, long first) {
+      this.stream = stream;
+      this.next = first;
+    }
+
+    /** Reads a page if none is left; returns whether the stream goes on. */
+    private boolean fill() {
+      if (items.isEmpty() && !ended) {
+        long[] bytes = {0};
+        ended = true;
+        source.read(
+            stream,
+            next,
+            entry -> {
+              bytes[0] += take(entry);
+              ended = items.size() < PAGE && bytes[0] < PAGE_BYTES;
+              return ended;
+            });
+        long highest = source.highest(stream).orElse(0);
+        if (ended && highest >= next) {
+          skip(highest, "the end of the stream is lost");
+        }
+      }
+      return !items.isEmpty();
+    }
+
+    private long take(StoredEntry entry) {
+      if (entry.sequence() > next && !isBeginning(entry)) {
+        skip(entry.sequence() - 1, "not there");
+      }
+      switch (entry) {
+        case StoredEntry.Recorded(long sequence, JournalRecord record) -> {
+          items.add(new Told(record));
+          next = sequence + 1;
+          return record.payload().length();
+        }
+        case StoredEntry.Unreadable(long sequence, String why) -> {
+          skip(sequence, why);
+          return 0;
+        }
+      }
+    }
+
+    /** An operator deleted what is missing before it. */
+    private static boolean isBeginning(StoredEntry entry) {
+      return entry instanceof StoredEntry.Recorded recorded && recorded.record().isBeginning();
+    }
+
+    private void skip(long last, String why) {
+      items.add(new Skipped(new EventId(stream, next), last, why));
+      next = last + 1;
+    }
+
+    /** What cannot be read has the time of the record before it. */
+    private long time() {
+      if (items.element() instanceof Told told) {
+        time = told.record().timeMillis();
+      }
+      return time;
+    }
+
+    private Optional<EventId> cause() {
+      return items.element() instanceof Told told ? told.record().cause() : Optional.empty();
+    }
+  }
+}

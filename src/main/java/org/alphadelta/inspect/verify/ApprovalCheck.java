@@ -1,0 +1,29 @@
+package org.alphadelta.inspect.verify;
+
+import java.util.function.Consumer;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.governance.RatifierEvent.ProposalApproved;
+import org.alphadelta.inspect.read.RecordedGovernance;
+import org.alphadelta.journal.JournalRecord;
+
+/** Checks that the votes in stream {@code governor} give what stream {@code ratifier} approved. */
+final class ApprovalCheck implements SemanticCheck {
+  private final RecordedGovernance governance = new RecordedGovernance();
+
+  @Override
+  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+    governance.see(record, event);
+  }
+
+  @Override
+  public void end(Objections objections) {
+    for (RecordedGovernance.Told<ProposalApproved> approval : governance.approvals()) {
+      if (governance.isComplete(approval.event().proposal())) {
+        governance.against(approval).forEach(o -> objections.wrong(o.event(), o.what()));
+      } else {
+        objections.unknown(
+            approval.at(), "an approval whose proposal and end the governor has not recorded");
+      }
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package org.alphadelta.inspect.verify;
+
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.BallotCount;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.VoteKey;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.StreamPruned;
+import org.alphadelta.journal.Streams;
+
+/**
+ * What a journal says happened on one chain, compared with the state that the chain keeps for ever:
+ * every proposal, the last vote and the readiness of each validator, and each end of a proposal.
+ */
+final class ChainFacts {
+  /** Something that became so at a height; equal facts have equal values. */
+  private record Fact(long height, Object value) {}
+
+  private record Told(EventId at, Fact fact) {}
+
+  private final Hash chain;
+  private final Map<String, Told> told = new TreeMap<>();
+  private final Map<Hash, Set<Ballot>> cast = new TreeMap<>();
+  private EventId last = new EventId(Streams.GOVERNOR, 1);
+
+  /** An observation records everything up to its height, so nothing below it may be missing. */
+  private long observed;
+
+  /** The last record that was written once more when earlier ones were deleted. */
+  private long repeated;
+
+  /** Proposals of which the votes were deleted. */
+  private final Set<Hash> pruned = new TreeSet<>();
+
+  ChainFacts(Hash chain) {
+    this.chain = chain;
+  }
+
+  void see(JournalRecord record, Canonical event) {
+    if (event instanceof StreamPruned beginning) {
+      repeated = record.sequence() + beginning.kept();
+    }
+    if (!(event instanceof GovernorEvent governor) || !governor.chain().equals(chain)) {
+      return;
+    }
+    last = record.id();
+    switch (governor) {
+      case GovernorEvent.ProposalRecorded e -> tell(name(e.proposal()), fact(e.proposal()));
+      case GovernorEvent.VoteRecorded e ->
+          tell(vote(new VoteKey(e.proposal(), e.voter())), new Fact(e.cast().height(), e.cast()));
+      case GovernorEvent.ReadinessRecorded e ->
+          tell(
+              ready(new VoteKey(e.proposal(), e.voter())),
+              new Fact(e.readiness().height(), e.readiness()));
+      case GovernorEvent.StatusRecorded e -> {
+        tell(end(e.proposal()), new Fact(e.height(), e.status()));
+        if (record.sequence() <= repeated && e.status() != ProposalStatus.APPROVED) {
+          pruned.add(e.proposal());
+        }
+      }
+      case GovernorEvent.TallyRecorded e -> observed = Math.max(observed, e.height());
+      case GovernorEvent.VoteCast e ->
+          cast.computeIfAbsent(e.proposal(), id -> EnumSet.noneOf(Ballot.class)).add(e.ballot());
+      case GovernorEvent.Own e -> {}
+    }
+  }
+
+  private void tell(String name, Fact fact) {
+    told.put(name, new Told(last, fact));
+    observed = Math.max(observed, fact.height());
+  }
+
+  /** {@code height}: of the chain's newest block here, to which {@code state} belongs. */
+  void compare(GovernanceState state, long height, SemanticCheck.Objections objections) {
+    Map<String, Fact> facts = facts(state);
+    facts.forEach((name, fact) -> compare(name, fact, objections));
+    told.forEach(
+        (name, said) -> {
+          if (!facts.containsKey(name) && said.fact().height() <= height) {
+            objections.wrong(said.at(), "a " + name + " that the chain does not know");
+          }
+        });
+  }
+
+  /** Each vote of this validator on the chain was decided here first. */
+  void compareOwn(GovernanceState state, PublicKey own, SemanticCheck.Objections objections) {
+    state
+        .votes()
+        .forEach(
+            (key, counted) -> {
+              if (key.voter().equals(own)
+                  && counted.height() <= observed
+                  && !cast.getOrDefault(key.proposal(), Set.of()).contains(counted.ballot())) {
+                objections.wrong(
+                    last,
+                    "the chain holds an own vote "
+                        + counted.ballot()
+                        + " on "
+                        + key.proposal()
+                        + " that was never cast here");
+              }
+            });
+  }
+
+  private void compare(String name, Fact fact, SemanticCheck.Objections objections) {
+    Told said = told.get(name);
+    boolean recorded = fact.height() <= observed;
+    if (said == null && recorded) {
+      objections.wrong(last, "this journal lacks a " + name + " at height " + fact.height());
+    } else if (said == null) {
+      objections.unknown(
+          last, "nothing after it records a " + name + " at height " + fact.height());
+    } else if (recorded && !said.fact().equals(fact)) {
+      objections.wrong(said.at(), "a " + name + " that is another one on the chain");
+    }
+  }
+
+  private Map<String, Fact> facts(GovernanceState state) {
+    Map<String, Fact> facts = new TreeMap<>();
+    state.proposals().values().forEach(proposal -> facts.put(name(proposal), fact(proposal)));
+    state.votes().entrySet().stream()
+        .filter(vote -> !pruned.contains(vote.getKey().proposal()))
+        .forEach(
+            vote ->
+                facts.put(
+                    vote(vote.getKey()), new Fact(vote.getValue().height(), vote.getValue())));
+    state.readiness().entrySet().stream()
+        .filter(ready -> !pruned.contains(ready.getKey().proposal()))
+        .forEach(
+            ready ->
+                facts.put(
+                    ready(ready.getKey()), new Fact(ready.getValue().height(), ready.getValue())));
+    state
+        .closures()
+        .forEach(
+            (id, closure) ->
+                facts.put(
+                    end(id),
+                    new Fact(closure.height(), state.proposal(id).orElseThrow().status())));
+    return facts;
+  }
+
+  /** As it was submitted: later changes are facts of their own. */
+  private static Fact fact(Proposal proposal) {
+    return new Fact(
+        proposal.createdAtHeight(),
+        proposal.withStatus(ProposalStatus.OPEN).withCounts(BallotCount.NONE, BallotCount.NONE));
+  }
+
+  private static String name(Proposal proposal) {
+    return "proposal " + proposal.id();
+  }
+
+  private static String vote(VoteKey key) {
+    return "vote of " + key.voter() + " on " + key.proposal();
+  }
+
+  private static String ready(VoteKey key) {
+    return "readiness of " + key.voter() + " for " + key.proposal();
+  }
+
+  private static String end(Hash proposal) {
+    return "decision on " + proposal;
+  }
+}

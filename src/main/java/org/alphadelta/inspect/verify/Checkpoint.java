@@ -1,0 +1,150 @@
+package org.alphadelta.inspect.verify;
+
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Digits;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.MerkleTree;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.StreamPruned;
+
+/**
+ * The first records of a stream as a transparency log (https://c2sp.org/tlog-checkpoint): its
+ * leaves are the records' links. Each stream is a log of its own, because only a stream grows at
+ * its end alone.
+ *
+ * @param origin names the log: {@code adn/STREAM/} and the link of its first record
+ * @param size number of records
+ * @param root of the Merkle tree over their links (RFC 6962)
+ */
+public record Checkpoint(String origin, long size, Hash root) {
+  private static final String PREFIX = "adn/";
+  private static final int LINES = 3;
+
+  /** The checkpoints of all streams as they are now. */
+  public static List<Checkpoint> of(RecordSource source) {
+    List<Checkpoint> all = new ArrayList<>();
+    for (String stream : source.streams()) {
+      of(source, stream, Long.MAX_VALUE).ifPresent(all::add);
+    }
+    return all;
+  }
+
+  /** Of a stream's first records, at most so many; empty when there is none. */
+  private static Optional<Checkpoint> of(RecordSource source, String stream, long most) {
+    Leaves leaves = leaves(source, stream, most);
+    return leaves.first.map(
+        link ->
+            new Checkpoint(PREFIX + stream + "/" + link, leaves.tree.size(), leaves.tree.root()));
+  }
+
+  /** What takes the place of a stream's records when they are deleted. */
+  public static StreamPruned deleted(
+      RecordSource source, String stream, long kept, long nowMillis) {
+    Leaves leaves = leaves(source, stream, Long.MAX_VALUE);
+    return new StreamPruned(
+        leaves.tree.size(), kept, leaves.first.orElseThrow(), leaves.tree.subtrees(), nowMillis);
+  }
+
+  private static Leaves leaves(RecordSource source, String stream, long most) {
+    Leaves leaves = new Leaves(most);
+    source.read(stream, 1, leaves);
+    return leaves;
+  }
+
+  /** Takes a stream's records as long as none is missing. */
+  private static final class Leaves implements RecordSource.Visitor {
+    private final long most;
+    private MerkleTree.Growing tree = new MerkleTree.Growing();
+    private Optional<Hash> first = Optional.empty();
+
+    private Leaves(long most) {
+      this.most = most;
+    }
+
+    @Override
+    public boolean take(StoredEntry entry) {
+      if (!(entry instanceof StoredEntry.Recorded(long sequence, JournalRecord record))) {
+        return false;
+      }
+      if (first.isEmpty()) {
+        Optional<StreamPruned> deleted = StreamPruned.of(record);
+        tree = deleted.map(StreamPruned::tree).orElse(tree);
+        first = deleted.map(StreamPruned::first).or(() -> Optional.of(record.link()));
+      }
+      if (sequence != tree.size() + 1 || tree.size() >= most) {
+        return false;
+      }
+      tree.add(MerkleTree.leaf(record.link().bytes()));
+      return tree.size() < most;
+    }
+  }
+
+  /**
+   * Parses the text of a note.
+   *
+   * @throws IllegalArgumentException when it is no checkpoint of a journal
+   */
+  public static Checkpoint parse(String text) {
+    List<String> lines = text.lines().toList();
+    if (lines.size() != LINES || !lines.get(0).matches(PREFIX + "[^/ +]+/[0-9a-f]{64}")) {
+      throw new IllegalArgumentException("found no checkpoint of a journal's stream");
+    }
+    return new Checkpoint(
+        lines.get(0),
+        Digits.toLong(lines.get(1)),
+        new Hash(Bytes.of(Base64.getDecoder().decode(lines.get(2)))));
+  }
+
+  public String text() {
+    return origin
+        + "\n"
+        + size
+        + "\n"
+        + Base64.getEncoder().encodeToString(root.bytes().toArray())
+        + "\n";
+  }
+
+  public String stream() {
+    return origin.split("/", -1)[1];
+  }
+
+  /** What is wrong when a journal no longer begins with the records of this checkpoint. */
+  public Optional<Finding> missingIn(RecordSource source) {
+    Optional<Checkpoint> now = of(source, stream(), size);
+    EventId last = new EventId(stream(), size);
+    if (now.filter(found -> found.origin().equals(origin)).isEmpty()) {
+      return Optional.of(
+          Finding.of(
+              now.isEmpty() ? Finding.Kind.ROLLED_BACK : Finding.Kind.REWRITTEN,
+              last,
+              "the checkpoint is of a stream that this journal does not have"));
+    }
+    if (now.get().size() > size) {
+      return Optional.of(
+          Finding.of(
+              Finding.Kind.UNKNOWN,
+              last,
+              "an operator deleted the records of this checkpoint and later ones"));
+    }
+    if (now.get().size() < size) {
+      return Optional.of(
+          Finding.of(
+              Finding.Kind.ROLLED_BACK,
+              last,
+              "the checkpoint holds " + size + " records, found " + now.get().size()));
+    }
+    return now.filter(found -> !found.equals(this))
+        .map(
+            found ->
+                Finding.of(
+                    Finding.Kind.REWRITTEN, last, "the checkpoint holds other records up to here"));
+  }
+}

@@ -1,0 +1,263 @@
+package org.alphadelta.inspect.verify;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.GovernorEvent.ParametersPinned;
+import org.alphadelta.governance.GovernorEvent.VoteRecorded;
+import org.alphadelta.governance.RatifierEvent.ProposalApproved;
+import org.alphadelta.inspect.read.RecordedGovernance;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.store.signing.SigningFolder;
+
+/**
+ * Compares a journal with the rest of its home: the accepted genesis with the pins, sign-states and
+ * attestations with {@code signing/}, votes and decisions with the chains' own blocks, with the
+ * state that they led to, and with the certificates.
+ */
+final class HomeComparison implements SemanticCheck {
+  private final HomeLayout home;
+  private final Optional<Pins> pins;
+  private final SignatureVerifier verifier;
+  private final SigningEvents signing;
+  private final GenesisEvents genesis = new GenesisEvents();
+  private final RecordedGovernance governance = new RecordedGovernance();
+
+  private final SortedSet<Cid> parameters = new TreeSet<>();
+
+  /** The pairs of this home, and what the journal says of each one's Alpha. */
+  private final Map<GenesisSummary, ChainFacts> pairs = new LinkedHashMap<>();
+
+  HomeComparison(HomeLayout home, Optional<Pins> pins, SignatureVerifier verifier) {
+    this.home = home;
+    this.pins = pins;
+    this.verifier = verifier;
+    this.signing = new SigningEvents(home);
+    GenesisFiles.read(new ReadOnlyDisk(), home)
+        .pairs()
+        .forEach(pair -> pairs.put(pair, new ChainFacts(pair.pair().alpha())));
+  }
+
+  @Override
+  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+    governance.see(record, event);
+    signing.see(record, event);
+    genesis.see(record, event);
+    pairs.values().forEach(facts -> facts.see(record, event));
+    if (event instanceof ParametersPinned pinned) {
+      parameters.add(pinned.cid());
+    }
+    if (event instanceof GenesisEvent.GenesisAccepted accepted) {
+      pins.filter(trusted -> isOf(trusted, accepted.pair()))
+          .ifPresent(trusted -> accepted(accepted, trusted, wrong));
+    }
+  }
+
+  private static void accepted(
+      GenesisEvent.GenesisAccepted accepted, Pins pins, Consumer<String> wrong) {
+    SortedSet<PublicKey> attested = new TreeSet<>();
+    accepted.attestations().forEach(a -> attested.add(a.attestation().governor()));
+    attested.retainAll(pins.governors());
+    if (!Quorum.governance(attested.size(), pins.governors().size())) {
+      wrong.accept(
+          "accepted on the word of "
+              + attested.size()
+              + " of the "
+              + pins.governors().size()
+              + " governors in the pin file");
+    }
+  }
+
+  private static boolean isOf(Pins pins, GenesisPairId pair) {
+    return pair.network() == pins.network() && pair.generation() == pins.generation();
+  }
+
+  /** Called after the last event, with the other checks. */
+  void end(List<SemanticCheck> others, Objections objections) {
+    List<BlockClaim> claims = others.stream().flatMap(c -> c.blocks().stream()).toList();
+    guarded(objections, () -> signing.compare(objections));
+    genesis.compare(
+        pairs.keySet().stream().map(GenesisSummary::pair).toList(),
+        new SigningFolder(home)
+            .entries().stream()
+                .filter(SigningFolder.Attested.class::isInstance)
+                .map(entry -> ((SigningFolder.Attested) entry).attestation())
+                .toList(),
+        objections);
+    guarded(objections, () -> certificates(objections));
+    CertificateStore store = new CertificateStore(new ReadOnlyDisk(), home);
+    Stream.concat(
+            parameters.stream().map(home::parameters),
+            others.stream().flatMap(c -> c.certificates().stream()).map(store::path))
+        .filter(file -> !Files.exists(file))
+        .forEach(
+            file ->
+                objections.damaged(
+                    new StoreDamage(file, 0, "no such file, though the journal names it")));
+    for (GenesisSummary pair : pairs.keySet()) {
+      guarded(objections, () -> pins(pair, objections));
+      guarded(objections, () -> blocks(pair, claims, objections));
+    }
+  }
+
+  private static void guarded(Objections objections, Runnable comparison) {
+    try {
+      comparison.run();
+    } catch (StoreDamage damage) {
+      objections.damaged(damage);
+    } catch (DiskFailure failure) {
+      objections.damaged(StoreDamage.of(failure));
+    }
+  }
+
+  private void certificates(Objections objections) {
+    new CertificateStore(new ReadOnlyDisk(), home)
+        .all()
+        .forEach(
+            certificate ->
+                governance
+                    .against(certificate)
+                    .forEach(o -> objections.wrong(o.event(), o.what())));
+  }
+
+  private void pins(GenesisSummary pair, Objections objections) {
+    pins.filter(trusted -> isOf(trusted, pair.pair()))
+        .filter(trusted -> !trusted.governors().equals(pair.committee().keys(Role.GOVERNOR)))
+        .ifPresent(
+            trusted ->
+                objections.damaged(
+                    new StoreDamage(
+                        home.pins(),
+                        0,
+                        "it names other governors than the genesis " + pair.pair())));
+  }
+
+  private void blocks(GenesisSummary pair, List<BlockClaim> claims, Objections objections) {
+    Hash chain = pair.pair().alpha();
+    List<RecordedGovernance.Told<VoteRecorded>> votes =
+        governance.votes().getOrDefault(chain, List.of());
+    List<RecordedGovernance.Told<ProposalApproved>> approvals =
+        governance.approvals().stream().filter(a -> a.event().chain().equals(chain)).toList();
+    SortedSet<Long> ofAlpha = new TreeSet<>();
+    votes.forEach(vote -> ofAlpha.add(vote.event().cast().height()));
+    approvals.forEach(approval -> ofAlpha.add(approval.event().height()));
+    Path alpha = home.blocks(pair.pair(), ChainKind.ALPHA);
+    StoredBlocks alphaBlocks = StoredBlocks.read(alpha, ofAlpha);
+    votes.forEach(vote -> vote(vote, pair, alphaBlocks, objections));
+    approvals.forEach(approval -> approval(approval, alphaBlocks, objections));
+    for (ChainKind kind : ChainKind.values()) {
+      List<BlockClaim> own =
+          claims.stream()
+              .filter(claim -> claim.alpha().equals(chain) && claim.kind() == kind)
+              .toList();
+      Map<Long, Hash> hashes =
+          StoredBlocks.hashes(
+              home.blocks(pair.pair(), kind),
+              own.stream().map(BlockClaim::height).collect(Collectors.toSet()));
+      own.forEach(claim -> claim(claim, hashes, objections));
+    }
+    GovernanceState state = StoredBlocks.governance(alpha, pair.pair().network());
+    ChainFacts facts = Objects.requireNonNull(pairs.get(pair));
+    facts.compare(state, StoredBlocks.height(alpha), objections);
+    KeyFile.publicKey(home.validatorKey())
+        .filter(key -> signing.isFirst())
+        .ifPresent(key -> facts.compareOwn(state, key, objections));
+  }
+
+  private void vote(
+      RecordedGovernance.Told<VoteRecorded> vote,
+      GenesisSummary pair,
+      StoredBlocks blocks,
+      Objections objections) {
+    VoteRecorded cast = vote.event();
+    if (!pair.committee().role(cast.voter()).equals(Optional.of(cast.role()))) {
+      objections.wrong(
+          vote.at(), "a vote of " + cast.voter() + ", no " + cast.role() + " of the committee");
+    }
+    Optional<CertifiedBlock> block = Optional.ofNullable(blocks.blocks().get(cast.cast().height()));
+    if (block.isEmpty()) {
+      objections.unknown(vote.at(), "this home has no block " + cast.cast().height());
+    } else if (block.get().block().transactions().stream().noneMatch(t -> casts(t, cast))) {
+      objections.wrong(
+          vote.at(), "a vote that block " + cast.cast().height() + " of this chain does not hold");
+    }
+  }
+
+  private boolean casts(SignedTransaction signed, VoteRecorded vote) {
+    return signed.id().equals(vote.cast().transaction())
+        && signed.transaction().sender().equals(vote.voter())
+        && signed
+            .transaction()
+            .payload()
+            .equals(new Payload.CastVote(vote.proposal(), vote.cast().ballot()))
+        && signed.verify(verifier);
+  }
+
+  private static void approval(
+      RecordedGovernance.Told<ProposalApproved> approval,
+      StoredBlocks blocks,
+      Objections objections) {
+    ProposalApproved approved = approval.event();
+    Optional.ofNullable(blocks.blocks().get(approved.height()))
+        .map(block -> block.block().header())
+        .filter(
+            header ->
+                !header.upgrade().equals(Optional.of(approved.proposal()))
+                    || !header.nextCommittee().equals(approved.stayers().hash()))
+        .ifPresent(
+            header ->
+                objections.wrong(
+                    approval.at(),
+                    "an approval that block " + approved.height() + " does not hold"));
+  }
+
+  private static void claim(BlockClaim claim, Map<Long, Hash> hashes, Objections objections) {
+    Optional<Hash> block = Optional.ofNullable(hashes.get(claim.height()));
+    String name = claim.kind() + " block " + claim.height();
+    if (block.isEmpty()) {
+      objections.unknown(claim.at(), "this home has no " + name);
+    } else if (!block.get().equals(claim.block())) {
+      objections.wrong(
+          claim.at(),
+          "it names "
+              + name
+              + " "
+              + claim.block().brief()
+              + ", but this home has "
+              + block.get().brief());
+    }
+  }
+}

@@ -1,0 +1,238 @@
+package org.alphadelta.inspect.verify;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.Findings;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.inspect.read.VerificationReport;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.StreamPruned;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * Verifies a journal: sequence, links, schema, meaning, and with a home that it agrees with the
+ * rest of it. Links alone prove little, because a forger can make them anew; signatures and what
+ * lies outside the journal prove more. It repairs nothing.
+ */
+public final class JournalVerifier {
+  private final EventCodecs codecs;
+  private final SignatureVerifier verifier;
+  private final List<Supplier<SemanticCheck>> checks;
+
+  /** {@code more}: checks of events that only this build has. */
+  public JournalVerifier(
+      EventCodecs codecs, SignatureVerifier verifier, List<Supplier<SemanticCheck>> more) {
+    this.codecs = codecs;
+    this.verifier = verifier;
+    List<Supplier<SemanticCheck>> all = new ArrayList<>();
+    all.add(GovernorCheck::new);
+    all.add(RatifierCheck::new);
+    all.add(ApprovalCheck::new);
+    all.add(NodeCheck::new);
+    all.add(() -> new GenesisCheck(verifier));
+    all.add(() -> new EvidenceCheck(verifier));
+    all.addAll(more);
+    this.checks = List.copyOf(all);
+  }
+
+  /** Verifies records alone. */
+  public VerificationReport verify(RecordSource source) {
+    return verify(source, List.of());
+  }
+
+  /** As {@link #verify(RecordSource)}; {@code before}: what is already known of the journal. */
+  public VerificationReport verify(RecordSource source, List<Finding> before) {
+    Verification records = new Verification(before, List.of());
+    records.walk(source);
+    return records.report(source);
+  }
+
+  /** Verifies the journal of a home and compares it with everything else there. */
+  public VerificationReport verify(
+      RecordSource source, List<Finding> before, HomeLayout home, Optional<Pins> pins) {
+    HomeComparison comparison = new HomeComparison(home, pins, verifier);
+    Verification all = new Verification(before, List.of(comparison, new SnapshotCheck(home)));
+    all.walk(source);
+    comparison.end(all.fresh, all);
+    all.pointer(home);
+    return all.report(source);
+  }
+
+  /** An upgrade leads on from the accepted genesis, and one accepted later from the upgrade. */
+  private static Set<GenesisPairId> running(
+      Set<GenesisPairId> accepted, Set<GenesisPairId> upgraded) {
+    return Stream.concat(
+            upgraded.stream(),
+            accepted.stream().filter(pair -> upgraded.stream().allMatch(pair::isLaterThan)))
+        .collect(Collectors.toSet());
+  }
+
+  /** One pass over all streams. */
+  private final class Verification implements SemanticCheck.Objections {
+    private final Findings findings = new Findings();
+    private final List<SemanticCheck> fresh = new ArrayList<>();
+    private long events;
+
+    private Verification(List<Finding> before, List<SemanticCheck> more) {
+      before.forEach(findings::add);
+      checks.forEach(check -> fresh.add(check.get()));
+      fresh.addAll(more);
+    }
+
+    private void walk(RecordSource source) {
+      for (String stream : source.streams()) {
+        events += new StreamWalk(stream).walk(source);
+      }
+      fresh.forEach(check -> check.end(this));
+    }
+
+    private VerificationReport report(RecordSource source) {
+      return new VerificationReport(source.streams().size(), events, findings.all());
+    }
+
+    private void pointer(HomeLayout home) {
+
+      Set<GenesisPairId> running =
+          fresh.stream()
+              .map(SemanticCheck::running)
+              .filter(pairs -> !pairs.isEmpty())
+              .reduce(Set.of(), JournalVerifier::running);
+      try {
+        new ChainPointer(new ReadOnlyDisk(), home)
+            .read()
+            .filter(pair -> !running.contains(pair))
+            .ifPresent(
+                pair ->
+                    findings.add(
+                        Finding.of(
+                            Finding.Kind.WRONG,
+                            home.current(),
+                            0,
+                            "it names " + pair + ", but the journal " + running)));
+      } catch (StoreDamage | DiskFailure damage) {
+        // HomeFindings names it.
+      }
+    }
+
+    @Override
+    public void wrong(EventId event, String what) {
+      findings.add(Finding.of(Finding.Kind.WRONG, event, what));
+    }
+
+    @Override
+    public void damaged(StoreDamage damage) {
+      findings.add(Finding.of(Finding.Kind.DAMAGED, damage.file(), damage.offset(), damage.what()));
+    }
+
+    @Override
+    public void unknown(EventId event, String what) {
+      findings.add(Finding.of(Finding.Kind.UNKNOWN, event, what));
+    }
+
+    /** Verifies one stream from its first entry to its last. */
+    private final class StreamWalk {
+      private final String stream;
+      private long events;
+      private long sequence;
+      private Hash link = JournalRecord.NOTHING_BEFORE;
+
+      private StreamWalk(String stream) {
+        this.stream = stream;
+      }
+
+      private long walk(RecordSource source) {
+        source.read(stream, 1, this::take);
+        OptionalLong remembered = source.highest(stream);
+        if (remembered.isPresent() && remembered.getAsLong() != sequence) {
+          wrong(
+              remembered.getAsLong(),
+              "the store remembers " + remembered.getAsLong() + " records, found " + sequence);
+        }
+        return events;
+      }
+
+      private boolean take(StoredEntry entry) {
+        events++;
+        if (events == 1 && entry.sequence() > 1) {
+          begin(entry);
+        }
+        if (entry.sequence() != sequence + 1) {
+          wrong(
+              entry.sequence(),
+              "found sequence " + entry.sequence() + ", expected " + (sequence + 1));
+        }
+        sequence = entry.sequence();
+        switch (entry) {
+          case StoredEntry.Unreadable unreadable -> wrong(sequence, unreadable.why());
+          case StoredEntry.Recorded recorded -> record(recorded.record());
+        }
+        return true;
+      }
+
+      /** A stream that was pruned goes on after the records that are gone. */
+      private void begin(StoredEntry entry) {
+        if (entry instanceof StoredEntry.Recorded(long at, JournalRecord record)
+            && record.isBeginning()) {
+          sequence = at - 1;
+          link = record.previous();
+        }
+      }
+
+      private void record(JournalRecord record) {
+        if (!record.stream().equals(stream) || record.sequence() != sequence) {
+          wrong(sequence, "found the record of " + record.stream() + " " + record.sequence());
+        }
+        if (!record.previous().equals(link)) {
+          wrong(sequence, "found a link to " + record.previous() + ", expected to " + link);
+        }
+        if (!record.link().equals(record.expectedLink())) {
+          wrong(sequence, "found link " + record.link() + ", expected " + record.expectedLink());
+        }
+        link = record.link();
+        switch (codecs.read(record)) {
+          case EventReading.Unknown unknown ->
+              findings.add(
+                  Finding.of(
+                      Finding.Kind.UNKNOWN,
+                      new EventId(stream, sequence),
+                      "this build has no codec for " + unknown.manifest()));
+          case EventReading.Malformed malformed ->
+              wrong(sequence, malformed.manifest() + " is malformed: " + malformed.why());
+          case EventReading.Known known -> {
+            if (known.event() instanceof StreamPruned pruned
+                && (events > 1 || !pruned.follows(sequence - 1))) {
+              wrong(sequence, "it names deleted records that are not before it");
+            }
+            if (!record.manifest().startsWith(stream.split("-", 2)[0] + ".")) {
+              wrong(sequence, "an event " + record.manifest() + " in stream " + stream);
+            }
+            fresh.forEach(check -> check.see(record, known.event(), what -> wrong(sequence, what)));
+          }
+        }
+      }
+
+      private void wrong(long at, String what) {
+        findings.add(Finding.of(Finding.Kind.WRONG, new EventId(stream, at), what));
+      }
+    }
+  }
+}

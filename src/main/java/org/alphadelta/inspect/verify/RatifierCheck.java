@@ -1,0 +1,114 @@
+package org.alphadelta.inspect.verify;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.governance.Approval;
+import org.alphadelta.governance.BallotCount;
+import org.alphadelta.governance.GovernorEvent.StatusRecorded;
+import org.alphadelta.governance.GovernorEvent.TallyRecorded;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.governance.RatifierEvent.ProposalApproved;
+import org.alphadelta.governance.RatifierEvent.ProposalClosed;
+import org.alphadelta.journal.JournalRecord;
+
+/**
+ * Checks stream {@code ratifier}: one decision per proposal, one approval per chain, each agreeing
+ * with the last tally and status in stream {@code governor} (which precedes it by name), where that
+ * recorded them.
+ */
+final class RatifierCheck implements SemanticCheck {
+  private final Map<Hash, TallyRecorded> tallies = new TreeMap<>();
+  private final Map<Hash, StatusRecorded> statuses = new TreeMap<>();
+  private final Set<Hash> decided = new TreeSet<>();
+  private final Set<Hash> upgraded = new TreeSet<>();
+  private final List<BlockClaim> blocks = new ArrayList<>();
+
+  @Override
+  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+    if (event instanceof TallyRecorded e) {
+      tallies.put(e.proposal(), e);
+    } else if (event instanceof StatusRecorded e) {
+      statuses.put(e.proposal(), e);
+    } else if (event instanceof RatifierEvent ratifier) {
+      blocks.add(
+          new BlockClaim(
+              record.id(), ratifier.chain(), ChainKind.ALPHA, ratifier.height(), ratifier.block()));
+      if (!decided.add(ratifier.proposal())) {
+        wrong.accept("a second decision on proposal " + ratifier.proposal());
+      }
+      switch (ratifier) {
+        case ProposalApproved e -> approved(e, wrong);
+        case ProposalClosed e -> {
+          if (e.status() == ProposalStatus.OPEN || e.status() == ProposalStatus.APPROVED) {
+            wrong.accept("a proposal closed as " + e.status());
+          }
+          boolean passed =
+              e.decision().filter(d -> d.rules().stream().allMatch(Approval.Rule::ok)).isPresent();
+          if (e.status() == ProposalStatus.REJECTED && passed) {
+            wrong.accept("a proposal rejected though every rule held");
+          }
+          agree(e.proposal(), e.height(), e.governors(), e.publics(), e.status(), wrong);
+        }
+      }
+    }
+  }
+
+  @Override
+  public List<BlockClaim> blocks() {
+    return blocks;
+  }
+
+  private void approved(ProposalApproved e, Consumer<String> wrong) {
+    if (!upgraded.add(e.chain())) {
+      wrong.accept("a second approved upgrade of chain " + e.chain());
+    }
+    agree(e.proposal(), e.height(), e.governors(), e.publics(), ProposalStatus.APPROVED, wrong);
+  }
+
+  private void agree(
+      Hash proposal,
+      long height,
+      BallotCount governors,
+      BallotCount publics,
+      ProposalStatus status,
+      Consumer<String> wrong) {
+    StatusRecorded recorded = statuses.get(proposal);
+    if (recorded == null) {
+      return;
+    }
+    if (recorded.status() != status || recorded.height() != height) {
+      wrong.accept(
+          "a decision "
+              + status
+              + " at height "
+              + height
+              + ", but the governor recorded "
+              + recorded.status()
+              + " at "
+              + recorded.height());
+    }
+    TallyRecorded tally = tallies.get(proposal);
+    BallotCount expectedGovernors = tally == null ? BallotCount.NONE : tally.governors();
+    BallotCount expectedPublics = tally == null ? BallotCount.NONE : tally.publics();
+    if (!governors.equals(expectedGovernors) || !publics.equals(expectedPublics)) {
+      wrong.accept(
+          "a decision on "
+              + governors
+              + " and "
+              + publics
+              + ", but the governor's last tally is "
+              + expectedGovernors
+              + " and "
+              + expectedPublics);
+    }
+  }
+}

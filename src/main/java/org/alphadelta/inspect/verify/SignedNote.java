@@ -1,0 +1,92 @@
+package org.alphadelta.inspect.verify;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.crypto.KeyPair;
+
+/**
+ * A text with signatures (https://c2sp.org/signed-note), of which those by Ed25519 keys count here.
+ *
+ * @param text ends with a line break
+ * @param signatures the lines after the text
+ */
+public record SignedNote(String text, List<String> signatures) {
+  private static final String SIGNATURE = "\u2014 ";
+  private static final byte ED25519 = 1;
+  private static final int KEY_ID = 4;
+
+  public SignedNote {
+    signatures = List.copyOf(signatures);
+  }
+
+  /** Signs a text that ends with a line break; {@code name}: of the key, without spaces. */
+  public static SignedNote sign(String text, String name, KeyPair key) {
+    byte[] id = keyId(name, key.publicKey());
+    byte[] signature = key.sign(Bytes.utf8(text)).bytes().toArray();
+    byte[] both = Arrays.copyOf(id, KEY_ID + signature.length);
+    System.arraycopy(signature, 0, both, KEY_ID, signature.length);
+    return new SignedNote(
+        text, List.of(SIGNATURE + name + " " + Base64.getEncoder().encodeToString(both)));
+  }
+
+  /** Parses notes that follow each other; a text has no empty line. */
+  public static List<SignedNote> parse(List<String> lines) {
+    List<SignedNote> notes = new ArrayList<>();
+    StringBuilder text = new StringBuilder();
+    List<String> signatures = new ArrayList<>();
+    for (String line : lines) {
+      if (line.startsWith(SIGNATURE)) {
+        signatures.add(line);
+      } else {
+        if (!signatures.isEmpty()) {
+          notes.add(new SignedNote(text.toString(), signatures));
+          text.setLength(0);
+          signatures.clear();
+        }
+        if (!line.isEmpty()) {
+          text.append(line).append('\n');
+        }
+      }
+    }
+    notes.add(new SignedNote(text.toString(), signatures));
+    return notes;
+  }
+
+  public boolean isSignedBy(String name, PublicKey key, SignatureVerifier verifier) {
+    byte[] id = keyId(name, key);
+    return signatures.stream()
+        .filter(line -> line.startsWith(SIGNATURE + name + " "))
+        .map(line -> decoded(line.substring(line.lastIndexOf(' ') + 1)))
+        .filter(both -> both.length == KEY_ID + Signature.LENGTH)
+        .filter(both -> Arrays.equals(both, 0, KEY_ID, id, 0, KEY_ID))
+        .map(both -> new Signature(Bytes.of(Arrays.copyOfRange(both, KEY_ID, both.length))))
+        .anyMatch(signature -> verifier.verify(key, Bytes.utf8(text), signature));
+  }
+
+  private static byte[] decoded(String base64) {
+    try {
+      return Base64.getDecoder().decode(base64);
+    } catch (IllegalArgumentException e) {
+      return new byte[0];
+    }
+  }
+
+  private static byte[] keyId(String name, PublicKey key) {
+    byte[] prefix = (name + "\n").getBytes(StandardCharsets.UTF_8);
+    return Arrays.copyOf(
+        Sha256.plain(Bytes.of(prefix), Bytes.of(ED25519), key.bytes()).bytes().toArray(), KEY_ID);
+  }
+
+  @Override
+  public String toString() {
+    return text + "\n" + String.join("\n", signatures) + "\n";
+  }
+}

@@ -1,0 +1,133 @@
+package org.alphadelta.inspect.verify;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.genesis.GenesisEvent.GenesisAttested;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningFolder;
+
+/**
+ * What a journal says about sign-states and attestations, compared with the files in {@code
+ * signing/}. A file that the journal does not know is newer than its last event.
+ */
+final class SigningEvents {
+  /** The last thing said of a sign-state: at least raised so far, and its terminal mark. */
+  private record Known(EventId at, long raised, Optional<Long> lastHeight) {}
+
+  private record Attested(EventId at, SignedAttestation attestation) {}
+
+  private final HomeLayout home;
+  private final Map<Path, Known> states = new TreeMap<>();
+  private final List<Attested> attestations = new ArrayList<>();
+
+  /** The last event, when the process ended in order: everything before is recorded then. */
+  private Optional<EventId> stopped = Optional.empty();
+
+  private boolean isFirst;
+
+  SigningEvents(HomeLayout home) {
+    this.home = home;
+  }
+
+  void see(JournalRecord record, Canonical event) {
+    EventId at = record.id();
+    if (event instanceof GenesisAttested e) {
+      attestations.add(new Attested(at, e.attestation()));
+    } else if (event instanceof NodeEvent seen) {
+      see(at, seen);
+    }
+  }
+
+  private void see(EventId at, NodeEvent event) {
+    switch (event) {
+      case NodeEvent.SignStateCreated e -> state(at, e.chain(), e.key(), 0, Optional.empty());
+      case NodeEvent.SignStateRaised e ->
+          state(at, e.chain(), e.key(), e.height(), Optional.empty());
+      case NodeEvent.SignStateEnded e ->
+          state(at, e.chain(), e.key(), 0, Optional.of(e.lastHeight()));
+      case NodeEvent.NodeStopped e -> stopped = Optional.of(at);
+      case NodeEvent.NodeStarted e -> stopped = Optional.empty();
+      case NodeEvent.JournalBegan e -> isFirst = e.before().isEmpty();
+      case NodeEvent.SeatTaken e -> {}
+      case NodeEvent.SeatLost e -> {}
+    }
+  }
+
+  private void state(
+      EventId at, ChainId chain, PublicKey key, long raised, Optional<Long> lastHeight) {
+    states.merge(
+        home.signState(chain, key),
+        new Known(at, raised, lastHeight),
+        (before, now) ->
+            new Known(
+                now.at(),
+                Math.max(before.raised(), now.raised()),
+                now.lastHeight().or(before::lastHeight)));
+  }
+
+  /** Whether this journal replaces none, so that every own decision is in it. */
+  boolean isFirst() {
+    return isFirst;
+  }
+
+  void compare(SemanticCheck.Objections objections) {
+    List<SigningFolder.Entry> entries = new SigningFolder(home).entries();
+    Map<Path, SigningFolder.Entry> found = new TreeMap<>();
+    entries.forEach(entry -> found.put(entry.path(), entry));
+    states.forEach(
+        (path, known) ->
+            objection(known, Optional.ofNullable(found.get(path)))
+                .ifPresent(what -> objections.wrong(known.at(), what)));
+    stopped.ifPresent(
+        at ->
+            entries.stream()
+                .filter(SigningFolder.State.class::isInstance)
+                .filter(entry -> !states.containsKey(entry.path()))
+                .forEach(
+                    entry ->
+                        objections.wrong(at, "no event tells of " + entry.path().getFileName())));
+    for (Attested attested : attestations) {
+      if (entries.stream().noneMatch(entry -> holds(entry, attested.attestation()))) {
+        objections.wrong(attested.at(), "an attestation that no slot in signing/ holds");
+      }
+    }
+  }
+
+  private static boolean holds(SigningFolder.Entry entry, SignedAttestation attestation) {
+    return entry instanceof SigningFolder.Attested attested
+        && attested.attestation().equals(attestation);
+  }
+
+  private static Optional<String> objection(Known known, Optional<SigningFolder.Entry> found) {
+    if (found.isEmpty()) {
+      return Optional.of("a sign-state that signing/ does not hold");
+    }
+    if (!(found.get() instanceof SigningFolder.State state)) {
+      return Optional.empty(); // damaged, which is a finding of its own
+    }
+    SignRecord record = state.record();
+    if (record.watermark().height() < known.raised()) {
+      return Optional.of(
+          "a sign-state raised to height "
+              + known.raised()
+              + ", but signing/ has it at "
+              + record.watermark());
+    }
+    return known
+        .lastHeight()
+        .filter(mark -> record.lastHeight().filter(last -> last <= mark).isEmpty())
+        .map(mark -> "a sign-state that ended at height " + mark + ", but not in signing/");
+  }
+}

@@ -1,0 +1,69 @@
+package org.alphadelta.inspect.verify;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.GovernorState;
+import org.alphadelta.inspect.read.StateJson;
+import org.alphadelta.journal.GovernorSnapshot;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ListFile;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * Compares the governor's snapshot with what the events before it lead to. One of another journal
+ * is no finding: a start drops it.
+ */
+final class SnapshotCheck implements SemanticCheck {
+  private Optional<Claim> awaited = Optional.empty();
+  private Optional<StoreDamage> damage = Optional.empty();
+  private GovernorState replayed = GovernorState.EMPTY;
+
+  SnapshotCheck(HomeLayout home) {
+    try {
+      awaited =
+          new ListFile(new ReadOnlyDisk(), home.snapshots().resolve(Streams.GOVERNOR))
+              .read(GovernorSnapshot::decode)
+              .map(Claim::of);
+    } catch (StoreDamage found) {
+      damage = Optional.of(found);
+    }
+  }
+
+  /** What a snapshot says, without a second state in memory. */
+  private record Claim(Hash link, Hash state) {
+    static Claim of(GovernorSnapshot snapshot) {
+      return new Claim(snapshot.position().link(), digest(snapshot.state()));
+    }
+  }
+
+  private static Hash digest(GovernorState state) {
+    return StateJson.hash(LinkChain.start(Streams.GOVERNOR), state);
+  }
+
+  @Override
+  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+    if (awaited.isEmpty() || !(event instanceof GovernorEvent governor)) {
+      return;
+    }
+    replayed = replayed.after(governor);
+    if (record.link().equals(awaited.get().link())) {
+      if (!digest(replayed).equals(awaited.get().state())) {
+        wrong.accept(
+            "snapshots/governor holds another state than the events up to here lead to; delete it");
+      }
+      awaited = Optional.empty();
+    }
+  }
+
+  @Override
+  public void end(Objections objections) {
+    damage.ifPresent(objections::damaged);
+  }
+}

@@ -1,0 +1,74 @@
+package org.alphadelta.ledger.pool;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.alphadelta.ledger.Account;
+
+/**
+ * The waiting transactions of one sender: an unbroken line of sequence numbers from its next one
+ * on, which its balance covers.
+ */
+final class SenderQueue {
+  private final TreeMap<Long, PooledTransaction> waiting = new TreeMap<>();
+  private long reserved;
+  private int governing;
+
+  int size() {
+    return waiting.size();
+  }
+
+  /** How many of them are of governance. */
+  int governing() {
+    return governing;
+  }
+
+  Collection<PooledTransaction> waiting() {
+    return Collections.unmodifiableCollection(waiting.values());
+  }
+
+  Optional<PooledTransaction> at(long sequence) {
+    return Optional.ofNullable(waiting.get(sequence));
+  }
+
+  /** The account after everything that waits. */
+  Account after(Account account) {
+    return waiting.isEmpty()
+        ? account
+        : new Account(account.balance() - reserved, waiting.lastKey() + 1);
+  }
+
+  void add(PooledTransaction last) {
+    waiting.put(last.sequence(), last);
+    reserved += last.cost();
+    governing += last.governs() ? 1 : 0;
+  }
+
+  /** Removes and returns what the account's new state has used up or no longer covers. */
+  List<PooledTransaction> settle(Account account) {
+    List<PooledTransaction> removed = remove(waiting.headMap(account.nextSequence()));
+    while (reserved > account.balance()) {
+      removed.addAll(cut(waiting.lastKey()));
+    }
+    return removed;
+  }
+
+  /** Removes and returns a transaction and those behind it, which cannot apply without it. */
+  List<PooledTransaction> cut(long sequence) {
+    return remove(waiting.tailMap(sequence));
+  }
+
+  private List<PooledTransaction> remove(SortedMap<Long, PooledTransaction> part) {
+    List<PooledTransaction> removed = new ArrayList<>(part.values());
+    part.clear();
+    for (PooledTransaction gone : removed) {
+      reserved -= gone.cost();
+      governing -= gone.governs() ? 1 : 0;
+    }
+    return removed;
+  }
+}

@@ -1,0 +1,72 @@
+package org.alphadelta.ledger.sync;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.tree.StateTree;
+
+/**
+ * Snapshots of both chains of a pair. Delta's is anchored at Alpha's or later, so that a node that
+ * begins with them has every Alpha block that Delta's next ones can name.
+ */
+public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements Canonical {
+  public static final int MAX_BYTES = 2 * StateSnapshot.MAX_BYTES + Codec.SMALL_BYTES;
+
+  public static final Codec<PairSnapshot> CODEC =
+      Codec.of(
+          "pair snapshot",
+          MAX_BYTES,
+          Field.of(1, "alpha", FieldType.message(StateSnapshot.CODEC), PairSnapshot::alpha),
+          Field.of(2, "delta", FieldType.message(StateSnapshot.CODEC), PairSnapshot::delta),
+          PairSnapshot::new);
+
+  public StateSnapshot of(ChainKind kind) {
+    return switch (kind) {
+      case ALPHA -> alpha;
+      case DELTA -> delta;
+    };
+  }
+
+  /** The trees of both chains that have entries. */
+  public Stream<Hash> trees() {
+    return Stream.of(alpha, delta)
+        .flatMap(snapshot -> snapshot.trees().stream())
+        .filter(tree -> !tree.equals(StateTree.EMPTY.root().hash()))
+        .distinct();
+  }
+
+  /** Why a node must not begin here. */
+  public Optional<Rejection> check(
+      GenesisPairId pair, Committee founders, SignatureVerifier verifier) {
+    long anchor = delta.header().anchor().map(Anchor::height).orElse(0L);
+    return alpha
+        .check(pair.chain(ChainKind.ALPHA), founders, verifier)
+        .or(() -> delta.check(pair.chain(ChainKind.DELTA), founders, verifier))
+        .or(
+            () ->
+                anchor >= alpha.header().height()
+                    ? Optional.empty()
+                    : Optional.of(
+                        Rejection.of(
+                            "snapshot-wrong",
+                            "a delta block anchored at " + anchor,
+                            "one anchored at " + alpha.header().height() + " or later")));
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}

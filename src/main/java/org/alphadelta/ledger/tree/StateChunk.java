@@ -1,0 +1,66 @@
+package org.alphadelta.ledger.tree;
+
+import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.ledger.tree.StateNode.Leaf;
+
+/**
+ * All entries below one node of a {@link StateTree}, in the order of their paths: the unit in which
+ * a state travels. A {@link StatePart} says which node that is.
+ */
+public record StateChunk(List<Entry> entries) implements Canonical {
+  /** Keys and values of a chunk together, unless it has a single entry. Bytes. */
+  public static final int CONTENT_BYTES = 192 * 1024;
+
+  /** A chunk with its framing, or the largest value alone. */
+  public static final int MAX_BYTES = 2 * CONTENT_BYTES;
+
+  /** No key is shorter than 32 bytes. */
+  private static final int MAX_ENTRIES = CONTENT_BYTES / 32;
+
+  /** A key in UTF-8 and the canonical bytes of its value. */
+  public record Entry(Bytes key, Bytes value) implements Canonical {
+    public static final Codec<Entry> CODEC =
+        Codec.of(
+            "state entry",
+            MAX_BYTES,
+            Field.of(1, "key", FieldType.BYTES, Entry::key),
+            Field.of(2, "value", FieldType.BYTES, Entry::value),
+            Entry::new);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  public static final Codec<StateChunk> CODEC =
+      Codec.of(
+          "state chunk",
+          MAX_BYTES,
+          Field.list(
+              1, "entries", MAX_ENTRIES, FieldType.message(Entry.CODEC), StateChunk::entries),
+          StateChunk::new);
+
+  public StateChunk {
+    entries = List.copyOf(entries);
+  }
+
+  static StateChunk of(List<Leaf> leaves) {
+    return new StateChunk(
+        leaves.stream().map(leaf -> new Entry(leaf.key(), leaf.value())).toList());
+  }
+
+  List<Leaf> leaves() {
+    return entries.stream().map(entry -> Leaf.of(entry.key(), entry.value())).toList();
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}

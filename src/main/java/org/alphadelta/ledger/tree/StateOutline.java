@@ -1,0 +1,115 @@
+package org.alphadelta.ledger.tree;
+
+import java.util.List;
+import java.util.function.Function;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.ledger.tree.StateNode.Branch;
+import org.alphadelta.ledger.tree.StateNode.Stored;
+
+/**
+ * A {@link StateTree} in parts that together hold all of its entries, in the order of their paths.
+ * Its {@link #root} tells whether the outline is that of a tree; each part then proves its chunk.
+ */
+public record StateOutline(List<StatePart> parts) implements Canonical {
+  /** Enough for 25 million accounts. */
+  public static final int MAX_PARTS = 16 * 1024;
+
+  public static final int MAX_BYTES = 96 * MAX_PARTS;
+
+  public static final Codec<StateOutline> CODEC =
+      Codec.of(
+          "state outline",
+          MAX_BYTES,
+          Field.list(
+              1, "parts", MAX_PARTS, FieldType.message(StatePart.CODEC), StateOutline::parts),
+          StateOutline::new);
+
+  public StateOutline {
+    parts = List.copyOf(parts);
+  }
+
+  /**
+   * The hash of the tree's root.
+   *
+   * @throws IllegalArgumentException when parts overlap or leave something out
+   */
+  public Hash root() {
+    return tree(part -> new Stored(0, part.hash())).hash();
+  }
+
+  /** Whether this is an outline of the tree with that root, as a peer says. */
+  public boolean isOf(Hash root) {
+    try {
+      return root().equals(root);
+    } catch (IllegalArgumentException notATree) {
+      return false;
+    }
+  }
+
+  /** The number of entries in the tree. */
+  public long entries() {
+    return parts.stream().mapToLong(StatePart::entries).sum();
+  }
+
+  /** The tree's root, made of the nodes of its parts, which are asked for in their order. */
+  public StateNode tree(Function<StatePart, StateNode> nodes) {
+    return new Walk(parts, nodes).whole();
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+
+  /** Joins parts to the nodes above them, from left to right. */
+  private static final class Walk {
+    private final List<StatePart> parts;
+    private final Function<StatePart, StateNode> nodes;
+    private final byte[] prefix = new byte[Hash.LENGTH];
+    private int next;
+    private long entries;
+
+    Walk(List<StatePart> parts, Function<StatePart, StateNode> nodes) {
+      this.parts = parts;
+      this.nodes = nodes;
+    }
+
+    StateNode whole() {
+      StateNode root = node(0);
+      if (next < parts.size()) {
+        throw new IllegalArgumentException("found " + parts.get(next) + " after the last part");
+      }
+      return root;
+    }
+
+    private StateNode node(int depth) {
+      if (next == parts.size()
+          || parts.get(next).depth() < depth
+          || !parts.get(next).prefix().equals(Hash.of(prefix))) {
+        throw new IllegalArgumentException(
+            "found no part at " + Hash.of(prefix) + " and depth " + depth);
+      }
+      StatePart part = parts.get(next);
+      if (part.depth() == depth) {
+        next++;
+        entries += part.entries();
+        return nodes.apply(part);
+      }
+      long before = entries;
+      StateNode zero = node(depth + 1);
+      byte bit = (byte) (1 << (Byte.SIZE - 1 - depth % Byte.SIZE));
+      prefix[depth / Byte.SIZE] |= bit;
+      StateNode one = node(depth + 1);
+      prefix[depth / Byte.SIZE] &= (byte) ~bit;
+      if (entries - before < 2) {
+        throw new IllegalArgumentException("found a branch above fewer than two entries");
+      }
+      return Branch.of(zero, one);
+    }
+  }
+}

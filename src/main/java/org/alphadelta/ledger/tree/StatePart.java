@@ -1,0 +1,82 @@
+package org.alphadelta.ledger.tree;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.ledger.tree.StateNode.Leaf;
+
+/**
+ * A node of a {@link StateTree} whose entries travel as one {@link StateChunk}.
+ *
+ * @param prefix the path to the node, its bits from {@code depth} on zero
+ * @param entries how many are below it; the hash proves only whether there are any
+ */
+public record StatePart(Hash prefix, int depth, int entries, Hash hash) implements Canonical {
+  private static final int MAX_DEPTH = Hash.LENGTH * Byte.SIZE;
+
+  public static final Codec<StatePart> CODEC =
+      Codec.of(
+          "state part",
+          Codec.SMALL_BYTES,
+          Field.of(1, "prefix", FieldType.HASH, StatePart::prefix),
+          Field.of(2, "depth", FieldType.UINT32, StatePart::depth),
+          Field.of(3, "entries", FieldType.UINT32, StatePart::entries),
+          Field.of(4, "hash", FieldType.HASH, StatePart::hash),
+          StatePart::new);
+
+  public StatePart {
+    boolean empty = hash.equals(StateTree.EMPTY.root().hash());
+    if (depth < 0 || depth > MAX_DEPTH || entries < 0 || empty != (entries == 0)) {
+      throw new IllegalArgumentException(
+          "found a part with hash " + hash + " at depth " + depth + " of " + entries + " entries");
+    }
+  }
+
+  /** The node, made of its entries; a rejection when they are others. */
+  public sealed interface Content {
+    default Optional<StateNode> node() {
+      return this instanceof Right(StateNode made) ? Optional.of(made) : Optional.empty();
+    }
+
+    record Right(StateNode made) implements Content {}
+
+    record Wrong(Rejection why) implements Content {}
+  }
+
+  /** Compares a chunk with this node. Never throws, whatever chunk a peer chose. */
+  public Content check(StateChunk chunk) {
+    List<Leaf> leaves = chunk.leaves();
+    Optional<Leaf> astray = leaves.stream().filter(leaf -> !isAbove(leaf.path())).findAny();
+    boolean ascending = true;
+    for (int i = 1; i < leaves.size(); i++) {
+      ascending &= leaves.get(i - 1).path().compareTo(leaves.get(i).path()) < 0;
+    }
+    if (astray.isPresent() || !ascending) {
+      return wrong("a chunk of " + leaves.size() + " entries that are not those below it");
+    }
+    StateNode node = StateTree.subtree(depth, leaves);
+    return node.hash().equals(hash)
+        ? new Content.Right(node)
+        : wrong("a chunk with hash " + node.hash().brief());
+  }
+
+  private Content wrong(String found) {
+    return new Content.Wrong(
+        Rejection.of("state-wrong-chunk", found, entries + " entries with hash " + hash.brief()));
+  }
+
+  private boolean isAbove(Hash path) {
+    return StateTree.share(path, prefix, depth);
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}

@@ -1,0 +1,267 @@
+package org.alphadelta.ledger.tree;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.ledger.tree.StateNode.Branch;
+import org.alphadelta.ledger.tree.StateNode.Empty;
+import org.alphadelta.ledger.tree.StateNode.Leaf;
+import org.alphadelta.ledger.tree.StateNode.Stored;
+
+/**
+ * The entries of one mapping as a compact sparse Merkle tree, in the manner of the Jellyfish Merkle
+ * Tree (Diem, 2021): a subtree of one entry is that entry's leaf. Immutable; a changed tree shares
+ * all nodes that lead to no change, so k changes among n entries cost O(k log n) hashes and reads.
+ * No entry is ever removed.
+ */
+public final class StateTree {
+  public static final StateTree EMPTY =
+      new StateTree(
+          new Empty(),
+          stored -> {
+            throw new IllegalStateException("a tree in memory has no stored node, found " + stored);
+          },
+          List.of());
+
+  private final StateNode root;
+  private final StateReader reader;
+  private final List<Long> replaced;
+
+  private StateTree(StateNode root, StateReader reader, List<Long> replaced) {
+    this.root = root;
+    this.reader = reader;
+    this.replaced = replaced;
+  }
+
+  /** A tree that a store keeps; {@code reader} returns the content of its nodes. */
+  public static StateTree stored(StateNode root, StateReader reader) {
+    return new StateTree(root, reader, List.of());
+  }
+
+  public StateNode root() {
+    return root;
+  }
+
+  /** Numbers of the stored nodes that the tree once read from a store has and this one has not. */
+  public List<Long> replaced() {
+    return replaced;
+  }
+
+  public Optional<Bytes> value(Bytes key) {
+    Optional<StateReader.Found> before = reader.recall(key);
+    Hash path = Sha256.plain(key);
+    List<Long> above = new ArrayList<>();
+    StateNode node = root;
+    for (int depth = 0; ; depth++) {
+      if (node instanceof Stored stored) {
+        if (before.isPresent() && before.get().above().contains(stored.number())) {
+          return Optional.of(before.get().value());
+        }
+        above.add(stored.number());
+        node = reader.read(stored);
+      }
+      if (node instanceof Branch branch) {
+        node = bit(path, depth) ? branch.one() : branch.zero();
+      } else if (node instanceof Leaf leaf && leaf.key().equals(key)) {
+        reader.remember(new StateReader.Found(key, leaf.value(), above));
+        return Optional.of(leaf.value());
+      } else {
+        return Optional.empty();
+      }
+    }
+  }
+
+  /** The nodes beside the way to a path, from the root down, and where it ends: no branch. */
+  public record Way(List<Hash> siblings, StateNode end) {}
+
+  public Way way(Hash path) {
+    List<Hash> siblings = new ArrayList<>();
+    StateNode node = read(root);
+    while (node instanceof Branch branch) {
+      boolean one = bit(path, siblings.size());
+      siblings.add((one ? branch.zero() : branch.one()).hash());
+      node = read(one ? branch.one() : branch.zero());
+    }
+    return new Way(siblings, node);
+  }
+
+  public void forEach(BiConsumer<Bytes, Bytes> action) {
+    forEach(root, action);
+  }
+
+  private void forEach(StateNode at, BiConsumer<Bytes, Bytes> action) {
+    switch (read(at)) {
+      case Leaf leaf -> action.accept(leaf.key(), leaf.value());
+      case Branch branch -> {
+        forEach(branch.zero(), action);
+        forEach(branch.one(), action);
+      }
+      case Empty empty -> {}
+      case Stored stored -> throw new IllegalStateException("read twice: " + stored);
+    }
+  }
+
+  /** All entries in the order of their paths, each read when it is taken. */
+  public Iterator<Leaf> leaves() {
+    Deque<StateNode> ahead = new ArrayDeque<>(List.of(root));
+    return new Iterator<>() {
+      @Override
+      public boolean hasNext() {
+        while (!ahead.isEmpty() && !(ahead.peek() instanceof Leaf)) {
+          StateNode node = read(ahead.pop());
+          if (node instanceof Branch branch) {
+            ahead.push(branch.one());
+            ahead.push(branch.zero());
+          } else if (node instanceof Leaf) {
+            ahead.push(node);
+          }
+        }
+        return !ahead.isEmpty();
+      }
+
+      @Override
+      public Leaf next() {
+        if (!hasNext()) {
+          throw new NoSuchElementException();
+        }
+        return (Leaf) ahead.pop();
+      }
+    };
+  }
+
+  /** This tree with some values added or replaced, by key. */
+  public StateTree with(Map<Bytes, Bytes> values) {
+    if (values.isEmpty()) {
+      return this;
+    }
+    List<Placed> changes = new ArrayList<>();
+    values.forEach(
+        (key, value) -> {
+          Leaf leaf = Leaf.of(key, value);
+          changes.add(new Placed(leaf.path(), leaf));
+        });
+    changes.sort(Placed.ORDER);
+    List<Long> gone = new ArrayList<>(replaced);
+    StateNode after = with(root, 0, changes, gone);
+    return after == root ? this : new StateTree(after, reader, List.copyOf(gone));
+  }
+
+  /** A leaf, or what stands for it, and where it belongs. */
+  private record Placed(Hash path, StateNode leaf) {
+    static final Comparator<Placed> ORDER = Comparator.comparing(Placed::path);
+  }
+
+  /**
+   * The node at a depth after changes that all belong below it, sorted by path; the same one when
+   * they change nothing.
+   */
+  private StateNode with(StateNode at, int depth, List<Placed> changes, List<Long> gone) {
+    if (changes.isEmpty()) {
+      return at;
+    }
+    return switch (read(at)) {
+      case Empty empty -> join(depth, changes);
+      case Leaf leaf ->
+          changes.size() == 1 && changes.getFirst().leaf().hash().equals(leaf.hash())
+              ? at
+              : join(depth, withLeaf(at, leaf.path(), changes, gone));
+      case Branch branch -> {
+        int split = split(depth, changes);
+        StateNode zero = with(branch.zero(), depth + 1, changes.subList(0, split), gone);
+        StateNode one = with(branch.one(), depth + 1, changes.subList(split, changes.size()), gone);
+        if (zero == branch.zero() && one == branch.one()) {
+          yield at;
+        }
+        forget(at, gone);
+        yield Branch.of(zero, one);
+      }
+      case Stored stored -> throw new IllegalStateException("read twice: " + stored);
+    };
+  }
+
+  /** The changes and, unless one of them replaces it, the leaf that was there alone. */
+  private static List<Placed> withLeaf(
+      StateNode at, Hash path, List<Placed> changes, List<Long> gone) {
+    if (changes.stream().anyMatch(change -> change.path().equals(path))) {
+      forget(at, gone);
+      return changes;
+    }
+    List<Placed> all = new ArrayList<>(changes);
+    all.add(new Placed(path, at));
+    all.sort(Placed.ORDER);
+    return all;
+  }
+
+  private static void forget(StateNode node, List<Long> gone) {
+    if (node instanceof Stored stored) {
+      gone.add(stored.number());
+    }
+  }
+
+  /** The subtree of these leaves alone. */
+  private static StateNode join(int depth, List<Placed> leaves) {
+    if (leaves.isEmpty()) {
+      return new Empty();
+    }
+    if (leaves.size() == 1) {
+      return leaves.get(0).leaf();
+    }
+    int split = split(depth, leaves);
+    return Branch.of(
+        join(depth + 1, leaves.subList(0, split)),
+        join(depth + 1, leaves.subList(split, leaves.size())));
+  }
+
+  /** How many of these, sorted by path, have 0 at a depth. */
+  private static int split(int depth, List<Placed> sorted) {
+    int low = 0;
+    int high = sorted.size();
+    while (low < high) {
+      int middle = (low + high) / 2;
+      if (bit(sorted.get(middle).path(), depth)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+
+  /** The node at a depth above these leaves alone, which are sorted by path. */
+  static StateNode subtree(int depth, List<Leaf> leaves) {
+    return join(depth, leaves.stream().map(leaf -> new Placed(leaf.path(), leaf)).toList());
+  }
+
+  /** Whether the first bits of two paths are equal, as many as the depth. */
+  static boolean share(Hash one, Hash other, int depth) {
+    return common(one, other) >= depth;
+  }
+
+  private static int common(Hash one, Hash other) {
+    for (int i = 0; i < Hash.LENGTH; i++) {
+      int differing = (one.bytes().at(i) ^ other.bytes().at(i)) & 0xFF;
+      if (differing != 0) {
+        return i * Byte.SIZE + Integer.numberOfLeadingZeros(differing) - (Integer.SIZE - Byte.SIZE);
+      }
+    }
+    return Hash.LENGTH * Byte.SIZE;
+  }
+
+  public static boolean bit(Hash path, int depth) {
+    return (path.bytes().at(depth / Byte.SIZE) >> (Byte.SIZE - 1 - depth % Byte.SIZE) & 1) == 1;
+  }
+
+  private StateNode read(StateNode node) {
+    return node instanceof Stored stored ? reader.read(stored) : node;
+  }
+}

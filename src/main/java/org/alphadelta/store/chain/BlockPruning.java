@@ -1,0 +1,65 @@
+package org.alphadelta.store.chain;
+
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Payload;
+import org.iq80.leveldb.WriteBatch;
+
+/**
+ * Deletes old blocks, each in the batch of a new one, so that a crash leaves both or none. Headers
+ * stay, and what proves an upgrade does: its last block under the old committee, and every block
+ * with a Yes.
+ */
+final class BlockPruning {
+  /** A batch deletes at most so many blocks, so that it stays small. */
+  private static final int AT_ONCE = 2;
+
+  private final Function<byte[], Optional<byte[]>> database;
+  private final long kept;
+
+  /** {@code database} reads the value of a key. */
+  BlockPruning(Function<byte[], Optional<byte[]>> database, Retention retention) {
+    this.database = database;
+    // A joiner goes on from the newest snapshot, and is on its way when the next one is written.
+    this.kept =
+        retention.blocks() == 0 ? 0 : Math.max(retention.blocks(), 2 * retention.snapshots());
+  }
+
+  /** Puts into the batch of a new block what it takes to delete old ones. */
+  void put(WriteBatch batch, long newest) {
+    long pruned = database.apply(BlockKeys.PRUNED).map(BlockKeys::number).orElse(0L);
+    long until = kept == 0 ? pruned : Math.min(newest - kept, pruned + AT_ONCE);
+    for (long height = pruned + 1; height <= until; height++) {
+      byte[] key = BlockKeys.block(height);
+      database
+          .apply(key)
+          .map(block -> CertifiedBlock.CODEC.decode(Bytes.of(block)).orThrow().block())
+          .filter(block -> !isProof(block))
+          .ifPresent(
+              block -> {
+                block
+                    .transactions()
+                    .forEach(signed -> batch.delete(BlockKeys.transaction(signed.id())));
+                batch.delete(key);
+              });
+    }
+    if (until > pruned) {
+      batch.put(BlockKeys.PRUNED, BlockKeys.number(until));
+    }
+  }
+
+  private static boolean isProof(Block block) {
+    Header header = block.header();
+    return !header.nextCommittee().equals(header.committee())
+        || block.transactions().stream()
+            .anyMatch(
+                signed ->
+                    signed.transaction().payload() instanceof Payload.CastVote vote
+                        && vote.ballot() == Ballot.YES);
+  }
+}

@@ -1,0 +1,296 @@
+package org.alphadelta.store.chain;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.TransactionLocation;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelDatabase;
+import org.iq80.leveldb.WriteBatch;
+
+/**
+ * One chain's blocks and newest state in LevelDB: each block and its changes are one batch, synced
+ * before {@link #append} returns. Any thread may read, one may append. Blocks must be validated
+ * before they are appended.
+ */
+public final class LevelBlockStore implements BlockStore, AutoCloseable {
+  private final LevelDatabase database;
+  private final LevelState state;
+  private final BlockPruning pruning;
+  private volatile long height;
+
+  private LevelBlockStore(LevelDatabase database, Retention retention) {
+    this.database = database;
+    this.state = new LevelState(database::get, retention);
+    this.pruning = new BlockPruning(database::get, retention);
+    this.height = get(BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
+  }
+
+  /**
+   * Opens a chain's store or creates an empty one. Damage in anything but the data of its tables,
+   * which is verified as it is read, is a {@link StoreDamage}.
+   */
+  public static LevelBlockStore open(Path directory, Retention retention) {
+    return new LevelBlockStore(LevelDatabase.open(directory, true), retention);
+  }
+
+  /** Like {@link #open(Path, Retention)}, and keeps all blocks. */
+  public static LevelBlockStore open(Path directory) {
+    return open(directory, Retention.STANDARD);
+  }
+
+  /** Opens an existing store read-only. */
+  public static LevelBlockStore openReadOnly(Path directory) {
+    return new LevelBlockStore(LevelDatabase.open(directory, false), Retention.STANDARD);
+  }
+
+  @Override
+  public ChainOrigin initialize(ChainOrigin origin) {
+    Hash genesis = origin.genesis().hash();
+    Optional<byte[]> present = get(BlockKeys.ORIGIN);
+    if (present.isPresent()) {
+      if (!Arrays.equals(present.get(), genesis.bytes().toArray())) {
+        throw new IllegalStateException(
+            database.directory()
+                + " belongs to genesis "
+                + Bytes.of(present.get())
+                + ", expected "
+                + genesis);
+      }
+    } else {
+      found(origin);
+    }
+    return origin.in(origin.state().in(state.trees(0)));
+  }
+
+  /** The origin of a chain that was begun here, with the state as it is stored. */
+  Optional<ChainOrigin> begun(Genesis genesis) {
+    GenesisHeader header = genesis.header();
+    return get(BlockKeys.ORIGIN)
+        .filter(present -> Arrays.equals(present, header.hash().bytes().toArray()))
+        .map(present -> origin(genesis, state.trees(0)));
+  }
+
+  private static ChainOrigin origin(Genesis genesis, List<StateTree> trees) {
+    GenesisHeader header = genesis.header();
+    return new ChainOrigin(
+        header,
+        genesis.parameters().chain(),
+        genesis.parameters().committee(),
+        ChainState.of(header.network(), header.kind(), trees));
+  }
+
+  /** Fills a new store with a tree whose entries are too many for memory. */
+  StateTree load(int mapping, StateOutline outline, Function<StatePart, StateNode> nodes) {
+    return state.load(mapping, outline, nodes, database::commit);
+  }
+
+  /**
+   * Begins a chain with trees that were loaded: the state of its genesis, or that after the block
+   * of a snapshot. A crash before leaves a store that is not begun.
+   */
+  ChainOrigin begin(Genesis genesis, List<StateTree> loaded, Optional<StateSnapshot> after) {
+    if (after.isEmpty()) {
+      return initialize(origin(genesis, loaded));
+    }
+    Header header = after.get().header();
+    List<StateNode> first = GenesisGenerator.roots(genesis.parameters());
+    database.commit(
+        batch -> {
+          batch.put(BlockKeys.ORIGIN, genesis.hash().bytes().toArray());
+          putCommittee(batch, genesis.parameters().committee());
+          putBlock(batch, after.get().block());
+          after.get().split().ifPresent(split -> putSplit(batch, split));
+          state.begin(batch, first, header.height(), loaded);
+          batch.put(BlockKeys.PRUNED, BlockKeys.number(header.height() - 1));
+          return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
+        });
+    height = header.height();
+    return begun(genesis).orElseThrow();
+  }
+
+  private void found(ChainOrigin origin) {
+    database.commit(
+        batch -> {
+          batch.put(BlockKeys.ORIGIN, origin.genesis().hash().bytes().toArray());
+          putCommittee(batch, origin.founders());
+          state.put(batch, 0, origin.state());
+          return batch.put(BlockKeys.HEAD, BlockKeys.number(0));
+        });
+  }
+
+  @Override
+  public ChainState append(CertifiedBlock block, Committee next, ChainState after) {
+    Header header = block.block().header();
+    if (header.height() == height && isStored(header)) {
+      return after.in(state.trees(height));
+    }
+    requireNext(header, next);
+    database.commit(
+        batch -> {
+          putBlock(batch, block);
+          putCommittee(batch, next);
+          SplitProof.of(block, next, after).ifPresent(split -> putSplit(batch, split));
+          state.put(batch, header.height(), after);
+          pruning.put(batch, header.height());
+          return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
+        });
+    height = header.height();
+    return after.in(state.trees(height));
+  }
+
+  @Override
+  public long height() {
+    return height;
+  }
+
+  @Override
+  public Optional<CertifiedBlock> block(long at) {
+    return at < 1 || at > height
+        ? Optional.empty()
+        : read(BlockKeys.block(at), CertifiedBlock.CODEC);
+  }
+
+  @Override
+  public Optional<Bytes> encoded(long at) {
+    return at < 1 || at > height ? Optional.empty() : get(BlockKeys.block(at)).map(Bytes::of);
+  }
+
+  @Override
+  public Optional<Header> header(long at) {
+    return at < 1 || at > height ? Optional.empty() : read(BlockKeys.header(at), Header.CODEC);
+  }
+
+  @Override
+  public Optional<CertifiedBlock> block(Hash hash) {
+    return get(BlockKeys.heightOf(hash)).map(BlockKeys::number).flatMap(this::block);
+  }
+
+  @Override
+  public Optional<TransactionLocation> transaction(Hash id) {
+    return get(BlockKeys.transaction(id)).map(BlockKeys::place);
+  }
+
+  @Override
+  public ChainState state() {
+    return stateAfter(height);
+  }
+
+  @Override
+  public Optional<ChainState> state(long at) {
+    return at >= 1 && at <= height && state.keeps(at)
+        ? Optional.of(stateAfter(at))
+        : Optional.empty();
+  }
+
+  private ChainState stateAfter(long at) {
+    ChainId chain = header(at).orElseThrow().chain();
+    return ChainState.of(chain.network(), chain.kind(), state.trees(at));
+  }
+
+  @Override
+  public Optional<SplitProof> split() {
+    return read(BlockKeys.SPLIT, SplitProof.CODEC);
+  }
+
+  @Override
+  public Optional<Committee> committee(Hash hash) {
+    return read(BlockKeys.committee(hash), Committee.CODEC);
+  }
+
+  /** Waits for running reads; later calls are refused. */
+  @Override
+  public void close() {
+    database.close();
+  }
+
+  private boolean isStored(Header header) {
+    return header(header.height()).map(Header::hash).filter(header.hash()::equals).isPresent();
+  }
+
+  private void requireNext(Header header, Committee next) {
+    Hash parent =
+        height == 0
+            ? get(BlockKeys.ORIGIN)
+                .map(Hash::of)
+                .orElseThrow(
+                    () -> new IllegalStateException(database.directory() + " has no genesis yet"))
+            : header(height).orElseThrow().hash();
+    if (header.height() != height + 1
+        || !header.previous().equals(parent)
+        || !header.nextCommittee().equals(next.hash())) {
+      throw new IllegalStateException(
+          "found block "
+              + header.height()
+              + " on "
+              + header.previous()
+              + " with next committee "
+              + next.hash()
+              + ", expected "
+              + (height + 1)
+              + " on "
+              + parent
+              + " with "
+              + header.nextCommittee());
+    }
+  }
+
+  private static void putBlock(WriteBatch batch, CertifiedBlock block) {
+    Header header = block.block().header();
+    batch.put(BlockKeys.block(header.height()), block.canonical().toArray());
+    batch.put(BlockKeys.header(header.height()), header.canonical().toArray());
+    batch.put(BlockKeys.heightOf(header.hash()), BlockKeys.number(header.height()));
+    for (int i = 0; i < block.block().transactions().size(); i++) {
+      Hash id = block.block().transactions().get(i).id();
+      batch.put(
+          BlockKeys.transaction(id), BlockKeys.place(new TransactionLocation(header.height(), i)));
+    }
+  }
+
+  private static void putSplit(WriteBatch batch, SplitProof split) {
+    batch.put(BlockKeys.SPLIT, split.canonical().toArray());
+    batch.put(BlockKeys.header(split.header().height()), split.header().canonical().toArray());
+    putCommittee(batch, split.stayers());
+  }
+
+  private static void putCommittee(WriteBatch batch, Committee committee) {
+    batch.put(BlockKeys.committee(committee.hash()), committee.canonical().toArray());
+  }
+
+  private <T> Optional<T> read(byte[] key, Codec<T> codec) {
+    return get(key).map(value -> decoded(value, codec));
+  }
+
+  private <T> T decoded(byte[] value, Codec<T> codec) {
+    try {
+      return codec.decode(Bytes.of(value)).orThrow();
+    } catch (IllegalArgumentException e) {
+      throw new StoreDamage(database.directory(), 0, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Optional<byte[]> get(byte[] key) {
+    return database.get(key);
+  }
+}

@@ -1,0 +1,220 @@
+package org.alphadelta.store.chain;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateNode.Branch;
+import org.alphadelta.ledger.tree.StateNode.Empty;
+import org.alphadelta.ledger.tree.StateNode.Leaf;
+import org.alphadelta.ledger.tree.StateNode.Stored;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.ledger.tree.StateReader;
+import org.alphadelta.ledger.tree.StateTree;
+import org.iq80.leveldb.WriteBatch;
+
+/**
+ * The state of a chain in its LevelDB. Records of nodes ({@link StateNodes}) are numbered in the
+ * order in which they were written and never change. Each block's batch holds the roots of its
+ * trees and the numbers of the nodes that it replaced; when the heights that had those are no
+ * longer kept, a later batch deletes both.
+ */
+final class LevelState {
+  /** A batch deletes what at most so many heights leave, so that it stays small. */
+  private static final int DROPPED_AT_ONCE = 2;
+
+  /** The number of a node that is known by its hash alone. */
+  private static final long NEVER_HERE = Long.MAX_VALUE;
+
+  /** The place of the accounts among the mappings. */
+  private static final int ACCOUNTS = 0;
+
+  private final Function<byte[], Optional<byte[]>> database;
+  private final long kept;
+  private final NodeCache cache = new NodeCache();
+  private final StateReader accounts = new AccountCache(stored -> read(ACCOUNTS, stored));
+
+  /** {@code database} reads the value of a key. */
+  LevelState(Function<byte[], Optional<byte[]>> database, Retention retention) {
+    this.database = database;
+    this.kept = retention.states();
+  }
+
+  /** The trees of the state after a block; after the genesis for height 0. */
+  List<StateTree> trees(long height) {
+    return StateNodes.trees(roots(height), this::reader);
+  }
+
+  /** Whether the state after a block is kept. */
+  boolean keeps(long height) {
+    return database.apply(BlockKeys.stateRoots(height)).isPresent();
+  }
+
+  private StateReader reader(int mapping) {
+    return mapping == ACCOUNTS ? accounts : stored -> read(mapping, stored);
+  }
+
+  private byte[] roots(long height) {
+    return database
+        .apply(BlockKeys.stateRoots(height))
+        .orElseThrow(() -> new IllegalArgumentException("no state is kept of height " + height));
+  }
+
+  private StateNode read(int mapping, Stored stored) {
+    StateNode cached = cache.get(mapping, stored.number());
+    if (cached != null) {
+      return cached;
+    }
+    byte[] bytes =
+        database
+            .apply(BlockKeys.stateNode(mapping, stored.number()))
+            .orElseThrow(
+                () -> new IllegalArgumentException("this state is no longer kept: " + stored));
+    StateNode read = StateNodes.decode(bytes, stored);
+    cache.put(mapping, stored.number(), read);
+    return read;
+  }
+
+  /** Puts the state after a block into its batch, and deletes what no kept height has. */
+  void put(WriteBatch batch, long height, ChainState state) {
+    List<StateNode> roots = new ArrayList<>();
+    List<StateTree> before = height == 0 ? List.of() : trees(height - 1);
+    for (int mapping = 0; mapping < state.trees().size(); mapping++) {
+      long last = before.isEmpty() ? 0 : number(before.get(mapping).root());
+      roots.add(
+          new Writing(mapping, last, Optional.of(cache))
+              .put(batch, state.trees().get(mapping).root(), 0));
+    }
+    batch.put(BlockKeys.stateRoots(height), StateNodes.roots(roots));
+    byte[] replaced = replaced(state);
+    if (replaced.length > 0) {
+      batch.put(BlockKeys.replacedNodes(height), replaced);
+    }
+    drop(batch, height - kept);
+  }
+
+  /** A root is written after all nodes below it, so its number is the last of its tree. */
+  private static long number(StateNode root) {
+    return root instanceof Stored stored ? stored.number() : 0;
+  }
+
+  /**
+   * Writes a tree whose entries are too many for memory, and returns what is stored of it: one
+   * batch for each part, and one for the nodes above them.
+   */
+  StateTree load(int mapping, StateOutline outline, Function<StatePart, StateNode> nodes, To to) {
+    // Nobody reads these soon, and the collector would copy each one that a cache holds.
+    Writing writing = new Writing(mapping, 0, Optional.empty());
+    StateNode top =
+        outline.tree(
+            part -> to.write(batch -> writing.put(batch, nodes.apply(part), part.depth())));
+    StateNode root = to.write(batch -> writing.put(batch, top, 0));
+    return StateTree.stored(root, reader(mapping));
+  }
+
+  /**
+   * Puts the trees that a store begins with, and as the state of the genesis their first roots,
+   * whose nodes were never here.
+   */
+  void begin(WriteBatch batch, List<StateNode> first, long height, List<StateTree> trees) {
+    List<StateNode> roots =
+        first.stream()
+            .<StateNode>map(
+                root -> root instanceof Empty ? root : new Stored(NEVER_HERE, root.hash()))
+            .toList();
+    batch.put(BlockKeys.stateRoots(0), StateNodes.roots(roots));
+    batch.put(
+        BlockKeys.stateRoots(height),
+        StateNodes.roots(trees.stream().map(StateTree::root).toList()));
+    batch.put(BlockKeys.DROPPED, BlockKeys.number(height));
+  }
+
+  /** Writes one batch. */
+  interface To {
+    StateNode write(Function<WriteBatch, StateNode> filling);
+  }
+
+  /** Writes the new nodes of one tree. */
+  private static final class Writing {
+    private final int mapping;
+    private final Optional<NodeCache> cache;
+    private long last;
+
+    Writing(int mapping, long last, Optional<NodeCache> cache) {
+      this.cache = cache;
+      this.mapping = mapping;
+      this.last = last;
+    }
+
+    /** Gives a node at this depth a record of its own, unless it has one. */
+    StateNode put(WriteBatch batch, StateNode node, int depth) {
+      return switch (node) {
+        case Stored stored -> stored;
+        case Empty empty -> empty;
+        case Leaf leaf -> add(batch, leaf);
+        case Branch branch -> add(batch, page(batch, branch, depth));
+      };
+    }
+
+    /** A branch down to the end of its page; what is below that is written. */
+    private Branch page(WriteBatch batch, Branch branch, int depth) {
+      return new Branch(
+          child(batch, branch.zero(), depth + 1),
+          child(batch, branch.one(), depth + 1),
+          branch.hash());
+    }
+
+    private StateNode child(WriteBatch batch, StateNode node, int depth) {
+      if (node instanceof Branch branch && depth % StateNodes.PAGE_LEVELS != 0) {
+        return page(batch, branch, depth);
+      }
+      return node instanceof Leaf leaf && StateNodes.isSmall(leaf) ? leaf : put(batch, node, depth);
+    }
+
+    private Stored add(WriteBatch batch, StateNode node) {
+      last++;
+      batch.put(BlockKeys.stateNode(mapping, last), StateNodes.encode(node));
+      cache.ifPresent(recent -> recent.put(mapping, last, node));
+      return new Stored(last, node.hash());
+    }
+  }
+
+  private static byte[] replaced(ChainState state) {
+    List<StateTree> trees = state.trees();
+    int count = trees.stream().mapToInt(tree -> tree.replaced().size()).sum();
+    ByteBuffer bytes = ByteBuffer.allocate(count * (1 + Long.BYTES));
+    for (int mapping = 0; mapping < trees.size(); mapping++) {
+      for (long number : trees.get(mapping).replaced()) {
+        bytes.put((byte) mapping).putLong(number);
+      }
+    }
+    return bytes.array();
+  }
+
+  /**
+   * Deletes what only heights below {@code least} have: the nodes that blocks up to there replaced.
+   * The roots of the genesis stay.
+   */
+  private void drop(WriteBatch batch, long least) {
+    long dropped = database.apply(BlockKeys.DROPPED).map(BlockKeys::number).orElse(0L);
+    long until = Math.min(least, dropped + DROPPED_AT_ONCE);
+    for (long height = dropped + 1; height <= until; height++) {
+      byte[] key = BlockKeys.replacedNodes(height);
+      ByteBuffer replaced = ByteBuffer.wrap(database.apply(key).orElse(new byte[0]));
+      while (replaced.hasRemaining()) {
+        batch.delete(BlockKeys.stateNode(replaced.get(), replaced.getLong()));
+      }
+      batch.delete(key);
+      if (height > 1) {
+        batch.delete(BlockKeys.stateRoots(height - 1));
+      }
+    }
+    if (until > dropped) {
+      batch.put(BlockKeys.DROPPED, BlockKeys.number(until));
+    }
+  }
+}

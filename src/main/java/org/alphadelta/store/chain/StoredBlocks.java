@@ -1,0 +1,112 @@
+package org.alphadelta.store.chain;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelEntries;
+import org.alphadelta.store.leveldb.LevelLog;
+
+/**
+ * Some blocks of a chain, read from the files of its store without LevelDB, which would change
+ * them. A node may be writing to them.
+ */
+public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
+  public StoredBlocks {
+    blocks = Collections.unmodifiableSortedMap(new TreeMap<>(blocks));
+  }
+
+  /** The height of the newest block; 0 when there is none. */
+  public static long height(Path directory) {
+    return newest(directory, BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
+  }
+
+  /** The blocks at these heights, as far as they are there and can be read. */
+  public static StoredBlocks read(Path directory, Set<Long> heights) {
+    List<byte[]> keys = heights.stream().map(BlockKeys::block).toList();
+    SortedMap<Long, CertifiedBlock> blocks = new TreeMap<>();
+    Map<Bytes, byte[]> values = LevelEntries.values(directory, LevelLog.Content.OF_PEERS, keys);
+    for (long height : heights) {
+      Optional.ofNullable(values.get(Bytes.of(BlockKeys.block(height))))
+          .flatMap(value -> CertifiedBlock.CODEC.decode(Bytes.of(value)).toOptional())
+          .ifPresent(block -> blocks.put(height, block));
+    }
+    return new StoredBlocks(blocks);
+  }
+
+  /** The hashes of the blocks at these heights, by their headers, which outlast them. */
+  public static Map<Long, Hash> hashes(Path directory, Set<Long> heights) {
+    Map<Long, Hash> hashes = new TreeMap<>();
+    LevelEntries.values(
+            directory, LevelLog.Content.OF_PEERS, heights.stream().map(BlockKeys::header).toList())
+        .values()
+        .forEach(
+            value ->
+                Header.CODEC
+                    .decode(Bytes.of(value))
+                    .toOptional()
+                    .ifPresent(header -> hashes.put(header.height(), header.hash())));
+    return hashes;
+  }
+
+  /** The state of governance after the newest block of an Alpha chain. */
+  public static GovernanceState governance(Path directory, NetworkId network) {
+    Optional<byte[]> roots = newest(directory, BlockKeys.stateRoots(height(directory)));
+    if (roots.isEmpty()) {
+      return GovernanceState.EMPTY;
+    }
+    Map<Bytes, byte[]> nodes = governanceNodes(directory);
+    try {
+      List<StateTree> trees =
+          StateNodes.trees(
+              roots.get(),
+              mapping ->
+                  node ->
+                      StateNodes.decode(
+                          Optional.ofNullable(
+                                  nodes.get(Bytes.of(BlockKeys.stateNode(mapping, node.number()))))
+                              .orElseThrow(() -> new IllegalArgumentException("no state " + node)),
+                          node));
+      return ChainState.of(network, ChainKind.ALPHA, trees).governance();
+    } catch (IllegalArgumentException e) {
+      throw new StoreDamage(directory, 0, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Every node of the mappings behind that of the accounts. */
+  private static Map<Bytes, byte[]> governanceNodes(Path directory) {
+    int accounts = Mappings.of(ChainKind.ALPHA).indexOf(Mappings.ACCOUNT);
+    int all = Mappings.of(ChainKind.ALPHA).size();
+    Map<Bytes, byte[]> nodes = new HashMap<>();
+    LevelEntries.walk(
+        directory,
+        LevelLog.Content.OF_PEERS,
+        new LevelEntries.Range(BlockKeys.stateNode(accounts + 1, 0), BlockKeys.stateNode(all, 0)),
+        entry -> {
+          entry.value().ifPresent(value -> nodes.putIfAbsent(Bytes.of(entry.key()), value));
+          return true;
+        });
+    return nodes;
+  }
+
+  private static Optional<byte[]> newest(Path directory, byte[] key) {
+    return LevelEntries.values(directory, LevelLog.Content.OF_PEERS, List.of(key)).values().stream()
+        .findFirst();
+  }
+}

@@ -1,0 +1,82 @@
+package org.alphadelta.store.disk;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.alphadelta.core.Bytes;
+
+/** A {@link CheckedFile} of many values, each behind its length (4 bytes, big endian). */
+public record ListFile(Disk disk, Path path) {
+  private static final int LIMIT = 1 << 30;
+
+  /** Values of one write. */
+  private static final int BATCH = 256;
+
+  /** Durable on return; after a crash the file has the old values or the new ones. */
+  public void replace(List<Bytes> values) {
+    checked()
+        .replace(
+            () ->
+                IntStream.iterate(0, at -> at < values.size(), at -> at + BATCH)
+                    .mapToObj(at -> framed(values.subList(at, Math.min(at + BATCH, values.size()))))
+                    .iterator());
+  }
+
+  private static Bytes framed(List<Bytes> values) {
+    List<Bytes> parts = new ArrayList<>();
+    for (Bytes value : values) {
+      parts.add(Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(value.length()).array()));
+      parts.add(value);
+    }
+    return Bytes.join(parts);
+  }
+
+  /**
+   * What {@code decoder} makes of the values; empty without a file.
+   *
+   * @throws StoreDamage when they are not as written, or the decoder refuses them
+   */
+  public <T> Optional<T> read(Function<List<Bytes>, T> decoder) {
+    try {
+      return values().map(decoder);
+    } catch (IllegalArgumentException e) {
+      throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
+    } catch (DiskFailure failure) {
+      throw StoreDamage.of(failure);
+    }
+  }
+
+  private Optional<List<Bytes>> values() {
+    return switch (checked().read()) {
+      case CheckedFile.Absent() -> Optional.empty();
+      case CheckedFile.Damaged(String reason) -> throw new StoreDamage(path, 0, reason);
+      case CheckedFile.Content(Bytes content) -> Optional.of(split(content));
+    };
+  }
+
+  private static List<Bytes> split(Bytes content) {
+    List<Bytes> values = new ArrayList<>();
+    int at = 0;
+    while (at < content.length()) {
+      int begin = at + Integer.BYTES;
+      int length =
+          begin > content.length()
+              ? -1
+              : ByteBuffer.wrap(content.slice(at, begin).toArray()).getInt();
+      if (length < 0 || length > content.length() - begin) {
+        throw new IllegalArgumentException("a value that does not end in the file");
+      }
+      at = begin + length;
+      values.add(content.slice(begin, at));
+    }
+    return values;
+  }
+
+  private CheckedFile checked() {
+    return new CheckedFile(disk, path, LIMIT);
+  }
+}

@@ -1,0 +1,57 @@
+package org.alphadelta.store.disk;
+
+import java.nio.file.Path;
+
+/**
+ * Directory for damaged files and what a crash left behind: kept for the operator, never read
+ * again, never overwritten.
+ */
+public final class Quarantine {
+  private static final int LIMIT = 10_000;
+  private static final int PIECE = 1 << 20;
+
+  private final Disk disk;
+  private final Path directory;
+
+  public Quarantine(Disk disk, HomeLayout home) {
+    this.disk = disk;
+    this.directory = home.quarantine();
+  }
+
+  /** Moves a file or directory here under its name and the next free number; durable on return. */
+  public Path take(Path file) {
+    Path to = free(file);
+    disk.rename(file, to);
+    disk.syncDirectory(directory);
+    disk.syncDirectory(AtomicFile.directory(file));
+    return to;
+  }
+
+  /** Cuts what a crash left at the end of a file and keeps it here; durable on return. */
+  public Path takeEnd(Path file, long from) {
+    Path to = free(file);
+    try (DiskFile cut = disk.open(file);
+        DiskFile kept = disk.create(to)) {
+      for (long at = from; at < cut.size(); at += PIECE) {
+        kept.append(cut.read(at, PIECE));
+      }
+      kept.sync();
+      disk.syncDirectory(directory);
+      cut.truncate(from);
+      cut.sync();
+    }
+    return to;
+  }
+
+  private Path free(Path file) {
+    disk.mkdirs(directory);
+    for (int number = 1; number <= LIMIT; number++) {
+      Path to = directory.resolve(file.getFileName() + "." + number);
+      if (!disk.exists(to)) {
+        return to;
+      }
+    }
+    throw new DiskFailure(
+        "quarantine", file, directory + " holds " + LIMIT + " files of this name");
+  }
+}

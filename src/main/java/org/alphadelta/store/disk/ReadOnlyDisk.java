@@ -1,0 +1,110 @@
+package org.alphadelta.store.disk;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.alphadelta.core.Bytes;
+
+/**
+ * The real disk for inspection beside a node that may be writing: files are opened read-only, sync
+ * does nothing, a cut is seen by the reader alone, every other change is refused.
+ */
+public final class ReadOnlyDisk implements Disk {
+  /** A file of this size is read at once, as it is at that time. Bytes. */
+  private static final int AT_ONCE = 1 << 20;
+
+  private final FileDisk real = new FileDisk();
+
+  @Override
+  public DiskFile open(Path file) {
+    DiskFile open = real.openToRead(file);
+    return new View(file, open, open.size() > AT_ONCE ? Bytes.EMPTY : open.read(0, AT_ONCE));
+  }
+
+  @Override
+  public DiskFile create(Path file) {
+    throw refused("create", file);
+  }
+
+  @Override
+  public boolean exists(Path path) {
+    return real.exists(path);
+  }
+
+  @Override
+  public List<String> list(Path directory) {
+    return real.list(directory);
+  }
+
+  @Override
+  public void mkdirs(Path directory) {
+    throw refused("mkdirs", directory);
+  }
+
+  @Override
+  public void rename(Path from, Path to) {
+    throw refused("rename", from);
+  }
+
+  @Override
+  public void syncDirectory(Path directory) {
+    throw refused("sync", directory);
+  }
+
+  @Override
+  public void delete(Path file) {
+    throw refused("delete", file);
+  }
+
+  private static DiskFailure refused(String operation, Path file) {
+    return new DiskFailure(operation, file, "opened for reading alone");
+  }
+
+  private static final class View implements DiskFile {
+    private final Path path;
+    private final DiskFile file;
+
+    /** All of a small file, nothing of a large one. */
+    private final Bytes whole;
+
+    private long size;
+
+    private View(Path path, DiskFile file, Bytes whole) {
+      this.path = path;
+      this.file = file;
+      this.whole = whole;
+      this.size = whole.isEmpty() ? file.size() : whole.length();
+    }
+
+    @Override
+    public long size() {
+      return size;
+    }
+
+    @Override
+    public Bytes read(long position, int length) {
+      long from = Math.min(position, size);
+      int most = (int) Math.min(length, size - from);
+      return whole.isEmpty() ? file.read(from, most) : whole.slice((int) from, (int) from + most);
+    }
+
+    @Override
+    public void write(long position, Bytes added) {
+      throw refused("write", path);
+    }
+
+    @Override
+    public void truncate(long shorter) {
+      size = shorter;
+    }
+
+    @Override
+    public void sync() {
+      // Nothing was written here, and syncing is the writing process's duty.
+    }
+
+    @Override
+    public void close() {
+      file.close();
+    }
+  }
+}

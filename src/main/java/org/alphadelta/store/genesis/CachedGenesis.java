@@ -1,0 +1,72 @@
+package org.alphadelta.store.genesis;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.wire.Limits;
+
+/**
+ * A genesis pair and the attestations it was accepted on; no attestations when the operator
+ * imported it.
+ */
+public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestations) {
+  public CachedGenesis {
+    attestations = List.copyOf(attestations);
+    if (attestations.size() > Limits.MAX_ATTESTATIONS) {
+      throw new IllegalArgumentException(
+          "a pair has at most "
+              + Limits.MAX_ATTESTATIONS
+              + " attestations, found "
+              + attestations.size());
+    }
+  }
+
+  /**
+   * The pair, then each attestation: canonical bytes, each with a length prefix (4 bytes, big
+   * endian).
+   */
+  Bytes form() {
+    List<Bytes> parts = new ArrayList<>();
+    add(pair, parts);
+    attestations.forEach(attestation -> add(attestation, parts));
+    return Bytes.join(parts);
+  }
+
+  private static void add(Canonical value, List<Bytes> parts) {
+    Bytes content = value.canonical();
+    parts.add(Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(content.length()).array()));
+    parts.add(content);
+  }
+
+  /**
+   * Parses {@link #form}.
+   *
+   * @throws IllegalArgumentException when the bytes are anything else
+   */
+  static CachedGenesis parse(Bytes form) {
+    List<Bytes> parts = new ArrayList<>();
+    int at = 0;
+    while (at < form.length()) {
+      int rest = form.length() - at - Integer.BYTES;
+      int length =
+          rest < 0 ? -1 : ByteBuffer.wrap(form.slice(at, at + Integer.BYTES).toArray()).getInt();
+      if (length < 0 || length > rest || parts.size() > Limits.MAX_ATTESTATIONS) {
+        throw new IllegalArgumentException(
+            "found a part of " + length + " bytes, expected at most " + rest);
+      }
+      at += Integer.BYTES;
+      parts.add(form.slice(at, at + length));
+      at += length;
+    }
+    if (parts.isEmpty()) {
+      throw new IllegalArgumentException("found no parts, expected a genesis pair");
+    }
+    return new CachedGenesis(
+        GenesisPair.CODEC.decode(parts.get(0)).orThrow(),
+        parts.stream().skip(1).map(p -> SignedAttestation.CODEC.decode(p).orThrow()).toList());
+  }
+}

@@ -1,0 +1,59 @@
+package org.alphadelta.store.genesis;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.genesis.Manifest;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Chunks of a genesis whose download is not complete, so that it continues after a restart: one
+ * file each, named by the chunk's hash and verified when read. They are not synced, because a lost
+ * chunk is only fetched again.
+ */
+public final class ChunkFiles {
+  private final Disk disk;
+  private final Path directory;
+
+  public ChunkFiles(Disk disk, HomeLayout home) {
+    this.disk = disk;
+    this.directory = home.genesisChunks();
+  }
+
+  /** Deletes all chunks but these; what is left is of the genesis that is downloaded now. */
+  public void keepOnly(Collection<Hash> chunks) {
+    for (String name : disk.list(directory)) {
+      if (chunks.stream().noneMatch(chunk -> chunk.hex().equals(name))) {
+        disk.delete(directory.resolve(name));
+      }
+    }
+  }
+
+  /** The chunk with this hash; empty when it is missing, torn or damaged. */
+  public Optional<Bytes> read(Hash chunk) {
+    Path file = path(chunk);
+    if (!disk.exists(file)) {
+      return Optional.empty();
+    }
+    try (DiskFile open = disk.open(file)) {
+      return Optional.of(open.read(0, Manifest.CHUNK_BYTES))
+          .filter(content -> Manifest.chunkHash(content).equals(chunk));
+    }
+  }
+
+  public void write(Hash chunk, Bytes content) {
+    disk.mkdirs(directory);
+    disk.delete(path(chunk));
+    try (DiskFile file = disk.create(path(chunk))) {
+      file.write(0, content);
+    }
+  }
+
+  private Path path(Hash chunk) {
+    return directory.resolve(chunk.hex());
+  }
+}

@@ -1,0 +1,194 @@
+package org.alphadelta.store.genesis;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.CheckedFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.Quarantine;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * What a home can make again: the genesis, which stands in the directory of each pair and in the
+ * cache, and the pointer to the pair that runs, which follows from the journal. Memory does not
+ * depend on the size of a genesis.
+ */
+public final class GenesisFiles {
+  private static final int LIMIT = Integer.MAX_VALUE - 64;
+
+  private final Disk disk;
+  private final HomeLayout home;
+
+  /** Those that are whole, by the name of their directory. */
+  private final SortedMap<String, GenesisSummary> pairs = new TreeMap<>();
+
+  private final List<Fault> faults = new ArrayList<>();
+  private final Optional<GenesisSummary> cached;
+  private final Optional<GenesisPairId> current;
+
+  /** A file that is missing, or holds something else than was written. */
+  public record Fault(Path file, String what, boolean missing) {}
+
+  private GenesisFiles(Disk disk, HomeLayout home) {
+    this.disk = disk;
+    this.home = home;
+    List<String> directories =
+        disk.list(home.chains()).stream()
+            .filter(name -> !disk.list(home.chains().resolve(name)).isEmpty())
+            .toList();
+    this.cached =
+        directories.isEmpty() && !disk.exists(home.genesisCache())
+            ? Optional.empty()
+            : read(home.genesisCache());
+    for (String name : directories) {
+      read(home.chains().resolve(name).resolve(home.genesisName()))
+          .ifPresent(pair -> pairs.put(name, pair));
+    }
+    this.current = pointer();
+  }
+
+  /** Reads all of them and changes none. */
+  public static GenesisFiles read(Disk disk, HomeLayout home) {
+    return new GenesisFiles(disk, home);
+  }
+
+  public List<Fault> faults() {
+    return List.copyOf(faults);
+  }
+
+  /** The pairs whose genesis is whole, here or in the cache. */
+  public Collection<GenesisSummary> pairs() {
+    SortedMap<String, GenesisSummary> known = new TreeMap<>(pairs);
+    cached
+        .filter(pair -> disk.exists(home.pair(pair.pair())))
+        .ifPresent(pair -> known.putIfAbsent(pair.pair().directory(), pair));
+    return known.values();
+  }
+
+  /** The pair that runs, if the pointer names one of this home. */
+  public Optional<GenesisPairId> current() {
+    return current;
+  }
+
+  /** Makes them again, keeps what was damaged, and returns a line for each. */
+  public List<String> restore(Disk writable) {
+    Quarantine quarantine = new Quarantine(writable, home);
+    List<String> lines = new ArrayList<>();
+    for (Fault fault : faults) {
+      String damaged =
+          fault.missing()
+              ? ": no such file"
+              : " was damaged: " + fault.what() + "; kept in " + quarantine.take(fault.file());
+      lines.add(fault.file() + damaged + "; " + again(writable, fault.file()));
+    }
+    return lines;
+  }
+
+  private String again(Disk writable, Path file) {
+    if (file.equals(home.genesisCache())) {
+      return pairs.values().stream()
+          .min(Comparator.comparing(GenesisSummary::pair, GenesisPairId.BY_SUCCESSION))
+          .map(first -> copy(writable, home.genesis(first.pair()), file))
+          .orElse("it will be fetched again");
+    }
+    return cached
+        .filter(pair -> home.genesis(pair.pair()).equals(file))
+        .map(pair -> copy(writable, home.genesisCache(), file))
+        .orElse("the start writes it again");
+  }
+
+  /** The cache holds the length of the pair before it, and attestations behind it. */
+  private String copy(Disk writable, Path from, Path to) {
+    boolean cache = to.equals(home.genesisCache());
+    try (DiskFile source = writable.open(from)) {
+      long begin = begin(from);
+      long end = end(source, from);
+      Bytes head =
+          cache
+              ? Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt((int) (end - begin)).array())
+              : Bytes.EMPTY;
+      new CheckedFile(writable, to, LIMIT).replace(head, source, begin, end);
+    }
+    return "restored from " + from;
+  }
+
+  private Optional<GenesisSummary> read(Path path) {
+    if (!disk.exists(path)) {
+      faults.add(new Fault(path, "no such file", true));
+      return Optional.empty();
+    }
+    try (DiskFile file = disk.open(path)) {
+      Optional<String> damage = new CheckedFile(disk, path, LIMIT).damage(file);
+      if (damage.isEmpty()) {
+        GenesisSummary pair = GenesisSummary.read(file, begin(path), end(file, path));
+        if (path.equals(home.genesisCache()) || home.genesis(pair.pair()).equals(path)) {
+          return Optional.of(pair);
+        }
+        damage = Optional.of("it is the genesis of " + pair.pair());
+      }
+      faults.add(new Fault(path, damage.get(), false));
+    } catch (IllegalArgumentException e) {
+      faults.add(new Fault(path, String.valueOf(e.getMessage()), false));
+    } catch (DiskFailure failure) {
+      faults.add(new Fault(path, StoreDamage.of(failure).what(), false));
+    }
+    return Optional.empty();
+  }
+
+  private long begin(Path path) {
+    return CheckedFile.HEADER + (path.equals(home.genesisCache()) ? Integer.BYTES : 0);
+  }
+
+  private long end(DiskFile file, Path path) {
+    if (!path.equals(home.genesisCache())) {
+      return file.size();
+    }
+    Bytes length = file.read(CheckedFile.HEADER, Integer.BYTES);
+    return length.length() < Integer.BYTES
+        ? 0
+        : begin(path) + ByteBuffer.wrap(length.toArray()).getInt();
+  }
+
+  private Optional<GenesisPairId> pointer() {
+    Optional<GenesisPairId> named = Optional.empty();
+    Optional<String> fault = Optional.empty();
+    try {
+      named = new ChainPointer(disk, home).read();
+      fault =
+          named
+              .filter(pair -> !isHere(pair))
+              .map(pair -> "it names " + pair + ", which this home does not have");
+    } catch (StoreDamage damage) {
+      fault = Optional.of("it names no pair");
+    } catch (DiskFailure failure) {
+      fault = Optional.of(StoreDamage.of(failure).what());
+    }
+    if (named.isEmpty() && fault.isEmpty() && !pairs().isEmpty()) {
+      faults.add(new Fault(home.current(), "no such file", true));
+    }
+    fault.ifPresent(what -> faults.add(new Fault(home.current(), what, false)));
+    return fault.isPresent() ? Optional.empty() : named;
+  }
+
+  /** One without a readable genesis has at least a directory. */
+  private boolean isHere(GenesisPairId named) {
+    return pairs().stream()
+        .map(GenesisSummary::pair)
+        .filter(pair -> pair.directory().equals(named.directory()))
+        .findFirst()
+        .map(named::equals)
+        .orElseGet(() -> disk.exists(home.pair(named)));
+  }
+}

@@ -1,0 +1,59 @@
+package org.alphadelta.store.genesis;
+
+import java.util.Optional;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Builds both genesis blocks of a proposal from the parameter files in this home. The caller
+ * compares them with the expected hashes.
+ */
+public final class GenesisRebuild {
+  private final ParameterStore store;
+  private final StateFiles state;
+
+  public GenesisRebuild(Disk disk, HomeLayout home) {
+    this.store = new ParameterStore(disk, home);
+    this.state = new StateFiles(disk, home.state());
+  }
+
+  /**
+   * Empty when a file or the accounts that it names are missing, when one is no parameter file, or
+   * when no chains could start from the two.
+   */
+  public Optional<GenesisPair> rebuild(Hash source, ProposalTerms terms) {
+    Optional<GenesisParameters> alpha = parameters(terms.alphaParams());
+    Optional<GenesisParameters> delta = parameters(terms.deltaParams());
+    if (alpha.isEmpty() || delta.isEmpty() || alpha.get().kind() == delta.get().kind()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(GenesisGenerator.pair(alpha.get(), delta.get(), Optional.of(source)))
+          .filter(pair -> GenesisGenerator.check(pair).isEmpty());
+    } catch (IllegalArgumentException wrongKind) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether both parameter files are here, with the accounts that they name. */
+  public boolean hasFiles(ProposalTerms terms) {
+    return parameters(terms.alphaParams()).isPresent()
+        && parameters(terms.deltaParams()).isPresent();
+  }
+
+  private Optional<GenesisParameters> parameters(Cid cid) {
+    return store.read(cid) instanceof ParameterStore.Found found
+        ? GenesisParameters.CODEC
+            .decode(found.content())
+            .toOptional()
+            .filter(one -> one.stored().filter(named -> !state.has(one.network(), named)).isEmpty())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,112 @@
+package org.alphadelta.store.leveldb;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.alphadelta.core.Digits;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileDisk;
+
+/**
+ * Which files of a directory belong to its LevelDB: {@code CURRENT} names the manifest, the
+ * manifest names the tables and the first of the logs.
+ */
+final class LevelDirectory {
+  private static final Pattern CURRENT = Pattern.compile("(MANIFEST-[0-9]{6,})\n");
+  private static final Pattern LOG = Pattern.compile("([0-9]{6,})\\.log");
+  private static final int CURRENT_BYTES = 64;
+
+  private final Path directory;
+  private final Path current;
+  private final LevelFindings found;
+
+  private LevelDirectory(Path directory, LevelFindings found) {
+    this.directory = directory;
+    this.current = directory.resolve("CURRENT");
+    this.found = found;
+  }
+
+  /** What a database consists of; empty when there is none, or nobody can tell. */
+  static Optional<LevelManifest> live(Path directory) {
+    return live(directory, new LevelFindings());
+  }
+
+  /** As {@link #live(Path)}; adds to the findings why nobody can tell. */
+  static Optional<LevelManifest> live(Path directory, LevelFindings found) {
+    return new LevelDirectory(directory, found).live();
+  }
+
+  /** The live logs, in the order in which they were written. */
+  static List<Path> logs(Path directory, LevelManifest live) {
+    return names(directory).stream()
+        .filter(name -> isLive(LOG.matcher(name), live))
+        .map(directory::resolve)
+        .toList();
+  }
+
+  private static boolean isLive(Matcher log, LevelManifest live) {
+    return log.matches() && live.needsLog(Digits.toLong(log.group(1)));
+  }
+
+  private static List<String> names(Path directory) {
+    return new FileDisk().list(directory);
+  }
+
+  private Optional<LevelManifest> live() {
+    if (Files.exists(current)) {
+      return manifestPath().flatMap(this::manifest);
+    }
+    if (names(directory).stream().anyMatch(n -> LOG.matcher(n).matches() || isTable(n))) {
+      found.damaged(current, 0, "no such file, though the database has others");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Path> manifestPath() {
+    Matcher name;
+    try (LevelInputFile file = LevelInputFile.open(current)) {
+      byte[] content = file.bytes(0, (int) Math.min(CURRENT_BYTES, file.size()));
+      name = CURRENT.matcher(new String(content, StandardCharsets.ISO_8859_1));
+    } catch (DiskFailure failure) {
+      found.unreadable(failure);
+      return Optional.empty();
+    }
+    Optional<Path> named =
+        name.matches() ? Optional.of(directory.resolve(name.group(1))) : Optional.empty();
+    if (named.filter(Files::exists).isPresent()) {
+      return named;
+    }
+    if (named.isEmpty() || names(directory).stream().anyMatch(n -> n.startsWith("MANIFEST-"))) {
+      found.damaged(current, 0, "it names no manifest that is there");
+    } else {
+      found.damaged(named.get(), 0, "no such file, though CURRENT names it");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<LevelManifest> manifest(Path path) {
+    LevelManifest manifest = new LevelManifest();
+    found.readLog(
+        path, LevelLog.Content.OWN, LevelFiles.BATCH_BYTES, (offset, edit) -> manifest.read(edit));
+    if (!found.hasDamages()
+        && manifest.log() == 0
+        && names(directory).stream().anyMatch(this::isUsed)) {
+      found.damaged(path, 0, "it names no file, though the database has others");
+    }
+    return found.hasDamages() ? Optional.empty() : Optional.of(manifest);
+  }
+
+  /** A crash while a database is created leaves an empty log at most. */
+  private boolean isUsed(String name) {
+    return isTable(name)
+        || (LOG.matcher(name).matches() && directory.resolve(name).toFile().length() > 0);
+  }
+
+  private static boolean isTable(String name) {
+    return name.endsWith(".sst") || name.endsWith(".ldb");
+  }
+}

@@ -1,0 +1,286 @@
+package org.alphadelta.store.leveldb;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import org.alphadelta.core.Bytes;
+
+/**
+ * The entries of a closed LevelDB in the order of their keys, the newest of a key first, read from
+ * its files without opening it. In memory are one block of each table that overlaps, and the logs,
+ * which LevelDB turns into tables when they have a few MiB. What cannot be read is left out; {@link
+ * LevelFiles} names it.
+ */
+public final class LevelEntries {
+  private final Path directory;
+  private final Range range;
+  private final Deque<LevelManifest.Table> waiting;
+  private final PriorityQueue<Run> open =
+      new PriorityQueue<>(
+          Comparator.comparing((Run run) -> run.next, LevelEntries::compare)
+              .thenComparing(run -> run.next.change(), Comparator.reverseOrder()));
+
+  /** {@code change}: the later one of a key counts; {@code value}: empty for a deletion. */
+  public record Entry(Path file, long offset, long change, byte[] key, Optional<byte[]> value) {}
+
+  /** Takes an entry; returns whether to go on. */
+  public interface Visitor {
+    boolean take(Entry entry);
+  }
+
+  /** Keys from the first, inclusive, to the last, exclusive. */
+  public record Range(byte[] from, byte[] to) {
+    boolean holds(byte[] key) {
+      return Arrays.compareUnsigned(key, from) >= 0 && isBefore(key);
+    }
+
+    private boolean isBefore(byte[] key) {
+      return Arrays.compareUnsigned(key, to) < 0;
+    }
+
+    private boolean overlaps(LevelManifest.Table table) {
+      return isBefore(table.smallest().toArray())
+          && Arrays.compareUnsigned(table.largest().toArray(), from) >= 0;
+    }
+  }
+
+  private LevelEntries(Path directory, Range range, LevelManifest live) {
+    this.directory = directory;
+    this.range = range;
+    this.waiting =
+        new ArrayDeque<>(
+            live.tables().values().stream()
+                .filter(range::overlaps)
+                .sorted(Comparator.comparing(LevelManifest.Table::smallest))
+                .toList());
+  }
+
+  /** Visits the entries of a database whose content is this node's own. */
+  public static void walk(Path directory, Range range, Visitor visitor) {
+    walk(directory, LevelLog.Content.OWN, range, visitor);
+  }
+
+  public static void walk(Path directory, LevelLog.Content whose, Range range, Visitor visitor) {
+    LevelDirectory.live(directory)
+        .ifPresent(
+            live -> {
+              LevelEntries entries = new LevelEntries(directory, range, live);
+              entries.begin(
+                  new Run(entries.ofLogs(LevelDirectory.logs(directory, live), whose).iterator()));
+              entries.run(visitor);
+            });
+  }
+
+  /** The newest values of some keys, as far as there are any; the logs are read once. */
+  public static Map<Bytes, byte[]> values(
+      Path directory, LevelLog.Content whose, List<byte[]> keys) {
+    Map<Bytes, byte[]> values = new HashMap<>();
+    if (keys.isEmpty()) {
+      return values;
+    }
+    Range all =
+        new Range(
+            Collections.min(keys, Arrays::compareUnsigned),
+            behind(Collections.max(keys, Arrays::compareUnsigned)));
+    LevelDirectory.live(directory)
+        .ifPresent(
+            live -> {
+              List<Entry> logs =
+                  new LevelEntries(directory, all, live)
+                      .ofLogs(LevelDirectory.logs(directory, live), whose);
+              for (byte[] key : keys) {
+                Range one = new Range(key, behind(key));
+                LevelEntries entries = new LevelEntries(directory, one, live);
+                entries.begin(new Run(logs.stream().filter(e -> one.holds(e.key())).iterator()));
+                entries.run(
+                    newest -> {
+                      newest.value().ifPresent(value -> values.put(Bytes.of(key), value));
+                      return false;
+                    });
+              }
+            });
+    return values;
+  }
+
+  /** The first key after this one. */
+  private static byte[] behind(byte[] key) {
+    return Arrays.copyOf(key, key.length + 1);
+  }
+
+  private static int compare(Entry one, Entry other) {
+    return Arrays.compareUnsigned(one.key(), other.key());
+  }
+
+  private void run(Visitor visitor) {
+    try {
+      boolean more = true;
+      for (openDue(); more && !open.isEmpty(); openDue()) {
+        Run least = open.remove();
+        Entry entry = least.next;
+        if (least.advance()) {
+          open.add(least);
+        }
+        more = visitor.take(entry);
+      }
+    } finally {
+      open.forEach(Run::close);
+    }
+  }
+
+  /** Opens the tables that may hold the next entry. */
+  private void openDue() {
+    while (!waiting.isEmpty()
+        && (open.isEmpty()
+            || Arrays.compareUnsigned(
+                    waiting.element().smallest().toArray(), open.element().next.key())
+                <= 0)) {
+      Path path = waiting.remove().in(directory);
+      if (Files.isRegularFile(path)) {
+        begin(new Run(path, range));
+      }
+    }
+  }
+
+  private void begin(Run run) {
+    if (run.advance()) {
+      open.add(run);
+    }
+  }
+
+  private List<Entry> ofLogs(List<Path> logs, LevelLog.Content whose) {
+    List<Entry> found = new ArrayList<>();
+    for (Path log : logs.stream().filter(Files::isRegularFile).toList()) {
+      try (LevelInputFile file = LevelInputFile.open(log)) {
+        LevelLog.read(file, whose, LevelFiles.BATCH_BYTES, new Batches(log, found));
+      }
+    }
+    found.sort(Comparator.<Entry>comparingLong(Entry::change).reversed());
+    found.sort(LevelEntries::compare);
+    return found;
+  }
+
+  /** Collects the changes of a log that are in the range. */
+  private final class Batches implements LevelLog.Records {
+    private final Path log;
+    private final List<Entry> found;
+
+    private Batches(Path log, List<Entry> found) {
+      this.log = log;
+      this.found = found;
+    }
+
+    @Override
+    public void take(long offset, byte[] content) {
+      try {
+        LevelBatch.of(content)
+            .visit(
+                content,
+                (key, change, value) -> {
+                  if (range.holds(key)) {
+                    found.add(new Entry(log, offset, change, key, value));
+                  }
+                });
+      } catch (IllegalArgumentException impossible) {
+        // A damage; what stands before it was taken.
+      }
+    }
+
+    @Override
+    public void broken(LevelLog.Fault fault) {
+      // Named by LevelFiles.
+    }
+  }
+
+  /** Entries in order, from one table or from all logs. */
+  private static final class Run implements AutoCloseable {
+    private final Iterator<Entry> entries;
+    private final Optional<LevelInputFile> file;
+    private Entry next = new Entry(Path.of(""), 0, 0, new byte[0], Optional.empty());
+
+    private Run(Iterator<Entry> entries) {
+      this.entries = entries;
+      this.file = Optional.empty();
+    }
+
+    private Run(Path table, Range range) {
+      LevelInputFile input = LevelInputFile.open(table);
+      this.file = Optional.of(input);
+      this.entries = new OfTable(table, LevelTable.blocks(input, range.from()), range);
+    }
+
+    /** Goes to the next entry; closes the file after the last one. */
+    private boolean advance() {
+      if (!entries.hasNext()) {
+        close();
+        return false;
+      }
+      next = entries.next();
+      return true;
+    }
+
+    @Override
+    public void close() {
+      file.ifPresent(LevelInputFile::close);
+    }
+  }
+
+  /** The entries of a table, of which one block is in memory. */
+  private static final class OfTable implements Iterator<Entry> {
+    private final Path table;
+    private final Iterator<List<LevelTable.Entry>> blocks;
+    private final Range range;
+    private final Deque<Entry> block = new ArrayDeque<>();
+
+    private OfTable(Path table, Iterator<List<LevelTable.Entry>> blocks, Range range) {
+      this.table = table;
+      this.blocks = blocks;
+      this.range = range;
+    }
+
+    @Override
+    public boolean hasNext() {
+      boolean past = false;
+      while (block.isEmpty() && !past && blocks.hasNext()) {
+        for (LevelTable.Entry entry : blocks.next()) {
+          if (entry.key().length >= LevelManifest.KEY_TRAILER) {
+            Entry read = read(entry);
+            past = !range.isBefore(read.key());
+            if (range.holds(read.key())) {
+              block.add(read);
+            }
+          }
+        }
+      }
+      return !block.isEmpty();
+    }
+
+    @Override
+    public Entry next() {
+      return block.remove();
+    }
+
+    private Entry read(LevelTable.Entry entry) {
+      int end = entry.key().length - LevelManifest.KEY_TRAILER;
+      long trailer = ByteBuffer.wrap(entry.key()).order(ByteOrder.LITTLE_ENDIAN).getLong(end);
+      return new Entry(
+          table,
+          entry.block(),
+          trailer >>> Byte.SIZE,
+          Arrays.copyOf(entry.key(), end),
+          (trailer & 0xff) == 0 ? Optional.empty() : Optional.of(entry.value()));
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package org.alphadelta.store.leveldb;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.OptionalLong;
+import java.util.zip.CRC32C;
+import org.alphadelta.store.disk.DiskFailure;
+
+/**
+ * Reads one of LevelDB's files through a small buffer, so that a check needs the same memory
+ * whatever the file's size. Numbers are little endian. It never writes, and it does not map the
+ * file: a disk that fails under a mapped page kills the process.
+ */
+final class LevelInputFile implements AutoCloseable {
+  private static final int BUFFER = 128 * 1024;
+
+  /** A record's header is read again after its content, so the buffer begins a little before. */
+  private static final int BEHIND = 64;
+
+  private static final int PIECE = BUFFER / 2;
+
+  private final Path path;
+  private final FileChannel channel;
+  private final long size;
+  private final byte[] buffer = new byte[BUFFER];
+  private long start;
+  private int filled;
+
+  private LevelInputFile(Path path, FileChannel channel, long size) {
+    this.path = path;
+    this.channel = channel;
+    this.size = size;
+  }
+
+  static LevelInputFile open(Path path) {
+    try {
+      FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
+      return new LevelInputFile(path, channel, channel.size());
+    } catch (IOException e) {
+      throw new DiskFailure("read", path, e);
+    }
+  }
+
+  Path path() {
+    return path;
+  }
+
+  long size() {
+    return size;
+  }
+
+  int unsigned(long at) {
+    return buffer[load(at, 1)] & 0xff;
+  }
+
+  int number(long at) {
+    return ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN).getInt(load(at, Integer.BYTES));
+  }
+
+  /** Bytes in an array of their own. */
+  byte[] bytes(long from, int length) {
+    byte[] taken = new byte[length];
+    if (length <= PIECE) {
+      System.arraycopy(buffer, load(from, length), taken, 0, length);
+    } else {
+      read(from, ByteBuffer.wrap(taken));
+    }
+    return taken;
+  }
+
+  /** CRC-32C of a range. */
+  int checksum(long from, long length) {
+    CRC32C crc = new CRC32C();
+    long at = from;
+    while (at < from + length) {
+      int piece = (int) Math.min(from + length - at, PIECE);
+      crc.update(buffer, load(at, piece), piece);
+      at += piece;
+    }
+    return (int) crc.getValue();
+  }
+
+  /** The first byte in a range that is not zero. */
+  OptionalLong notZero(long from, long to) {
+    long at = from;
+    while (at < to) {
+      int piece = (int) Math.min(to - at, PIECE);
+      int place = load(at, piece);
+      for (int i = 0; i < piece; i++) {
+        if (buffer[place + i] != 0) {
+          return OptionalLong.of(at + i);
+        }
+      }
+      at += piece;
+    }
+    return OptionalLong.empty();
+  }
+
+  boolean isZero(long from, long to) {
+    return notZero(from, to).isEmpty();
+  }
+
+  @Override
+  public void close() {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      throw new DiskFailure("close", path, e);
+    }
+  }
+
+  /** Where in the buffer a range of at most its size begins, read anew where it must be. */
+  private int load(long from, int length) {
+    if (from < start || from + length > start + filled) {
+      if (from < 0 || from + length > size) {
+        throw new IllegalArgumentException(
+            "found " + size + " bytes, expected " + length + " more from " + from);
+      }
+      long begin = Math.max(0, from - BEHIND);
+      int wanted = (int) Math.min(BUFFER, size - begin);
+      filled = 0;
+      read(begin, ByteBuffer.wrap(buffer, 0, wanted));
+      start = begin;
+      filled = wanted;
+    }
+    return (int) (from - start);
+  }
+
+  private void read(long from, ByteBuffer into) {
+    try {
+      long at = from;
+      while (into.hasRemaining()) {
+        int read = channel.read(into, at);
+        if (read < 0) {
+          throw new DiskFailure("read", path, "it became shorter while it was read");
+        }
+        at += read;
+      }
+    } catch (IOException e) {
+      throw new DiskFailure("read", path, e);
+    }
+  }
+}

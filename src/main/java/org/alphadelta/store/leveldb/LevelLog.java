@@ -1,0 +1,298 @@
+package org.alphadelta.store.leveldb;
+
+import java.io.ByteArrayOutputStream;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.store.disk.Checksum;
+
+/**
+ * Reads the records of one LevelDB log (write-ahead log or manifest) in order and judges every
+ * place where they break off. Such a place is <em>torn</em> when a crash can have left it: the last
+ * write, never synced, with a part that never reached the disk. It is <em>damaged</em> when one
+ * flipped bit explains it, when a record begins anywhere after it, or when nothing of it is
+ * missing. LevelDB itself skips either silently. Source: LevelDB's doc/log_format.md.
+ */
+public final class LevelLog {
+  private static final int BLOCK = 32 * 1024;
+  private static final int HEADER = 7;
+  private static final int TYPE_AT = 6;
+  private static final int FULL = 1;
+  private static final int FIRST = 2;
+  private static final int MIDDLE = 3;
+  private static final int LAST = 4;
+
+  /** The smallest part of a file that reaches the disk, or does not, by itself. Bytes. */
+  private static final int SECTOR = 512;
+
+  /** So many zeros at the end of a record were not written by anybody. */
+  private static final int NEVER_WRITTEN = 8;
+
+  /** A broken place: torn or damaged, its first byte, and what was found. */
+  record Fault(boolean torn, long offset, String what) {}
+
+  /** Receives a log's content in order. */
+  interface Records {
+    /** A whole record that begins at this place; at most the wanted bytes of it. */
+    void take(long offset, byte[] content);
+
+    void broken(Fault fault);
+  }
+
+  /** Whose bytes the records hold, which decides what a later record proves. */
+  public enum Content {
+    /** This node's own: a record anywhere after a broken place was written after it. */
+    OWN,
+    /** Peers choose them, and may have put a record into one that was torn. */
+    OF_PEERS
+  }
+
+  private final LevelInputFile file;
+  private final Content content;
+  private final int wanted;
+  private final Records records;
+  private final ByteArrayOutputStream record = new ByteArrayOutputStream();
+  private boolean open;
+  private long recordStart;
+  private long at;
+
+  private LevelLog(LevelInputFile file, Content content, int wanted, Records records) {
+    this.file = file;
+    this.content = content;
+    this.wanted = wanted;
+    this.records = records;
+  }
+
+  /**
+   * Reads a whole log. After a damaged place it goes on at the next record.
+   *
+   * @param wanted bytes to keep of each record
+   */
+  static void read(LevelInputFile file, Content content, int wanted, Records records) {
+    new LevelLog(file, content, wanted, records).read();
+  }
+
+  /**
+   * Undoes LevelDB's masking: it stores checksums rotated and offset, because the CRC of bytes that
+   * contain CRCs is weak.
+   */
+  static int unmask(int masked) {
+    return Integer.rotateLeft(masked - 0xa282ead8, 15);
+  }
+
+  /**
+   * The byte of a stored checksum, 0 to 3, whose flipped bit explains that another one was found.
+   */
+  static OptionalLong changedByte(int masked, int found) {
+    for (int k = 0; k < Integer.SIZE; k++) {
+      if (unmask(masked ^ (1 << k)) == found) {
+        return OptionalLong.of(k / Byte.SIZE);
+      }
+    }
+    return OptionalLong.empty();
+  }
+
+  private void read() {
+    while (at < file.size()) {
+      long blockLeft = BLOCK - at % BLOCK;
+      if (blockLeft < HEADER) {
+        padding(Math.min(at + blockLeft, file.size()));
+      } else if (isBlank(at) && file.isZero(at, file.size())) {
+        at = file.size(); // preallocated and never written
+      } else if (isValid(at) && follows(type(at))) {
+        take();
+      } else {
+        goOnAfter(broken());
+      }
+    }
+    if (open) {
+      records.broken(new Fault(true, recordStart, "a record without its end"));
+    }
+  }
+
+  private void padding(long end) {
+    file.notZero(at, end)
+        .ifPresent(byteAt -> records.broken(new Fault(false, byteAt, "padding that is not zero")));
+    at = end;
+  }
+
+  private void take() {
+    int type = type(at);
+    if (type == FULL || type == FIRST) {
+      recordStart = at;
+      open = true;
+      record.reset();
+    }
+    int keep = Math.min(length(at), wanted - record.size());
+    record.writeBytes(file.bytes(at + HEADER, keep));
+    at += HEADER + length(at);
+    if (type == FULL || type == LAST) {
+      open = false;
+      records.take(recordStart, record.toByteArray());
+    }
+  }
+
+  private boolean follows(int type) {
+    return open ? type == MIDDLE || type == LAST : type == FULL || type == FIRST;
+  }
+
+  private void goOnAfter(Fault fault) {
+    records.broken(fault);
+    at = fault.torn() ? file.size() : nextRecord(Content.OWN).orElse(file.size());
+    open = false;
+  }
+
+  private Fault broken() {
+    OptionalLong bit = changedByte();
+    if (bit.isPresent()) {
+      return new Fault(false, bit.getAsLong(), "one changed bit");
+    }
+    OptionalLong later = nextRecord(content);
+    if (later.isPresent()) {
+      return new Fault(
+          false, at, "no valid record, though one follows at byte " + later.getAsLong());
+    }
+    return isPartlyUnwritten()
+        ? new Fault(true, open ? recordStart : at, "a record that was not written to its end")
+        : new Fault(false, at, "a record that was written whole and changed");
+  }
+
+  /**
+   * Whether a part of the record at {@code at} never reached the disk: the file or the writing ends
+   * before it does, or a sector of it is still as it was before.
+   */
+  private boolean isPartlyUnwritten() {
+    if (file.size() - at < HEADER || length(at) > file.size() - at - HEADER) {
+      return true;
+    }
+    long end = Math.min(at + HEADER + length(at), (at / BLOCK + 1) * BLOCK);
+    if (end - at > NEVER_WRITTEN && file.isZero(end - NEVER_WRITTEN, end)) {
+      return true;
+    }
+    for (long from = at; from < end; from = (from / SECTOR + 1) * SECTOR) {
+      if (file.isZero(from, Math.min(end, (from / SECTOR + 1) * SECTOR))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The byte whose flipped bit explains the broken record. */
+  private OptionalLong changedByte() {
+    Optional<OptionalLong> blank = onlyBitSet();
+    if (blank.isPresent()) {
+      return blank.get();
+    }
+    if (file.size() - at < HEADER) {
+      return OptionalLong.empty();
+    }
+    int stored = file.number(at);
+    for (int k = 0; k < Short.SIZE; k++) {
+      int length = length(at) ^ (1 << k);
+      if (fits(at, length) && checksum(at, length) == unmask(stored)) {
+        return OptionalLong.of(at + Integer.BYTES + k / Byte.SIZE);
+      }
+    }
+    if (!fits(at, length(at))) {
+      return OptionalLong.empty();
+    }
+    OptionalLong inChecksum = changedByte(stored, checksum(at, length(at)));
+    if (inChecksum.isPresent()) {
+      return OptionalLong.of(at + inChecksum.getAsLong());
+    }
+    Bytes covered = Bytes.of(file.bytes(at + TYPE_AT, 1 + length(at)));
+    OptionalLong bit = Checksum.flippedBit(covered, unmask(stored));
+    return bit.isPresent()
+        ? OptionalLong.of(at + TYPE_AT + bit.getAsLong() / Byte.SIZE)
+        : OptionalLong.empty();
+  }
+
+  /** The one bit that is set in preallocated zeros; empty where there is more than one. */
+  private Optional<OptionalLong> onlyBitSet() {
+    OptionalLong place = file.notZero(at, file.size());
+    boolean alone =
+        place.isPresent()
+            && Integer.bitCount(file.unsigned(place.getAsLong())) == 1
+            && file.size() - at >= HEADER
+            && file.isZero(place.getAsLong() + 1, file.size());
+    return alone ? Optional.of(place) : Optional.empty();
+  }
+
+  /** The next record, or beginning of one, after the broken place: writing went on there. */
+  private OptionalLong nextRecord(Content whose) {
+    return switch (whose) {
+      case OWN -> anywhere();
+      case OF_PEERS -> whereRecordsBegin();
+    };
+  }
+
+  /** At any offset, because a removed byte moves all that follow, across blocks too. */
+  private OptionalLong anywhere() {
+    for (long place = at + 1; place + HEADER < file.size(); place++) {
+      int type = type(place);
+      if ((type == FULL || type == FIRST)
+          && length(place) > 0
+          && length(place) <= Math.min(BLOCK - HEADER, file.size() - place - HEADER)
+          && checksum(place, length(place)) == unmask(file.number(place))) {
+        return OptionalLong.of(place);
+      }
+    }
+    return OptionalLong.empty();
+  }
+
+  /** Only at places that a writer chose: after the broken record, and from each block's start. */
+  private OptionalLong whereRecordsBegin() {
+    if (file.size() - at >= HEADER && fits(at, length(at))) {
+      OptionalLong sameBlock = beginning(at + HEADER + length(at));
+      if (sameBlock.isPresent()) {
+        return sameBlock;
+      }
+    }
+    for (long block = (at / BLOCK + 1) * BLOCK; block < file.size(); block += BLOCK) {
+      OptionalLong found = beginning(block);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return OptionalLong.empty();
+  }
+
+  private OptionalLong beginning(long from) {
+    long place = from;
+    while (place < file.size() && BLOCK - place % BLOCK >= HEADER && isValid(place)) {
+      if (type(place) == FULL || type(place) == FIRST) {
+        return OptionalLong.of(place);
+      }
+      place += HEADER + length(place);
+    }
+    return OptionalLong.empty();
+  }
+
+  private boolean isBlank(long place) {
+    return file.isZero(place, Math.min(file.size(), place + HEADER));
+  }
+
+  private boolean isValid(long place) {
+    return file.size() - place >= HEADER
+        && fits(place, length(place))
+        && type(place) >= FULL
+        && type(place) <= LAST
+        && checksum(place, length(place)) == unmask(file.number(place));
+  }
+
+  private boolean fits(long place, int length) {
+    return length <= BLOCK - place % BLOCK - HEADER && length <= file.size() - place - HEADER;
+  }
+
+  private int length(long place) {
+    return file.unsigned(place + 4) | file.unsigned(place + 5) << Byte.SIZE;
+  }
+
+  private int type(long place) {
+    return file.unsigned(place + TYPE_AT);
+  }
+
+  private int checksum(long place, int length) {
+    return file.checksum(place + TYPE_AT, 1L + length);
+  }
+}

@@ -1,0 +1,241 @@
+package org.alphadelta.store.signing;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.consensus.engine.ConsensusLog;
+import org.alphadelta.consensus.engine.LogEntry;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskCall;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.FailureLatch;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * Write-ahead log of one chain: one file of appended records, among them the start of each height.
+ * A torn tail is cut and reported; damage before it is a safety stop. Reading gives the last
+ * height's entries. The file holds the present height and a few before it: when it has {@link
+ * #COMPACT_BYTES}, the next height begins a new one. One record at a time is in memory.
+ *
+ * <p>A record: magic number (4 bytes), CRC-32C of the fields between it and its repetition (4),
+ * length of the content (4), how much of the file was synced when it was written (8), kind (1:
+ * start, content is the height; 2: entry), content, the CRC again (4); numbers big endian. The
+ * first record of a file is a start whose content ends with the file's salt ({@link LogRecords}). A
+ * broken record is damage when it was written whole, or when a later record says that this offset
+ * was synced. Any other was never synced and is torn.
+ */
+public final class FileConsensusLog implements ConsensusLog {
+  /** Minutes of agreement; read in milliseconds at a start. */
+  public static final long COMPACT_BYTES = 256L * 1024;
+
+  /** A log of one height that grows beyond this stops the signer: 512 MiB. */
+  public static final long MAX_BYTES = 512L * 1024 * 1024;
+
+  private static final byte START = 1;
+  private static final byte ENTRY = 2;
+
+  private final Disk disk;
+  private final Path path;
+  private final Optional<TornTail> torn;
+  private final FailureLatch use;
+  private DiskFile file;
+  private LogRecords records;
+  private long end;
+  private long synced;
+  private long height;
+  private long heightStart;
+
+  /** The torn tail that opening cut off: {@code bytes} from {@code offset}, never synced. */
+  public record TornTail(Path file, long offset, long bytes) {
+    public String sentence() {
+      return file
+          + ": cut off the last "
+          + bytes
+          + " bytes from byte "
+          + offset
+          + " on, a record that was never written to its end";
+    }
+  }
+
+  private FileConsensusLog(Disk disk, Path path, DiskFile file) {
+    this.disk = disk;
+    this.path = path;
+    this.file = file;
+    this.use = new FailureLatch(path);
+    this.records = LogRecords.unsalted(path, file);
+    this.end = scan();
+    long tail = file.size() - end;
+    this.torn = tail == 0 ? Optional.empty() : Optional.of(new TornTail(path, end, tail));
+    if (torn.isPresent()) {
+      records.cutTorn(end);
+    }
+    // Make the surviving records durable before anything relies on them.
+    file.sync();
+    this.synced = end;
+  }
+
+  /** Finds the last height, and returns the end of the last whole record. */
+  private long scan() {
+    long at = 0;
+    for (Optional<LogRecords.Found> next = records.at(at);
+        next.isPresent();
+        next = records.at(at)) {
+      LogRecords.Found found = next.get();
+      if (found.kind() == START) {
+        height = startedHeight(found);
+        heightStart = found.end();
+
+        if (at == 0 && found.content().length() > Long.BYTES) {
+          records = records.salted(found.content().slice(Long.BYTES, found.content().length()));
+        }
+      }
+      at = found.end();
+    }
+    return at;
+  }
+
+  /** Opens the log, or creates an empty one. */
+  public static FileConsensusLog open(Disk disk, Path path) throws IOException {
+    return DiskCall.run(() -> opened(disk, path));
+  }
+
+  /** As {@link #open}, for the check before a start: damage is a {@link StoreDamage}. */
+  static FileConsensusLog opened(Disk disk, Path path) {
+    if (!disk.exists(path)) {
+      new AtomicFile(disk, path).replace(firstRecord(0, LogRecords.newSalt()));
+    }
+    DiskFile file = disk.open(path);
+    try {
+      return new FileConsensusLog(disk, path, file);
+    } catch (RuntimeException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  public Optional<TornTail> torn() {
+    return torn;
+  }
+
+  @Override
+  public long height() {
+    return height;
+  }
+
+  @Override
+  public Entries entries() {
+    return new Entries() {
+      private long at = heightStart;
+
+      @Override
+      public Optional<LogEntry> next() throws IOException {
+        return use.guarded(
+            () -> {
+              if (at >= end) {
+                return Optional.empty();
+              }
+              LogRecords.Found found =
+                  records.at(at).orElseThrow(() -> new StoreDamage(path, at, "a record is gone"));
+              at = found.end();
+              return Optional.of(entry(found));
+            });
+      }
+    };
+  }
+
+  @Override
+  public void startHeight(long next) throws IOException {
+    use.guarded(
+        () -> {
+          if (end >= COMPACT_BYTES || !records.isSalted()) {
+            beginNewFile(next);
+          } else {
+            write(START, content(next));
+          }
+          height = next;
+          heightStart = end;
+          return true;
+        });
+  }
+
+  @Override
+  public void append(LogEntry entry) throws IOException {
+    use.guarded(
+        () -> {
+          write(ENTRY, entry.canonical());
+          return true;
+        });
+  }
+
+  @Override
+  public void sync() throws IOException {
+    use.guarded(
+        () -> {
+          if (synced < end) {
+            file.sync();
+            synced = end;
+          }
+          return true;
+        });
+  }
+
+  public void close() {
+    file.close();
+  }
+
+  private void write(byte kind, Bytes content) {
+    Bytes record = records.form(synced, kind, content);
+    if (end - heightStart + record.length() > MAX_BYTES) {
+      throw new DiskFailure(
+          "append", path, "the log of one height has more than " + MAX_BYTES + " bytes");
+    }
+    file.write(end, record);
+    end += record.length();
+  }
+
+  private void beginNewFile(long next) {
+    Bytes salt = LogRecords.newSalt();
+    Bytes start = firstRecord(next, salt);
+    new AtomicFile(disk, path).replace(start);
+    file.close();
+    file = disk.open(path);
+    records = LogRecords.unsalted(path, file).salted(salt);
+    end = start.length();
+    synced = end;
+  }
+
+  private static Bytes firstRecord(long height, Bytes salt) {
+    ByteBuffer content = ByteBuffer.allocate(Long.BYTES + LogRecords.SALT_BYTES);
+    return LogRecords.first(START, Bytes.of(content.putLong(height).put(salt.toArray()).array()));
+  }
+
+  private static Bytes content(long height) {
+    return Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(0, height).array());
+  }
+
+  private long startedHeight(LogRecords.Found found) {
+    int length = found.content().length();
+    boolean salted = found.start() == 0 && length == Long.BYTES + LogRecords.SALT_BYTES;
+    if (length != Long.BYTES && !salted) {
+      throw new StoreDamage(path, found.start(), "a start has a height");
+    }
+    return ByteBuffer.wrap(found.content().toArray()).getLong();
+  }
+
+  private LogEntry entry(LogRecords.Found found) {
+    if (found.kind() != ENTRY) {
+      throw new StoreDamage(
+          path, found.start(), "found kind " + found.kind() + ", expected an entry");
+    }
+    return switch (LogEntry.CODEC.decode(found.content())) {
+      case Decoded.Ok<LogEntry> ok -> ok.value();
+      case Decoded.Malformed<LogEntry> malformed ->
+          throw new StoreDamage(path, found.start(), malformed.rejection().sentence());
+    };
+  }
+}

@@ -1,0 +1,305 @@
+package org.alphadelta.store.signing;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import org.alphadelta.consensus.engine.ConsensusLog;
+import org.alphadelta.consensus.engine.LogEntry;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.OwnSignatures;
+import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.leveldb.LevelFiles;
+
+/**
+ * Checks the files that keep a validator from signing twice and exist nowhere else: sign-states,
+ * attestation slots, certificates and logs of agreement. It changes none.
+ */
+public final class SigningCheck {
+  private final Disk disk = new ReadOnlyDisk();
+  private final HomeLayout home;
+  private final Consumer<StoreDamage> found;
+  private final List<LevelFiles.Torn> torn = new ArrayList<>();
+
+  private SigningCheck(HomeLayout home, Consumer<StoreDamage> found) {
+    this.home = home;
+    this.found = found;
+  }
+
+  /**
+   * Checks a home in which no node runs.
+   *
+   * @param shared count as stored: a start stores them first
+   * @param found takes every damage
+   * @return the ends of logs that a crash left unfinished
+   */
+  public static List<LevelFiles.Torn> run(
+      HomeLayout home, GenesisFiles genesis, SharedBlocks shared, Consumer<StoreDamage> found) {
+    SigningCheck check = new SigningCheck(home, found);
+    List<SignRecord> records = check.running(genesis);
+    genesis.pairs().forEach(pair -> check.logs(pair.pair(), records, shared));
+    return List.copyOf(check.torn);
+  }
+
+  /** As {@link #run}, without the logs, to which a running node writes. */
+  public static void runBesideNode(
+      HomeLayout home, GenesisFiles genesis, Consumer<StoreDamage> found) {
+    new SigningCheck(home, found).running(genesis);
+  }
+
+  private List<SignRecord> running(GenesisFiles genesis) {
+    SigningFolder folder = new SigningFolder(home);
+    List<SignRecord> records = new ArrayList<>();
+    for (SigningFolder.Entry entry : folder.entries()) {
+      switch (entry) {
+        case SigningFolder.State state -> records.add(state.record());
+        case SigningFolder.Attested attested -> {}
+        case SigningFolder.Damaged damaged -> found.accept(damaged.damage());
+      }
+    }
+    guarded(() -> new CertificateStore(disk, home).all());
+    genesis.pairs().stream()
+        .flatMap(pair -> folder.lacking(pair.pair()).stream())
+        .forEach(lacking -> found.accept(lacking.damage()));
+    genesis.current().ifPresent(current -> attestations(current, genesis, records));
+    return records;
+  }
+
+  private void guarded(Runnable reading) {
+    try {
+      reading.run();
+    } catch (StoreDamage damage) {
+      found.accept(damage);
+    } catch (DiskFailure failure) {
+      found.accept(StoreDamage.of(failure));
+    }
+  }
+
+  /**
+   * A governor's one attestation is durable before the directory of its pair exists; that of a pair
+   * that was handed over before the earlier network has left the home.
+   */
+  private void attestations(GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
+    boolean handedOver =
+        disk.exists(home.upgradeInfo())
+            && genesis.pairs().stream().anyMatch(p -> p.pair().network() != current.network());
+    for (GenesisSummary pair : genesis.pairs()) {
+      GenesisPairId id = pair.pair();
+      boolean attested =
+          id.network() == current.network()
+              && id.generation() <= current.generation()
+              && !handedOver;
+      records.stream()
+          .filter(record -> attested && record.chain().equals(id.chain(ChainKind.ALPHA)))
+          .filter(record -> pair.committee().role(record.key()).equals(Optional.of(Role.GOVERNOR)))
+          .map(record -> home.attestation(id.network().number(), id.generation(), record.key()))
+          .filter(slot -> !disk.exists(slot))
+          .forEach(
+              slot ->
+                  found.accept(
+                      new StoreDamage(slot, 0, "no such file, though this governor has attested")));
+    }
+  }
+
+  private void logs(GenesisPairId pair, List<SignRecord> records, SharedBlocks shared) {
+    for (ChainKind kind : ChainKind.values()) {
+      Path blocks = home.blocks(pair, kind);
+      List<SignRecord> own =
+          records.stream().filter(record -> record.chain().equals(pair.chain(kind))).toList();
+      List<SignRecord> signed = own.stream().filter(record -> record.last().isPresent()).toList();
+      guarded(() -> requireCertified(blocks, own));
+      guarded(
+          () ->
+              log(
+                  home.consensusLog(pair, kind),
+                  blocks,
+                  signed,
+                  height -> shared.block(pair.chain(kind), height).isPresent()));
+    }
+  }
+
+  /** A sign-state that lacks a signature in the newest certificate is an older one. */
+  private void requireCertified(Path blocks, List<SignRecord> own) {
+    if (own.isEmpty()) {
+      return;
+    }
+    long newest = StoredBlocks.height(blocks);
+    for (CertifiedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
+      for (SignRecord record : own) {
+        new OwnSignatures(Optional.of(record.key()))
+            .in(block.certificate()).stream()
+                .filter(vote -> record.contradicts(new OwnMessage.OfVote(vote)))
+                .findFirst()
+                .ifPresent(
+                    vote -> {
+                      throw new StoreDamage(
+                          home.signState(record.chain(), record.key()),
+                          0,
+                          "it ends at "
+                              + record.watermark()
+                              + ", but block "
+                              + newest
+                              + " holds another signature of this key; was an older copy"
+                              + " restored?");
+                    });
+      }
+    }
+  }
+
+  /**
+   * Agreement begins a height when the block before it is stored. Peers choose the bytes of blocks,
+   * so a store that lost its end looks as after a crash; what agreement has begun tells.
+   */
+  private static void requireBlocks(Path blocks, long stored, long begun) {
+    if (begun > stored + 1) {
+      LevelFiles.Torn end = LevelFiles.end(blocks);
+      throw new StoreDamage(
+          end.file(),
+          end.offset(),
+          "the blocks end at height "
+              + stored
+              + ", though this validator has begun "
+              + begun
+              + "; without its chain's directory, and with a watermark raised above that height, it"
+              + " fetches them again");
+    }
+  }
+
+  private void log(Path path, Path blocks, List<SignRecord> signed, LongPredicate isShared) {
+    if (isEmpty(path)) {
+      signed.forEach(record -> found.accept(forgotten(path, record)));
+      return;
+    }
+    FileConsensusLog log = FileConsensusLog.opened(disk, path);
+    try {
+      log.torn().ifPresent(tail -> torn.add(new LevelFiles.Torn(path, tail.offset())));
+      List<OwnMessage> own = own(log);
+      signed.forEach(record -> requireOwn(path, record, own));
+      signed.forEach(record -> requireNewest(record, own));
+      long begun =
+          signed.stream()
+              .map(record -> record.watermark().height())
+              .reduce(log.height(), Math::max);
+      long stored = begun > 1 ? reach(blocks, isShared) : 0;
+      requireBlocks(blocks, stored, begun);
+      signed.stream()
+          .filter(record -> record.watermark().height() > stored)
+          .forEach(record -> requireAll(path, record, log.height(), own.size()));
+    } catch (IOException e) {
+      throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
+    } finally {
+      log.close();
+    }
+  }
+
+  private static long reach(Path blocks, LongPredicate isShared) {
+    long height = StoredBlocks.height(blocks);
+    while (isShared.test(height + 1)) {
+      height++;
+    }
+    return height;
+  }
+
+  private boolean isEmpty(Path path) {
+    if (!disk.exists(path)) {
+      return true;
+    }
+    try (DiskFile file = disk.open(path)) {
+      return file.size() == 0;
+    }
+  }
+
+  /** This validator's messages of the log's last height. */
+  private static List<OwnMessage> own(FileConsensusLog log) throws IOException {
+    List<OwnMessage> own = new ArrayList<>();
+    ConsensusLog.Entries entries = log.entries();
+    for (Optional<LogEntry> next = entries.next(); next.isPresent(); next = entries.next()) {
+      if (next.get() instanceof LogEntry.Own(OwnMessage message)) {
+        own.add(message);
+      }
+    }
+    return own;
+  }
+
+  private static void requireOwn(Path path, SignRecord record, List<OwnMessage> own) {
+    for (OwnMessage message : own) {
+      if (!Ed25519.verifier()
+          .verify(record.key(), message.signingBytes(record.chain()), message.signature())) {
+        throw new StoreDamage(
+            path,
+            0,
+            "it holds messages that key "
+                + record.key().brief()
+                + " did not sign for "
+                + record.chain());
+      }
+    }
+  }
+
+  /** A sign-state that lacks a signature of the log is an older one. */
+  private void requireNewest(SignRecord record, List<OwnMessage> own) {
+    own.stream()
+        .map(OwnMessage::position)
+        .filter(position -> position.compareTo(record.watermark()) > 0)
+        .findFirst()
+        .ifPresent(
+            position -> {
+              throw new StoreDamage(
+                  home.signState(record.chain(), record.key()),
+                  0,
+                  "it ends at "
+                      + record.watermark()
+                      + ", but this validator has signed at "
+                      + position
+                      + "; was an older copy restored?");
+            });
+  }
+
+  /**
+   * A crash keeps the last message of the height that is being agreed on from the log, and no
+   * other.
+   */
+  private static void requireAll(Path path, SignRecord record, long height, int own) {
+    int found = record.watermark().height() == height ? own : 0;
+    if (found + 1 < record.ordinal()) {
+      throw new StoreDamage(
+          path,
+          0,
+          "it holds "
+              + found
+              + " of the "
+              + record.ordinal()
+              + " messages that this validator signed at height "
+              + record.watermark().height());
+    }
+  }
+
+  /** Without its log a validator may forget a lock; raising the watermark makes up for that. */
+  private static StoreDamage forgotten(Path path, SignRecord record) {
+    return new StoreDamage(
+        path,
+        0,
+        "no content, though this validator signed at "
+            + record.watermark()
+            + "; 'adn signer watermark raise' above that height lets it go on without");
+  }
+}

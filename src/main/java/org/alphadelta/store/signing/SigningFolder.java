@@ -1,0 +1,174 @@
+package org.alphadelta.store.signing;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.CheckedFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.disk.SlotFile;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.wire.Limits;
+
+/** Everything that keys have signed from one home, for inspection while a node may be writing. */
+public final class SigningFolder {
+  private static final String STATE = ".state";
+  private static final String SLOT = ".slot";
+
+  /** A slot that is being written is whole a moment later; a damaged one stays damaged. */
+  private static final int ATTEMPTS = 3;
+
+  private final Disk disk = new ReadOnlyDisk();
+  private final HomeLayout home;
+
+  public SigningFolder(HomeLayout home) {
+    this.home = home;
+  }
+
+  /** One file in {@code signing/}, by name. */
+  public sealed interface Entry {
+    Path path();
+  }
+
+  public record State(Path path, SignRecord record) implements Entry {}
+
+  public record Attested(Path path, SignedAttestation attestation) implements Entry {}
+
+  /** Foreign or unreadable content: a safety stop for a node that would sign with it. */
+  public record Damaged(Path path, long offset, String what) implements Entry {
+    static Damaged of(StoreDamage damage) {
+      return new Damaged(damage.file(), damage.offset(), damage.what());
+    }
+
+    public StoreDamage damage() {
+      return new StoreDamage(path, offset, what);
+    }
+
+    /** The place and what is wrong there. */
+    public String reason() {
+      return String.valueOf(damage().getMessage());
+    }
+  }
+
+  public List<Entry> entries() {
+    List<Entry> entries = new ArrayList<>();
+    for (String name : disk.list(home.signing())) {
+      Path path = home.signing().resolve(name);
+      if (name.endsWith(STATE)) {
+        entries.add(patiently(path, () -> state(path)));
+      } else if (name.endsWith(SLOT)) {
+        entries.add(patiently(path, () -> slot(path)));
+      }
+    }
+    return List.copyOf(entries);
+  }
+
+  /**
+   * Chains that {@code chains/current} names but for which a validator's home has no sign-state, as
+   * after a lost or restored disk.
+   */
+  public List<? extends Entry> lacking() {
+    try {
+      return new ChainPointer(disk, home).read().map(this::lacking).orElse(List.of());
+    } catch (StoreDamage damage) {
+      return List.of(Damaged.of(damage));
+    } catch (DiskFailure unreadable) {
+      return List.of(Damaged.of(StoreDamage.of(unreadable)));
+    }
+  }
+
+  /** As {@link #lacking()}, for a pair that this home runs. */
+  List<Damaged> lacking(GenesisPairId pair) {
+    if (!disk.exists(home.validatorKey())) {
+      return List.of();
+    }
+    List<String> names = disk.list(home.signing());
+    Optional<PublicKey> own = KeyFile.publicKey(home.validatorKey());
+    List<Damaged> lacking = new ArrayList<>();
+    for (ChainKind kind : ChainKind.values()) {
+      ChainId chain = pair.chain(kind);
+      String begin = chain.genesis().hex() + "-";
+      Path path =
+          own.map(key -> home.signState(chain, key))
+              .orElseGet(() -> home.signing().resolve(begin + "*" + STATE));
+      boolean exists =
+          own.isPresent()
+              ? disk.exists(path)
+              : names.stream().anyMatch(name -> name.startsWith(begin) && name.endsWith(STATE));
+      if (!exists) {
+        lacking.add(
+            new Damaged(
+                path,
+                0,
+                "found no sign-state of " + chain + ", which this home runs, expected the newest"));
+      }
+    }
+    return List.copyOf(lacking);
+  }
+
+  private static Entry patiently(Path path, Supplier<Entry> reading) {
+    Entry read = new Damaged(path, 0, "");
+    for (int attempt = 0; attempt < ATTEMPTS && read instanceof Damaged; attempt++) {
+      try {
+        read = reading.get();
+      } catch (StoreDamage damage) {
+        read = Damaged.of(damage);
+      } catch (DiskFailure unreadable) {
+        read = Damaged.of(StoreDamage.of(unreadable));
+      }
+    }
+    return read;
+  }
+
+  private Entry state(Path path) {
+    SlotFile file =
+        SlotFile.open(disk, path, FileSignState.SLOT_BYTES)
+            .orElseThrow(() -> new StoreDamage(path, 0, "it is gone"));
+    SignRecord record = decoded(path, () -> SignRecord.CODEC.decode(file.current()).orThrow());
+    file.close();
+    Path expected = home.signState(record.chain(), record.key());
+    return expected.equals(path) ? new State(path, record) : otherPlace(path, expected);
+  }
+
+  private Entry slot(Path path) {
+    return switch (new CheckedFile(disk, path, Limits.ATTESTATION_BYTES).read()) {
+      case CheckedFile.Absent absent -> new Damaged(path, 0, "it is gone");
+      case CheckedFile.Damaged damaged -> throw new StoreDamage(path, 0, damaged.reason());
+      case CheckedFile.Content content -> {
+        SignedAttestation signed =
+            decoded(path, () -> SignedAttestation.CODEC.decode(content.bytes()).orThrow());
+        Attestation said = signed.attestation();
+        PublicKey governor = said.governor();
+        Path expected =
+            home.attestation(said.pair().network().number(), said.pair().generation(), governor);
+        yield expected.equals(path) ? new Attested(path, signed) : otherPlace(path, expected);
+      }
+    };
+  }
+
+  private static Entry otherPlace(Path path, Path expected) {
+    return new Damaged(path, 0, "it holds what belongs in " + expected.getFileName());
+  }
+
+  /** Turns the exception by which {@code value} refuses impossible bytes into {@link Damaged}. */
+  private static <T> T decoded(Path path, Supplier<T> value) {
+    try {
+      return value.get();
+    } catch (IllegalArgumentException e) {
+      throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package org.alphadelta.actor.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import org.alphadelta.wire.ListenAddress;
+import org.junit.jupiter.api.Test;
+
+class MembershipHealthTest {
+  private static final ListenAddress LOW = new ListenAddress("10.0.0.1", 1);
+  private static final ListenAddress HIGH = new ListenAddress("10.0.0.2", 1);
+  private final MembershipHealth standing = new MembershipHealth();
+
+  private static JoinRule rule(ListenAddress self, boolean lowJoined, boolean highJoined) {
+    return new JoinRule(
+        self,
+        List.of(new MachinePort.Listed(LOW, lowJoined), new MachinePort.Listed(HIGH, highJoined)));
+  }
+
+  private boolean isLostAfter(int looks, JoinRule rule, ListenAddress... roster) {
+    for (int look = 0; look < looks; look++) {
+      if (roster.length > 0) {
+        standing.heard(Set.of(roster));
+      }
+      standing.look(rule);
+    }
+    return standing.isLost();
+  }
+
+  @Test
+  void ofTwoThatEachHearTheirOwnCoordinatorOneGivesWay() {
+    assertThat(isLostAfter(1_000, rule(LOW, true, true), LOW)).isFalse();
+    assertThat(isLostAfter(1_000, rule(HIGH, true, true), LOW, HIGH)).isFalse();
+    assertThat(isLostAfter(MembershipHealth.LOOKS_APART, rule(HIGH, true, true), HIGH)).isTrue();
+  }
+
+  @Test
+  void aMemberThatHearsNoCoordinatorGivesWayToOneThatDoes() {
+    standing.heard(Set.of(LOW, HIGH));
+    assertThat(isLostAfter(MembershipHealth.LOOKS_FRESH, rule(LOW, true, true))).isFalse();
+    assertThat(standing.isJoined()).isFalse();
+    assertThat(isLostAfter(MembershipHealth.LOOKS_APART, rule(LOW, false, true))).isTrue();
+  }
+
+  @Test
+  void machinesOfWhichNoneHearsACoordinatorBeginAnewAfterTheResolversTime() {
+    standing.heard(Set.of(LOW, HIGH));
+    assertThat(isLostAfter(MembershipHealth.LOOKS_UNANSWERED, rule(LOW, false, false))).isFalse();
+    assertThat(isLostAfter(MembershipHealth.LOOKS_FRESH, rule(LOW, false, false))).isTrue();
+  }
+
+  @Test
+  void aJoinThatIsNeverAnsweredIsGivenUpUnlessNobodyElseRuns() {
+    assertThat(isLostAfter(1_000, new JoinRule(LOW, List.of(new MachinePort.Listed(LOW, false)))))
+        .isFalse();
+    assertThat(isLostAfter(MembershipHealth.LOOKS_UNANSWERED - 1, rule(LOW, false, true)))
+        .isFalse();
+    assertThat(isLostAfter(1, rule(LOW, false, true))).isTrue();
+  }
+}

@@ -1,0 +1,82 @@
+package org.alphadelta.api.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.alphadelta.actor.peer.AddressRange;
+import org.alphadelta.api.http.ConnectionEviction.Activity;
+import org.alphadelta.api.http.ConnectionEviction.Place;
+import org.alphadelta.core.Bytes;
+import org.junit.jupiter.api.Test;
+
+class ConnectionEvictionTest {
+  private static final AddressRange A = new AddressRange(Bytes.of((byte) 1));
+  private static final AddressRange B = new AddressRange(Bytes.of((byte) 2));
+  private static final AddressRange C = new AddressRange(Bytes.of((byte) 3));
+
+  private final ConnectionEviction places = new ConnectionEviction(4, 3);
+  private final Map<String, Place> taken = new LinkedHashMap<>();
+
+  @Test
+  void nobodyLeavesWhileThereIsRoom() {
+    take("a1", A, Activity.CLIENTS_TURN, 1);
+    take("a2", A, Activity.CLIENTS_TURN, 2);
+    take("b1", B, Activity.CLIENTS_TURN, 3);
+
+    assertThat(places.leaver(taken, A)).isEmpty();
+  }
+
+  @Test
+  void anAddressWithAllItsPlacesReplacesItsOwn() {
+    take("b1", B, Activity.CLIENTS_TURN, 0);
+    take("a1", A, Activity.CLIENTS_TURN, 2);
+    take("a2", A, Activity.CLIENTS_TURN, 1);
+    take("a3", A, Activity.CLIENTS_TURN, 3);
+
+    assertThat(places.leaver(taken, A)).contains("a2");
+  }
+
+  @Test
+  void aFullPortTakesFromTheAddressWithMost() {
+    take("b1", B, Activity.CLIENTS_TURN, 0);
+    take("c1", C, Activity.CLIENTS_TURN, 0);
+    take("a1", A, Activity.SERVED, 1);
+    take("a2", A, Activity.IN_LINE, 2);
+
+    assertThat(places.leaver(taken, B)).contains("a2");
+  }
+
+  @Test
+  void whoWaitsLongestInLineGoesLast() {
+    take("a1", A, Activity.IN_LINE, Long.MAX_VALUE);
+    take("a2", A, Activity.IN_LINE, Long.MIN_VALUE + 5); // later: the clock has passed its end
+    take("a3", A, Activity.SERVED, 0);
+
+    assertThat(places.leaver(taken, A)).contains("a2");
+  }
+
+  @Test
+  void whoHasTheTokenGoesAfterAllOthers() {
+    take("known", A, Activity.CLIENTS_TURN, 0);
+    taken.replaceAll((name, place) -> place.trusted());
+    take("a2", A, Activity.SERVED, 1);
+    take("a3", A, Activity.SERVED, 2);
+
+    assertThat(places.leaver(taken, A)).contains("a2");
+  }
+
+  @Test
+  void takesAPartOfTheDescriptorsOnly() {
+    ConnectionEviction standard = new ConnectionEviction(256, 64);
+
+    assertThat(standard.among(65536)).isEqualTo(standard);
+    assertThat(standard.among(1024)).isEqualTo(new ConnectionEviction(128, 64));
+    assertThat(standard.among(200)).isEqualTo(new ConnectionEviction(25, 25));
+    assertThat(standard.among(10)).isEqualTo(new ConnectionEviction(8, 8));
+  }
+
+  private void take(String name, AddressRange from, Activity activity, long since) {
+    taken.put(name, new Place(from, false, activity, since));
+  }
+}

@@ -1,0 +1,90 @@
+package org.alphadelta.api.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.api.EventClient;
+import org.alphadelta.api.FakeNode;
+import org.alphadelta.api.RestServer;
+import org.alphadelta.journal.NodeEvents;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The journal's live stream, over sockets. */
+@Tag("slow")
+class EventStreamTest {
+  private static final int PLACES = 8;
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final FakeNode node = new FakeNode();
+  private final List<EventClient> readers = new ArrayList<>();
+  private final HttpServer server =
+      HttpServer.bind(
+          "127.0.0.1",
+          0,
+          new HttpGateway(
+              new RouteTable(RestServer.endpoints(node, NodeEvents.codecs())),
+              authorization -> Optional.empty()),
+          new ConnectionEviction(PLACES, PLACES));
+
+  private EventClient reader(String lastEventId) throws IOException {
+    readers.add(new EventClient(server.port(), lastEventId));
+    return readers.getLast();
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    for (EventClient reader : readers) {
+      reader.close();
+    }
+    server.close();
+  }
+
+  @Test
+  void oneConnectionReceivesEventsAsTheyComeAndSignsOfLifeBetweenThem() throws IOException {
+    EventClient reader = reader("governor=1,genesis=2");
+    assertThat(reader.next("Content-Type: ")).isEqualTo("text/event-stream");
+    assertThat(reader.next("event: ")).isEqualTo("journal");
+    assertThat(reader.next("id: ")).isEqualTo("genesis=2,governor=2");
+    assertThat(reader.next("data: "))
+        .contains("\"correlation\":\"proposal ", "\"stream\":\"governor\"");
+    assertThat(reader.next(": ")).isEqualTo("keep-alive");
+
+    node.votes = 450;
+    for (int sequence = 3; sequence <= 451; sequence++) {
+      assertThat(reader.next("id: ")).isEqualTo("genesis=2,governor=" + sequence);
+    }
+    reader.close();
+    await().atMost(PATIENCE).until(() -> server.connections() == 0);
+  }
+
+  @Test
+  void aReaderBeginsAtTheEndUnlessItAsksForEverything() throws IOException {
+    assertThat(reader("").next("id: ")).isEqualTo("governor=2");
+    assertThat(reader("0").next("id: ")).isEqualTo("genesis=1");
+  }
+
+  @Test
+  void waitingReadersAreBoundedAndShutNobodyOut() throws IOException {
+    for (int i = 0; i < 3 * PLACES; i++) {
+      assertThat(reader("genesis=2,governor=2").next("retry: ")).isEqualTo("1000");
+    }
+    assertThat(server.connections()).isLessThanOrEqualTo(PLACES);
+    node.votes = 2;
+    assertThat(readers.getLast().next("id: ")).isEqualTo("genesis=2,governor=3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"yesterday", "7", "governor=9223372036854775807"})
+  void anIdOfAnotherStreamIsRefused(String id) throws IOException {
+    assertThat(reader(id).next("HTTP/1.1 ")).startsWith("400");
+  }
+}

@@ -1,0 +1,39 @@
+package org.alphadelta.api.http;
+
+import static org.alphadelta.FewDescriptorsProcess.say;
+import static org.alphadelta.FewDescriptorsProcess.takeAll;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+
+/** A process with an HTTP port that takes all file descriptors left when it reads a byte. */
+public final class FewDescriptors {
+  private FewDescriptors() {}
+
+  public static void main(String[] args) throws IOException {
+    HttpServer server =
+        HttpServer.bind(
+            "127.0.0.1",
+            0,
+            new HttpGateway(
+                new RouteTable(
+                    List.of(
+                        Operation.get(
+                            "/livez",
+                            "",
+                            call -> CompletableFuture.completedFuture(Answer.ok(Json.object()))))),
+                authorization -> Optional.empty()),
+            new ConnectionEviction(20, 20));
+    // Loads from directories of this build what a line takes; a jar is open already.
+    LoggerFactory.getLogger(FewDescriptors.class).warn("ready");
+    say("port " + server.port());
+    System.in.read();
+    List<InputStream> taken = takeAll();
+    System.in.read();
+    say("had " + taken.size());
+  }
+}

@@ -1,0 +1,327 @@
+package org.alphadelta.api.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.alphadelta.core.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A port among clients that keep it waiting, over real sockets. */
+@Tag("slow")
+class HttpServerTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration SHORT = Duration.ofMillis(400);
+  private static final HttpConnection.Deadlines DEADLINES =
+      new HttpConnection.Deadlines(Duration.ofSeconds(30), SHORT, SHORT, SHORT, 16 << 20);
+  private static final String TOKEN = "secret";
+  private static final int LARGE = 8 << 20;
+  private static final CompletableFuture<Answer> LARGE_ANSWER = done("x".repeat(LARGE));
+
+  private final CompletableFuture<Answer> never = new CompletableFuture<>();
+  private final List<Socket> clients = new ArrayList<>();
+  private final HttpGateway gateway =
+      new HttpGateway(
+          new RouteTable(
+              List.of(
+                  Operation.get("/livez", "", call -> done("alive")).vital(),
+                  Operation.get("/small", "", call -> done("small")),
+                  Operation.get("/large", "", call -> LARGE_ANSWER),
+                  Operation.get("/never", "", call -> never),
+                  Operation.post(
+                      "/never", "", new Operation.Body(List.of("text/plain"), 100), call -> never),
+                  Operation.post(
+                      "/body",
+                      "",
+                      new Operation.Body(List.of("text/plain"), 100),
+                      call -> done(call.body().utf8())))),
+          authorization ->
+              authorization.filter(a -> !a.equals(TOKEN)).map(a -> Answer.ok(Json.text(a))));
+  private final HttpServer server =
+      HttpServer.bind("127.0.0.1", 0, gateway, new ConnectionEviction(40, 30), DEADLINES);
+
+  private static CompletableFuture<Answer> done(String text) {
+    return CompletableFuture.completedFuture(Answer.of(Status.OK, "text/plain", Bytes.utf8(text)));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    never.complete(done("late").join());
+    for (Socket client : clients) {
+      client.close();
+    }
+    server.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "GET /small HTTP/1.1\r\nHost: x\r\nX: ",
+        "GET /small",
+        "POST /body HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\nContent-Length: 100\r\n\r\n",
+        "POST /body HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\nTransfer-Encoding:"
+            + " chunked\r\n\r\n50\r\n"
+      })
+  void aByteNowAndThenMovesNoDeadline(String beginning) throws IOException {
+    Socket client = client("127.0.0.1", beginning);
+
+    // Writing fails once the server has closed the connection.
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(50))
+        .until(() -> !canWrite(client) || server.connections() == 0);
+    await().atMost(PATIENCE).until(() -> server.connections() == 0);
+  }
+
+  @Test
+  void saysWhatWasTooSlow() throws IOException {
+    Socket head = client("127.0.0.1", "GET /small HTTP/1.1\r\n");
+    Socket body =
+        client(
+            "127.0.0.1",
+            "POST /body HTTP/1.1\r\n"
+                + "Host: x\r\n"
+                + "Content-Type: text/plain\r\n"
+                + "Content-Length: 9\r\n\r\n"
+                + "12");
+
+    assertThat(all(head)).startsWith("HTTP/1.1 408 ").contains("unfinished headers");
+    assertThat(all(body)).startsWith("HTTP/1.1 408 ").contains("body-too-slow");
+  }
+
+  @Test
+  void aSlowReaderLosesItsConnection() throws IOException {
+    Socket client = client("127.0.0.1", "GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
+
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(50))
+        .until(() -> client.getInputStream().read() >= 0 && server.connections() == 0);
+  }
+
+  @Test
+  void slowReadersOfLargeAnswersLeaveThemToOthers() throws IOException {
+    long begin = System.nanoTime();
+    int refused = 0;
+    for (int i = 0; i < 12; i++) {
+      Socket client = client("127.0.0.1", "GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
+      refused +=
+          new String(client.getInputStream().readNBytes(12), StandardCharsets.US_ASCII)
+                  .endsWith("503")
+              ? 1
+              : 0;
+    }
+    // Four have their fair time; the others are told to come again.
+    assertThat(refused).isPositive();
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(() -> get("127.0.0.1", "/large").length() > LARGE);
+    assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(PATIENCE);
+  }
+
+  @Test
+  void oneAddressCannotShutOutOthersNorItself() throws IOException {
+    for (int i = 0; i < 100; i++) {
+      client("127.0.0.1", i % 2 == 0 ? "" : "GET /small HT");
+    }
+    assertThat(get("127.0.0.2", "/small")).endsWith("small");
+    assertThat(get("127.0.0.1", "/small")).endsWith("small");
+    assertThat(server.connections()).isLessThanOrEqualTo(31);
+  }
+
+  @Test
+  void manyAddressesCannotShutOutAnother() throws IOException {
+    for (int i = 0; i < 100; i++) {
+      client("127.0.1." + (1 + i % 50), "");
+    }
+    assertThat(get("127.0.0.1", "/small")).endsWith("small");
+    assertThat(server.connections()).isLessThanOrEqualTo(40);
+  }
+
+  @Test
+  void anAddressThatSubmitsMoreThanIsAnsweredIsToldAtOnce() throws IOException {
+    String post =
+        "POST /never HTTP/1.1\r\n"
+            + "Host: x\r\n"
+            + "Connection: close\r\n"
+            + "Content-Type: text/plain\r\n"
+            + "Content-Length: 1\r\n\r\n"
+            + "1";
+    try (HttpServer roomy =
+        HttpServer.bind("127.0.0.1", 0, gateway, new ConnectionEviction(100, 100), DEADLINES)) {
+      Socket other = client(roomy, "127.0.0.2", post);
+      List<Socket> many = new ArrayList<>();
+      for (int i = 0; i <= HttpGateway.MOST_SUBMITTED; i++) {
+        many.add(client(roomy, "127.0.0.1", post));
+      }
+      await().atMost(PATIENCE).until(() -> isAnyAnswered(many));
+      never.complete(done("late").join());
+      List<String> answers = new ArrayList<>();
+      for (Socket one : many) {
+        answers.add(all(one));
+      }
+      assertThat(answers)
+          .filteredOn(answer -> !answer.endsWith("late"))
+          .singleElement()
+          .asString()
+          .startsWith("HTTP/1.1 429 ")
+          .contains("overloaded");
+      assertThat(all(other)).endsWith("late");
+      assertThat(all(client(roomy, "127.0.0.1", post))).endsWith("late");
+    }
+  }
+
+  private static boolean isAnyAnswered(List<Socket> sockets) throws IOException {
+    for (Socket one : sockets) {
+      if (one.getInputStream().available() > 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Test
+  void saysThatItLivesWhileNothingElseIsAnswered() throws IOException {
+    for (int i = 0; i < 60; i++) {
+      client(
+          i % 3 == 0 ? "127.0.0.1" : "127.0.1." + i % 3, "GET /never HTTP/1.1\r\nHost: x\r\n\r\n");
+    }
+    await().atMost(PATIENCE).until(() -> server.connections() >= 30);
+
+    assertThat(get("127.0.0.1", "/livez")).endsWith("alive");
+    assertThat(get("127.0.1.1", "/livez")).endsWith("alive");
+  }
+
+  @Test
+  void whoHasTheTokenKeepsItsConnection() throws IOException {
+    String request = "GET /small HTTP/1.1\r\nHost: x\r\nAuthorization: " + TOKEN + "\r\n\r\n";
+    Socket known = client("127.0.0.1", request);
+    assertThat(answer(known)).endsWith("small");
+    for (int i = 0; i < 100; i++) {
+      client("127.0.0.1", "GET /small HTTP/1.1\r\nHost: x\r\nAuthorization: wrong\r\n\r\n");
+    }
+
+    known.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+    assertThat(answer(known)).endsWith("small");
+  }
+
+  @Test
+  void answersOneRequestAfterAnotherOnAConnection() throws IOException {
+    Socket client =
+        client(
+            "127.0.0.1",
+            "HEAD /small HTTP/1.1\r\nHost: x\r\n\r\n"
+                + "POST /body HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\n"
+                + "Transfer-Encoding: chunked\r\nExpect: 100-continue\r\n\r\n"
+                + "3;a=b\r\nabc\r\n2\r\nde\r\n0\r\nTrailer: x\r\n\r\n"
+                + "GET /small HTTP/1.0\r\n\r\n");
+
+    assertThat(all(client))
+        .containsSubsequence(
+            "200 OK", "Content-Length: 5", "100 Continue", "200 OK", "abcde", "200 OK", "small");
+  }
+
+  /** A slow machine takes longer still. */
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"2500, 0", "1, 1500000"})
+  void anotherHostIsReadAtThePaceOfItsShare(int requests, int bytes) throws IOException {
+    String request =
+        "HEAD /none HTTP/1.1\r\nHost: x\r\nContent-Length: "
+            + bytes
+            + "\r\n\r\n"
+            + "x".repeat(bytes);
+    Duration endless = Duration.ofMinutes(5);
+    var deadlines = new HttpConnection.Deadlines(endless, endless, endless, endless, 1);
+    try (HttpServer patient =
+        HttpServer.bind("127.0.0.1", 0, gateway, new ConnectionEviction(8, 8), deadlines)) {
+      long begin = System.nanoTime();
+
+      all(client(patient, "127.0.1.1", request.repeat(requests) + "GET /none HTTP/1.0\r\n\r\n"));
+
+      long turns = requests + bytes / DeadlineInput.TURN_BYTES;
+      assertThat(System.nanoTime() - begin)
+          .isGreaterThan(
+              turns * ClientTimeShare.LEAST_NANOS * HttpGateway.READING_PART
+                  - 2 * ClientTimeShare.BURST_NANOS);
+    }
+  }
+
+  @Tag("slow")
+  @Test
+  void otherHostsAreAnsweredOneAtATime() throws IOException {
+    long begin = System.nanoTime();
+    client("127.0.1.1", "GET /never HTTP/1.1\r\nHost: x\r\n\r\n");
+    await().atMost(PATIENCE).until(() -> never.getNumberOfDependents() > 0);
+
+    assertThat(get("127.0.2.1", "/small")).endsWith("small");
+    assertThat(System.nanoTime() - begin).isGreaterThan(ClientTimeShare.LONGEST_NANOS);
+  }
+
+  @Test
+  void fewRequestsAreWorkedOnAtATime() throws IOException {
+    for (int i = 0; i < 8; i++) {
+      client("127.0.0.1", "GET /never HTTP/1.1\r\nHost: x\r\n\r\n");
+    }
+
+    await().atMost(PATIENCE).during(SHORT).until(() -> never.getNumberOfDependents() == 4);
+  }
+
+  private Socket client(String from, String text) throws IOException {
+    return client(server, from, text);
+  }
+
+  private Socket client(HttpServer to, String from, String text) throws IOException {
+    Socket socket = new Socket();
+    socket.bind(new java.net.InetSocketAddress(from, 0));
+    socket.connect(new java.net.InetSocketAddress(InetAddress.getLoopbackAddress(), to.port()));
+    socket.setSoTimeout((int) PATIENCE.toMillis());
+    clients.add(socket);
+    socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+    return socket;
+  }
+
+  private String get(String from, String path) throws IOException {
+    return all(client(from, "GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"));
+  }
+
+  private static boolean canWrite(Socket client) {
+    try {
+      client.getOutputStream().write('1');
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static String all(Socket client) throws IOException {
+    return new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+  }
+
+  /** One answer of a connection that stays open, as far as its last word. */
+  private static String answer(Socket client) throws IOException {
+    StringBuilder text = new StringBuilder();
+    while (!text.toString().endsWith("small")) {
+      int next = client.getInputStream().read();
+      if (next < 0) {
+        return Optional.of(text.toString()).filter(t -> !t.isEmpty()).orElse("closed");
+      }
+      text.append((char) next);
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,127 @@
+package org.alphadelta.api.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.alphadelta.actor.RateLimitedLog;
+import org.alphadelta.api.FakeNode;
+import org.alphadelta.api.RestServer;
+import org.alphadelta.api.routes.OpenApi;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.journal.NodeEvents;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Isolated("reads the log of the process")
+class RouteTableTest {
+  private final List<Operation> operations =
+      RestServer.endpoints(new FakeNode(), NodeEvents.codecs());
+  private final RouteTable routes = new RouteTable(operations);
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "/network/genesis/hash, /network/genesis/hash",
+    "/network/transaction/broadcast, /{network}/transaction/broadcast",
+    "/testnet/delta/block/latest, /{network}/{chain}/block/{block}",
+    "/network/program/credits.alpha/mapping/account/x,"
+        + " /{network}/program/{program}/mapping/{name}/{key}",
+    "/v1/proposals/x/tally, /v1/proposals/{proposal}/tally"
+  })
+  void findsTheRouteOfAnAddress(String path, String template) {
+    String method = template.endsWith("broadcast") ? "POST" : "GET";
+    assertThat(routes.find(method, List.of(path.substring(1).split("/"))))
+        .isInstanceOfSatisfying(
+            RouteTable.Found.Route.class,
+            route -> assertThat(route.operation().template()).isEqualTo(template));
+  }
+
+  @Test
+  void namesWhatStandsInThePlacesOfATemplate() {
+    assertThat(routes.find("GET", List.of("network", "delta", "block", "7")))
+        .isInstanceOfSatisfying(
+            RouteTable.Found.Route.class,
+            route ->
+                assertThat(route.places())
+                    .isEqualTo(Map.of("network", "network", "chain", "delta", "block", "7")));
+  }
+
+  @Test
+  void noRouteHidesAnother() {
+    assertThat(operations)
+        .allSatisfy(
+            operation ->
+                assertThat(routes.find(operation.method().name(), operation.templateSegments()))
+                    .isInstanceOfSatisfying(
+                        RouteTable.Found.Route.class,
+                        route -> assertThat(route.operation()).isEqualTo(operation)));
+  }
+
+  @Test
+  void describesEachOfItsRoutes() {
+    JsonNode document = OpenApi.document(operations);
+    assertThat(operations)
+        .allSatisfy(
+            operation -> {
+              JsonNode documented =
+                  document
+                      .path("paths")
+                      .path(operation.template())
+                      .path(operation.method() == Operation.Method.GET ? "get" : "post");
+              assertThat(documented.path("summary").asText()).isEqualTo(operation.summary());
+              assertThat(documented.path("parameters").size())
+                  .isEqualTo(operation.pathParams().size() + operation.queries().size());
+            });
+  }
+
+  @Test
+  void aFailureThatClientsCauseAtWillIsLoggedOnceAMinute() {
+    Operation failing =
+        Operation.get(
+            "/failing",
+            "",
+            call -> {
+              throw new IllegalStateException("on purpose");
+            });
+    RouteTable table = new RouteTable(List.of(failing));
+    Call call =
+        new Call("GET", List.of("failing"), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty());
+    ActorTestKit kit = ActorTestKit.create("log");
+    try {
+      Answer last =
+          LoggingTestKit.warn("said once a minute")
+              .withOccurrences(1)
+              .expect(
+                  kit.system(),
+                  () ->
+                      IntStream.range(0, 100)
+                          .mapToObj(i -> table.answer(failing, call).toCompletableFuture().join())
+                          .reduce((one, other) -> other)
+                          .orElseThrow());
+      assertThat(last.status()).isEqualTo(Status.UNEXPECTED);
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  @Test
+  void aRareLineIsDueAgainAfterAMinute() {
+    AtomicLong nanos = new AtomicLong(7);
+    RateLimitedLog line = new RateLimitedLog(nanos::get);
+    assertThat(line.isDue()).isTrue();
+    assertThat(line.isDue()).isFalse();
+    nanos.addAndGet(Duration.ofSeconds(59).toNanos());
+    assertThat(line.isDue()).isFalse();
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    assertThat(line.isDue()).isTrue();
+  }
+}

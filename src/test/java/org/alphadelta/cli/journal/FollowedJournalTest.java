@@ -1,0 +1,75 @@
+package org.alphadelta.cli.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.FakeNode;
+import org.alphadelta.cli.JournalHome;
+import org.alphadelta.cli.Typed;
+import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code adn journal tail -f} beside a node that starts, restarts and is gone for a while. */
+@Tag("slow")
+class FollowedJournalTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final String RECORDS = "GET /v1/admin/journal/streams/ratifier/records";
+
+  @TempDir private Path directory;
+
+  /** A node that runs here, which has one record of the ratifier more each time it is started. */
+  private FakeNode node(HomeLayout home, List<JournalRecord> ratifier) throws IOException {
+    FakeNode node = new FakeNode().otherwise(200, "{\"records\":[]}");
+    node.on("GET /v1/admin/journal/streams", 200, "{\"streams\":[\"ratifier\"]}");
+    for (JournalRecord record : ratifier) {
+      String page = "{\"records\":[\"" + record.canonical().hex() + "\"]}";
+      node.on(RECORDS + "?from=" + record.sequence() + "&limit=500", 200, page);
+    }
+    AdminFile.write(home.admin(), node.port(), "token", URI.create(node.url()));
+    return node;
+  }
+
+  @Test
+  void goesOnWhenTheAdminFileVanishesAndComesBack() throws Exception {
+    List<JournalRecord> ratifier = Histories.decisions(3);
+    HomeLayout home =
+        new HomeLayout(JournalHome.of(directory.resolve("node1"), ratifier.subList(0, 1)));
+    Files.createDirectories(home.admin().getParent());
+    Typed cli = new Typed();
+    String[] follow = {"journal", "tail", "-f", "--home", home.home().toString()};
+    Thread tail =
+        Thread.startVirtualThread(
+            () -> new Cli().root(cli.shell().out(), cli.shell().err()).execute(follow));
+    await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 1);
+    try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(home)).lock()) {
+      try (FakeNode first = node(home, ratifier.subList(0, 2))) {
+        await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 2);
+        Files.delete(home.admin());
+        await().atMost(PATIENCE).until(() -> cli.err().contains("found no running node"));
+      }
+      try (FakeNode second = node(home, ratifier)) {
+        await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 3);
+      }
+      await().atMost(PATIENCE).until(() -> cli.err().lines().count() == 2);
+    }
+    tail.interrupt();
+    tail.join(PATIENCE);
+    assertThat(tail.isAlive()).isFalse();
+    assertThat(cli.out().lines())
+        .extracting(line -> line.substring(26, 36))
+        .containsExactly("ratifier 1", "ratifier 2", "ratifier 3");
+  }
+}

@@ -1,0 +1,126 @@
+package org.alphadelta.cli.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.read.CanonicalJson;
+import org.alphadelta.inspect.read.ExportFile;
+import org.alphadelta.inspect.read.RecordJson;
+import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.journal.Correlation;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.Streams;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What is a difference between two journals, and what is none. */
+class JournalDiffTest {
+  @TempDir private Path directory;
+
+  private Path export(String name, List<GovernorEvent> events, long timeMillis) throws IOException {
+    List<String> lines = new ArrayList<>();
+    LinkChain at = LinkChain.start(Streams.GOVERNOR);
+    for (GovernorEvent event : events) {
+      Linked<GovernorEvent> next = at.next(event, Histories.CODECS, timeMillis);
+      lines.add(CanonicalJson.of(RecordJson.exported(next.record())));
+      at = at.after(next);
+    }
+    return Files.write(directory.resolve(name), lines);
+  }
+
+  private String diff(int exitCode, List<GovernorEvent> one, List<GovernorEvent> other)
+      throws IOException {
+    Cli.Outcome outcome =
+        new Cli().run("journal", "diff", export("a", one, 1), export("b", other, 2));
+    assertThat(outcome.exitCode()).as(outcome.toString()).isEqualTo(exitCode);
+    return outcome.out().replace(directory + "/", "");
+  }
+
+  @Test
+  void timesAndTheOrderOfHearingAreNone() throws IOException {
+    List<GovernorEvent> other = Histories.governor();
+    Collections.swap(other, 5, 7);
+    assertThat(diff(0, Histories.governor(), other)).hasLineCount(1);
+  }
+
+  @Test
+  void aNodeThatIsBehindContradictsNobodyThoughAVoterChangedItsMind() throws IOException {
+    assertThat(diff(0, Histories.governor().subList(0, 3), Histories.governor()))
+        .contains("[governor 5]")
+        .doesNotContain("only a");
+    assertThat(diff(0, Histories.rejected().subList(0, 3), Histories.rejected()))
+        .doesNotContain("only a");
+  }
+
+  @Test
+  void aVoteIsFinalOnceItsProposalHasEnded() throws IOException {
+    List<GovernorEvent> other = Histories.governor();
+    other.set(6, Histories.vote(4, Role.GOVERNOR, Ballot.ABSTAIN, 13));
+    assertThat(diff(3, Histories.governor(), other)).startsWith("first difference: vote of ");
+  }
+
+  @Test
+  void theVoteThatDiffersIsNamedAlsoOfARejectedProposal() throws IOException {
+    List<GovernorEvent> other = new ArrayList<>(Histories.rejected());
+    GovernorEvent.VoteRecorded vote = (GovernorEvent.VoteRecorded) other.get(3);
+    other.set(
+        3,
+        new GovernorEvent.VoteRecorded(
+            vote.chain(), vote.proposal(), vote.voter(), Role.PUBLIC, vote.cast()));
+    assertThat(diff(3, Histories.rejected(), other))
+        .startsWith("first difference: vote of ")
+        .contains("[governor 4]");
+  }
+
+  @Test
+  void anEventThatThisBuildDoesNotKnowIsNotHidden() throws IOException {
+    Path one = export("a", Histories.governor(), 1);
+    Path other = export("b", Histories.governor(), 1);
+    Hash none = JournalRecord.NOTHING_BEFORE;
+    JournalRecord veto =
+        new JournalRecord(
+                "veto",
+                1,
+                none,
+                "veto.cast.1",
+                Bytes.EMPTY,
+                2,
+                none,
+                Correlation.proposal(Histories.PROPOSAL),
+                Optional.empty())
+            .linked();
+    Files.writeString(
+        other, CanonicalJson.of(RecordJson.exported(veto)), StandardOpenOption.APPEND);
+    assertThat(new Cli().run("journal", "diff", one, other).out()).contains("[veto 1]");
+    assertThat(new Cli().run("journal", "explain", "proposal", "--file", other).out())
+        .contains("[veto 1]");
+  }
+
+  @Test
+  void anExportIsReadFromAnyRecordOn() throws IOException {
+    ExportFile file =
+        ExportFile.open(export("a", Collections.nCopies(3_100, Histories.governor().get(1)), 1));
+    for (long from : List.of(1L, 2L, 500L, 501L, 502L, 3_100L)) {
+      List<StoredEntry> first = new ArrayList<>();
+      file.read(Streams.GOVERNOR, from, entry -> !first.add(entry));
+      assertThat(first).extracting(StoredEntry::sequence).containsExactly(from);
+    }
+    assertThat(file.nearEnd(Streams.GOVERNOR)).isEqualTo(3_000);
+  }
+}

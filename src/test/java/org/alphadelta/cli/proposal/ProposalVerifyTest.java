@@ -1,0 +1,274 @@
+package org.alphadelta.cli.proposal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.FakeNode;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.StateProof;
+import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * {@code adn proposal verify} against a node that serves a real chain, or lies about one thing at a
+ * time.
+ */
+class ProposalVerifyTest {
+  private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
+  private static final GenesisPair TARGET =
+      Pairs.pair(1, Actors.committee(3, 0), 1000, Optional.of(SOURCE.alpha().hash()));
+  private static final JsonMapper JSON = new JsonMapper();
+  private static final int ACTIVATION = 40;
+
+  @TempDir Path parameters;
+
+  private final Cli cli = new Cli();
+  private final TestChains chains = Pairs.chains(SOURCE);
+  private final ProposalTerms terms =
+      Records.with(Pairs.terms(SOURCE, TARGET, ACTIVATION), "readinessRequired", false);
+  private FakeNode node;
+
+  @BeforeEach
+  void startsANodeWithTheParametersOfTheTarget() throws IOException {
+    node = new FakeNode();
+    for (ChainKind kind : ChainKind.values()) {
+      Files.write(
+          parameters.resolve(kind + ".params"), TARGET.of(kind).parameters().canonical().toArray());
+    }
+    serveGenesis(SOURCE);
+  }
+
+  @AfterEach
+  void stopsTheNode() {
+    node.close();
+  }
+
+  @Test
+  void rebuildsBothGenesisBlocks() {
+    Cli.Outcome verified = verify(serve(propose(terms)));
+    assertThat(verified.exitCode()).describedAs(verified.err()).isZero();
+    assertThat(verified.out()).contains("verified", terms.alphaExpectedHash().hex());
+    assertThat(verified.err()).contains("the genesis is this node's claim");
+  }
+
+  @Test
+  void withoutTheParametersItCannotTell() throws IOException {
+    Hash id = serve(propose(terms));
+    Files.delete(parameters.resolve("delta.params"));
+    refused(id, 4, "expected parameters " + terms.deltaParams());
+  }
+
+  @Test
+  void namesTheFirstFieldThatDiffersAlsoInDeltaAlone() {
+    GenesisHeader alpha = withOtherState(TARGET.alpha().header());
+    GenesisHeader delta = TARGET.delta().header();
+    GenesisHeader anchored =
+        Records.with(delta, "anchor", Optional.of(new Anchor(0, alpha.hash())));
+    Hash id = serve(propose(Pairs.terms(SOURCE, TARGET, ACTIVATION, alpha, anchored)));
+    refused(id, 3, "alpha state_root");
+
+    ProposalTerms onlyDelta =
+        Pairs.terms(SOURCE, TARGET, ACTIVATION, TARGET.alpha().header(), withOtherState(delta));
+    refused(serve(propose(2, onlyDelta)), 3, "delta state_root");
+  }
+
+  @Test
+  void aProofUnderItsOwnStateRootIsNotBelieved() {
+    Hash id = propose(terms);
+    ChainHead before = chains.alphaHeads.get((int) chains.alpha.height() - 1);
+    serveProof(id, before.height(), chains.alpha);
+    serveBlock(chains.alphaBlocks.get((int) before.height() - 1));
+    refused(id, 3, "a proof that does not lead to the state root of block " + before.height());
+  }
+
+  @Test
+  void aBlockNeedsTheCertificateOfItsCommittee() {
+    Hash id = serve(propose(terms));
+    CertifiedBlock honest = last();
+    List<PublicKey> few = SOURCE.committee().keys().subList(0, 2);
+    List<PublicKey> strangers = List.of(Actors.v(7), Actors.v(8), Actors.v(9));
+    serveBlock(TestChains.certify(chains.alpha.chain(), honest.block(), few));
+    refused(id, 3, "a block that its committee certified");
+    serveBlock(TestChains.certify(chains.alpha.chain(), honest.block(), strangers));
+    refused(id, 3, "a block that its committee certified");
+    serveBlock(TestChains.certify(chains.delta.chain(), honest.block(), honest(honest)));
+    refused(id, 3, "a block that its committee certified");
+    serveBlock(honest.block().height(), honest, chains.alphaBlocks.get(0));
+    refused(id, 3, "a certificate of block " + chains.alphaBlocks.get(0).block().hash());
+    serveBlock(honest);
+    assertThat(verify(id).exitCode()).isZero();
+  }
+
+  @Test
+  void theProposalOfAnotherIdIsNotBelieved() {
+    Hash id = serve(propose(terms));
+    Hash other = SOURCE.delta().hash();
+    node.on(
+        "GET " + address(other), 200, proof(id, chains.alpha.height(), chains.alpha).toString());
+    refused(other, 3, "a proof for credits.alpha");
+  }
+
+  @Test
+  void afterTheSplitTheCommitteeOfTheStayersCertifies() {
+    Hash id = chains.upgrade(terms, List.of(1, 2, 3));
+    chains.alphaBlock();
+    assertThat(chains.alpha.committee().size()).isEqualTo(1);
+    serve(id);
+    serveBlock(chains.alphaBlocks.get(ACTIVATION - 1));
+    serveUpgrade("approved", chains.alpha.committee());
+    assertThat(verify(id).exitCode()).describedAs(verify(id).err()).isZero();
+
+    serveUpgrade("open", chains.alpha.committee());
+    refused(id, 3, "no approved upgrade");
+    serveUpgrade("approved", Actors.committee(List.of(7), List.of()));
+    refused(id, 3, "or the one that an upgrade's block names");
+    serveUpgrade("approved", chains.alpha.committee());
+    CertifiedBlock earlier = chains.alphaBlocks.get(ACTIVATION - 2);
+    serveBlock(ACTIVATION, earlier, earlier);
+    refused(id, 3, "at height " + ACTIVATION);
+  }
+
+  @Test
+  void withPinsTheGovernorsMustAttestTheGenesisOfTheNode() throws IOException {
+    Hash id = serve(propose(terms));
+    Path pins = parameters.resolve("pins.json");
+    Files.writeString(pins, PinFile.text(Pairs.pins(SOURCE)));
+    serveAttestations(Pairs.attestations(SOURCE, 1, 2));
+    assertThat(verify(id, "--pins", pins).err()).contains("2 of 3 needed");
+    serveAttestations(Pairs.attestations(SOURCE, 1, 3));
+    assertThat(verify(id, "--pins", pins).exitCode()).isZero();
+  }
+
+  private static GenesisHeader withOtherState(GenesisHeader header) {
+    return Records.with(header, "stateRoot", header.committee());
+  }
+
+  private static List<PublicKey> honest(CertifiedBlock block) {
+    return block.certificate().signatures().stream().map(s -> s.validator()).toList();
+  }
+
+  private CertifiedBlock last() {
+    return chains.alphaBlocks.get(chains.alphaBlocks.size() - 1);
+  }
+
+  private Hash propose(ProposalTerms proposed) {
+    return propose(1, proposed);
+  }
+
+  private Hash propose(int proposer, ProposalTerms proposed) {
+    chains.alphaBlock(
+        TestChains.sign(chains.alpha, Actors.pair(proposer), new Payload.SubmitProposal(proposed)));
+    return chains.alpha.state().governance().openOf(Actors.v(proposer)).orElseThrow().id();
+  }
+
+  /** Serves the newest state and its block. */
+  private Hash serve(Hash id) {
+    serveProof(id, chains.alpha.height(), chains.alpha);
+    serveBlock(last());
+    return id;
+  }
+
+  private static String address(Hash id) {
+    return "/network/program/credits.alpha/mapping/network_upgrade_proposals/"
+        + id.hex()
+        + "?proof=true";
+  }
+
+  private void serveProof(Hash id, long height, ChainHead head) {
+    node.on("GET " + address(id), 200, proof(id, height, head).toString());
+  }
+
+  /** The proposal in this state, with a proof that claims to be of this height. */
+  private static ObjectNode proof(Hash id, long height, ChainHead head) {
+    StateProof proof = head.state().prove(Mappings.proposal(ChainKind.ALPHA, id)).orElseThrow();
+    ObjectNode json = JSON.createObjectNode();
+    ObjectNode fields = json.putObject("proof");
+    fields.put("height", String.valueOf(height));
+    fields.put("state_root", head.state().root().hex());
+    fields.put("canonical", proof.canonical().hex());
+    return json;
+  }
+
+  private void serveBlock(CertifiedBlock block) {
+    serveBlock(block.block().height(), block, block);
+  }
+
+  /** Answers for a height with the header of one block and the certificate of another. */
+  private void serveBlock(long height, CertifiedBlock header, CertifiedBlock certificate) {
+    ObjectNode json = JSON.createObjectNode();
+    json.putObject("header").put("canonical", header.block().header().canonical().hex());
+    json.putObject("certificate").put("canonical", certificate.certificate().canonical().hex());
+    node.on("GET /network/alpha/block/" + height, 200, json.toString());
+  }
+
+  private void serveUpgrade(String status, Committee stayers) {
+    node.on(
+        "GET /v1/proposals",
+        200,
+        "{\"proposals\":[{\"status\":\""
+            + status
+            + "\",\"activation_height\":\""
+            + ACTIVATION
+            + "\"}]}");
+    node.on(
+        "GET /network/alpha/committee/" + chains.alpha.height(),
+        200,
+        "{\"canonical\":\"" + stayers.canonical().hex() + "\"}");
+  }
+
+  private void serveGenesis(GenesisPair pair) {
+    ObjectNode json = JSON.createObjectNode();
+    for (ChainKind kind : ChainKind.values()) {
+      json.putObject(kind.label()).put("canonical", pair.of(kind).canonical().hex());
+    }
+    node.on("GET /network/genesis", 200, json.toString());
+  }
+
+  private void serveAttestations(List<SignedAttestation> attestations) {
+    ObjectNode json = JSON.createObjectNode();
+    ArrayNode list = json.putArray("attestations");
+    attestations.forEach(one -> list.addObject().put("canonical", one.canonical().hex()));
+    node.on("GET /network/genesis/certificate", 200, json.toString());
+  }
+
+  private Cli.Outcome verify(Hash id, Object... more) {
+    List<Object> words = new ArrayList<>(List.of("proposal", "verify", id));
+    words.addAll(List.of("--node", node.url(), "--params", parameters));
+    words.addAll(List.of(more));
+    return cli.run(words.toArray());
+  }
+
+  private void refused(Hash id, int exitCode, String says) {
+    Cli.Outcome outcome = verify(id);
+    assertThat(outcome.exitCode()).describedAs(outcome.toString()).isEqualTo(exitCode);
+    assertThat(outcome.err()).contains(says);
+  }
+}

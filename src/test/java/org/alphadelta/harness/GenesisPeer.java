@@ -1,0 +1,129 @@
+package org.alphadelta.harness;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.Wanted;
+
+/**
+ * A peer for joiners on a port of this machine, honest or not: it completes every handshake and
+ * answers as its {@link Conduct} does. One thread serves each connection.
+ */
+public final class GenesisPeer implements AutoCloseable {
+  /** How the peer answers one message. */
+  @FunctionalInterface
+  public interface Conduct {
+    void answer(PeerMessage message, WireClient joiner) throws IOException;
+  }
+
+  private static final int BACKLOG = 512;
+
+  private final ServerSocket server;
+  private final KeyPair nodeKey = KeyPair.generate(new SecureRandom());
+  private final NodeTls tls = NodeTls.of(nodeKey);
+  private final Wanted network;
+  private final Conduct conduct;
+  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private final Queue<PeerMessage> heard = new ConcurrentLinkedQueue<>();
+
+  /** Listens on a free port of an address of this machine. */
+  public GenesisPeer(InetAddress address, GenesisPairId pair, Conduct conduct) throws IOException {
+    this.server = new ServerSocket();
+    this.server.bind(new InetSocketAddress(address, 0), BACKLOG);
+    this.network = new Wanted.Unknown(pair.network(), pair.generation());
+    this.conduct = conduct;
+    Thread.ofVirtual().start(this::accept);
+  }
+
+  /** Serves a pair and its attestations as a node does. */
+  public static Conduct honest(GenesisPair pair, List<SignedAttestation> attestations) {
+    Bytes alpha = pair.alpha().canonical();
+    Bytes delta = pair.delta().canonical();
+    return (message, joiner) -> {
+      if (message instanceof GenesisMessage.AttestationsRequest) {
+        joiner.send(new GenesisMessage.Attestations(attestations));
+      } else if (message instanceof GenesisMessage.GenesisChunkRequest ask) {
+        Bytes content =
+            switch (ask.chain()) {
+              case ALPHA -> alpha;
+              case DELTA -> delta;
+            };
+        int from = Math.min(content.length(), ask.index() * Manifest.CHUNK_BYTES);
+        int to = Math.min(content.length(), from + Manifest.CHUNK_BYTES);
+        joiner.send(
+            new GenesisMessage.GenesisChunk(
+                ask.pair().alpha(), ask.chain(), ask.index(), content.slice(from, to)));
+      }
+    };
+  }
+
+  private void accept() {
+    while (!server.isClosed()) {
+      try {
+        Socket socket = server.accept();
+        open.add(socket);
+        Thread.ofVirtual().start(() -> serve(socket));
+      } catch (IOException closed) {
+        return;
+      }
+    }
+  }
+
+  private void serve(Socket socket) {
+    try (WireClient joiner = WireClient.accept(socket, network, nodeKey, tls)) {
+      while (true) {
+        PeerMessage message = joiner.next();
+        heard.add(message);
+        conduct.answer(message, joiner);
+      }
+    } catch (IOException hungUp) {
+      // A joiner leaves when it has what it wants, or does not like what it got.
+    } finally {
+      open.remove(socket);
+    }
+  }
+
+  public ListenAddress address() {
+    return new ListenAddress(server.getInetAddress().getHostAddress(), server.getLocalPort());
+  }
+
+  KeyPair nodeKey() {
+    return nodeKey;
+  }
+
+  /** Every message of this type so far, over all connections. */
+  public <M extends PeerMessage> List<M> heard(Class<M> type) {
+    return heard.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  @Override
+  public void close() {
+    try {
+      server.close();
+      for (Socket socket : open) {
+        socket.close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,295 @@
+package org.alphadelta.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.genesis.GenesisFetcher;
+import org.alphadelta.actor.genesis.GenesisSource;
+import org.alphadelta.chaos.SocketJoiner;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerMessage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Joiners that pin seven governors, five of whom must agree, and meet their peers over real
+ * sockets. Each genesis has two chunks.
+ */
+@Tag("slow")
+class JoiningTest {
+  private static final GenesisPair RIGHT = Pairs.ofChunks(Actors.committee(7, 0), 1000);
+  private static final GenesisPair WRONG = Pairs.ofChunks(Actors.committee(7, 0), 999);
+  private static final List<SignedAttestation> ALL = Pairs.attestations(RIGHT, 1, 7);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /**
+   * Under 10 s on a machine with two free processors, which shake hands for both sides; one
+   * time-out each would be eight minutes.
+   */
+  private static final Duration AMONG_HUNDREDS = Duration.ofMinutes(3);
+
+  private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
+  private static final GenesisPeer.Conduct SILENT = (message, joiner) -> {};
+
+  @TempDir private Path home;
+  private final List<GenesisPeer> peers = new ArrayList<>();
+
+  /** Ports where nobody answers. */
+  private final List<ServerSocket> mute = new ArrayList<>();
+
+  @AfterEach
+  void end() throws IOException {
+    peers.forEach(GenesisPeer::close);
+    for (ServerSocket socket : mute) {
+      socket.close();
+    }
+  }
+
+  private GenesisPeer peer(GenesisPeer.Conduct conduct) throws IOException {
+    GenesisPeer peer = new GenesisPeer(InetAddress.getLoopbackAddress(), RIGHT.id(), conduct);
+    peers.add(peer);
+    return peer;
+  }
+
+  private SocketJoiner joiner() {
+    return joiner(RIGHT);
+  }
+
+  private SocketJoiner joiner(GenesisPair pinned) {
+    List<ListenAddress> addresses =
+        new ArrayList<>(peers.stream().map(GenesisPeer::address).toList());
+    mute.forEach(
+        socket ->
+            addresses.add(ListenAddress.of((InetSocketAddress) socket.getLocalSocketAddress())));
+    return new SocketJoiner(home, Pairs.pins(pinned), addresses);
+  }
+
+  private void joins(SocketJoiner joiner, Duration patience) {
+    GenesisFetcher.Verified verified = joiner.awaits(GenesisFetcher.Verified.class, patience);
+    assertThat(verified.source()).isEqualTo(GenesisSource.PEERS);
+    assertThat(verified.pair()).isEqualTo(RIGHT);
+  }
+
+  /** Attestations as asked, chunks as {@code chunks} answers. */
+  private static GenesisPeer.Conduct attesting(GenesisPeer.Conduct chunks) {
+    return (message, joiner) -> {
+      if (message instanceof GenesisMessage.AttestationsRequest) {
+        joiner.send(new GenesisMessage.Attestations(ALL));
+      } else if (message instanceof GenesisMessage.GenesisChunkRequest) {
+        chunks.answer(message, joiner);
+      }
+    };
+  }
+
+  @Test
+  void aNodeWithPinsAndOnePeerObtainsBothGenesisBlocksInUnderTenSeconds() throws IOException {
+    peer(GenesisPeer.honest(RIGHT, ALL));
+    try (SocketJoiner joiner = joiner()) {
+      joins(joiner, TEN_SECONDS);
+    }
+  }
+
+  @Test
+  void fourEqualAnswersOfSevenAndThreeSilentGovernorsStayUnverifiedUntilTheFifth()
+      throws IOException {
+    for (int i = 1; i <= 4; i++) {
+      peer(GenesisPeer.honest(RIGHT, Pairs.attestations(RIGHT, i, i)));
+    }
+    for (int i = 5; i <= 7; i++) {
+      peer(SILENT);
+    }
+    try (SocketJoiner joiner = joiner()) {
+      assertThat(joiner.awaitsProgress("4 of", PATIENCE)).isEqualTo("4 of 5 needed");
+      assertThat(joiner.staysUnverified(Duration.ofSeconds(2))).isTrue();
+    }
+    assertThat(peers)
+        .allSatisfy(p -> assertThat(p.heard(GenesisMessage.GenesisChunkRequest.class)).isEmpty());
+    peer(GenesisPeer.honest(RIGHT, Pairs.attestations(RIGHT, 5, 5)));
+    try (SocketJoiner joiner = joiner()) {
+      joins(joiner, PATIENCE);
+    }
+  }
+
+  /** Nothing is easier on a network for tests. */
+  @ParameterizedTest
+  @EnumSource
+  void everyNetworkNeedsFiveOfSevenGovernors(NetworkId network) throws IOException {
+    GenesisPair pair = Pairs.first(network, Actors.committee(7, 0));
+    List<SignedAttestation> five = Pairs.attestations(pair, 1, 5);
+    AtomicInteger told = new AtomicInteger(4);
+    GenesisPeer.Conduct chunks = GenesisPeer.honest(pair, List.of());
+    GenesisPeer.Conduct conduct =
+        (message, joiner) -> {
+          if (message instanceof GenesisMessage.AttestationsRequest) {
+            joiner.send(new GenesisMessage.Attestations(five.subList(0, told.get())));
+          } else {
+            chunks.answer(message, joiner);
+          }
+        };
+    peers.add(new GenesisPeer(InetAddress.getLoopbackAddress(), pair.id(), conduct));
+    try (SocketJoiner joiner = joiner(pair)) {
+      assertThat(joiner.awaitsProgress("4 of", PATIENCE)).isEqualTo("4 of 5 needed");
+      assertThat(joiner.staysUnverified(Duration.ofSeconds(1))).isTrue();
+      told.set(5);
+      assertThat(joiner.awaits(GenesisFetcher.Verified.class, PATIENCE).pair()).isEqualTo(pair);
+    }
+  }
+
+  @Test
+  void aHundredSybilsWithTheirOwnGovernorsGetNowhereAndAnHonestPeerIsHeardAmongThem()
+      throws IOException {
+    for (int i = 0; i < 100; i++) {
+      peer(GenesisPeer.honest(WRONG, ownGovernors()));
+    }
+    try (SocketJoiner joiner = joiner()) {
+      joiner.awaits(GenesisFetcher.Progress.class, PATIENCE);
+      assertThat(joiner.staysUnverified(Duration.ofSeconds(5))).isTrue();
+      assertThat(joiner.awaitsProgress("", PATIENCE)).isEqualTo("0 of 5 needed");
+    }
+    peer(GenesisPeer.honest(RIGHT, ALL));
+    try (SocketJoiner joiner = joiner()) {
+      joins(joiner, PATIENCE);
+    }
+  }
+
+  private static List<SignedAttestation> ownGovernors() {
+    Attestation wrong = Pairs.attestation(WRONG, 1).attestation();
+    List<SignedAttestation> own = new ArrayList<>();
+    for (int i = 0; i < 7; i++) {
+      KeyPair key = KeyPair.generate(new java.security.SecureRandom());
+      Attestation said =
+          new Attestation(wrong.pair(), wrong.alpha(), wrong.delta(), key.publicKey());
+      own.add(new SignedAttestation(said, key.sign(said.signingBytes())));
+    }
+    return own;
+  }
+
+  /** Half of them do not even shake hands, half attest first. */
+  @Test
+  void fiveHundredSilentPeersAndAnHonestOneCostSeconds() throws IOException {
+    for (int i = 0; i < 250; i++) {
+      mute.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+      peer(attesting(SILENT));
+    }
+    peer(GenesisPeer.honest(RIGHT, ALL));
+    try (SocketJoiner joiner = joiner()) {
+      joins(joiner, AMONG_HUNDREDS);
+    }
+  }
+
+  /** Two of the seven governors may lie; their nodes do everything that a server can do wrong. */
+  @Test
+  void wrongSplitHugeSlowReplayedAndSilentServersLeadToTheRightGenesis() throws IOException {
+    List<SignedAttestation> two = Pairs.attestations(WRONG, 6, 7);
+    GenesisPair next =
+        Pairs.pair(1, Actors.committee(7, 0), 1000, java.util.Optional.of(RIGHT.id().alpha()));
+    peer(attesting(GenesisPeer.honest(WRONG, ALL)));
+    GenesisPeer wrong = peer(attesting(JoiningTest::neverRight));
+    peer(GenesisPeer.honest(WRONG, two));
+    peer(GenesisPeer.honest(RIGHT, Pairs.attestations(next, 1, 7)));
+    GenesisPeer huge = peer(attesting(JoiningTest::endless));
+    peer(attesting(JoiningTest::slow));
+    peer(attesting(SILENT));
+    peer(SILENT);
+    peer(GenesisPeer.honest(RIGHT, Pairs.attestations(RIGHT, 1, 5)));
+    try (SocketJoiner joiner = joiner()) {
+      joins(joiner, PATIENCE);
+    }
+    assertThat(wrong.heard(GenesisMessage.GenesisChunkRequest.class)).hasSizeLessThanOrEqualTo(1);
+    assertThat(huge.heard(GenesisMessage.GenesisChunkRequest.class)).hasSizeLessThanOrEqualTo(1);
+  }
+
+  /** Another pair may share chunks with the right one, and who sends one is asked for more. */
+  private static void neverRight(PeerMessage message, WireClient joiner) throws IOException {
+    GenesisMessage.GenesisChunkRequest ask = (GenesisMessage.GenesisChunkRequest) message;
+    joiner.send(
+        new GenesisMessage.GenesisChunk(
+            ask.pair().alpha(), ask.chain(), ask.index(), Bytes.utf8("wrong")));
+  }
+
+  /** A frame that announces 1 GiB, and as much of it as the joiner takes. */
+  private static void endless(PeerMessage ask, WireClient joiner) throws IOException {
+    joiner.write(new byte[] {0x40, 0, 0, 0, (byte) 0xAA, 0x01});
+    while (true) {
+      joiner.write(new byte[1 << 16]);
+    }
+  }
+
+  /** A byte now and then, of a frame that never ends. */
+  private static void slow(PeerMessage ask, WireClient joiner) throws IOException {
+    joiner.write(new byte[] {0, 4, 0, 0, (byte) 0xAA, 0x01});
+    try {
+      while (true) {
+        Thread.sleep(100);
+        joiner.write(new byte[1]);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Test
+  void governorsThatSplitBeyondTheToleratedNumberLeadToNoGenesis() throws IOException {
+    peer(GenesisPeer.honest(RIGHT, Pairs.attestations(RIGHT, 1, 4)));
+    peer(GenesisPeer.honest(WRONG, Pairs.attestations(WRONG, 5, 7)));
+    try (SocketJoiner joiner = joiner()) {
+      assertThat(joiner.awaitsProgress("4 of 5 needed, governors disagree", PATIENCE))
+          .contains(RIGHT.id().alpha().brief(), WRONG.id().alpha().brief(), Actors.v(7).brief());
+      assertThat(joiner.staysUnverified(Duration.ofSeconds(2))).isTrue();
+    }
+  }
+
+  @Test
+  void aDeltaThatNamesAnotherAlphaIsRefusedByJoinersOnEveryGovernorsWord() throws IOException {
+    GenesisPair rogue = new GenesisPair(RIGHT.alpha(), WRONG.delta());
+    peer(GenesisPeer.honest(rogue, Pairs.attestations(rogue, 1, 7)));
+    try (SocketJoiner joiner = joiner()) {
+      assertThat(joiner.awaits(GenesisFetcher.Contradicted.class, PATIENCE).reason())
+          .contains("delta");
+    }
+    assertThat(home.resolve("genesis.cache")).doesNotExist();
+  }
+
+  @Test
+  void oneFlippedBitInTheCacheMovesItToQuarantineAndTheGenesisIsFetchedAgain() throws IOException {
+    GenesisPeer honest = peer(GenesisPeer.honest(RIGHT, ALL));
+    try (SocketJoiner joiner = joiner()) {
+      joins(joiner, PATIENCE);
+    }
+    Path cache = home.resolve("genesis.cache");
+    Bytes before = Bytes.of(Files.readAllBytes(cache));
+    int asked = honest.heard(GenesisMessage.GenesisChunkRequest.class).size();
+    byte[] flipped = before.toArray();
+    flipped[flipped.length / 3] ^= 4;
+    Files.write(cache, flipped);
+    try (SocketJoiner joiner = joiner()) {
+      joins(joiner, PATIENCE);
+    }
+    assertThat(honest.heard(GenesisMessage.GenesisChunkRequest.class).size()).isGreaterThan(asked);
+    assertThat(Files.readAllBytes(home.resolve("quarantine").resolve("genesis.cache.1")))
+        .isEqualTo(flipped);
+    assertThat(Bytes.of(Files.readAllBytes(cache))).isEqualTo(before);
+  }
+}

@@ -1,0 +1,52 @@
+package org.alphadelta.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.chain.NetworkId;
+import org.junit.jupiter.api.Test;
+
+/** How nodes of another build are started. */
+class OtherBuildsTest {
+  private static final Path HOME = Path.of("homes/v1");
+
+  private final OtherBuilds others =
+      OtherBuilds.of(
+          new Launch(
+              "/opt/adn/adn",
+              Path.of("java"),
+              List.of("-Xmx160m", "-Dlogback.configurationFile=a file"),
+              "adn.jar",
+              Optional.empty()));
+
+  @Test
+  void theSupervisorStandsBesideTheLauncherAndChoosesTheBuildItself() {
+    assertThat(
+            others.supervised(
+                HOME,
+                Participant.of("archive", NetworkId.TESTNET, Optional.empty(), HOME, 1, 2, "")))
+        .containsExactly(
+            "env",
+            "ADN=/opt/adn/adn",
+            "ADN_ARCHIVE=1 2",
+            "ADN_JAVA_OPTS=-Xmx160m",
+            "sh",
+            "/opt/adn/deploy/adn-run",
+            "homes/v1");
+  }
+
+  @Test
+  void theMainnetBuildIsAskedForByName() {
+    assertThat(others.mainnet("start", "--home", HOME.toString()))
+        .containsExactly(
+            "env",
+            "ADN_BUILD=mainnet",
+            "ADN_JAVA_OPTS=-Xmx160m",
+            "/opt/adn/adn",
+            "start",
+            "--home",
+            "homes/v1");
+  }
+}

@@ -1,0 +1,135 @@
+package org.alphadelta.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Processes are ended by their id, and only those that were started here. */
+@Timeout(60)
+@Tag("slow")
+class ProcessesTest {
+  private static final List<String> SLEEP = List.of("sleep", "600");
+
+  @TempDir Path directory;
+
+  @Test
+  void aProcessIsRememberedAsSoonAsItRunsAndForgottenWhenItHasEnded() throws Exception {
+    Path file = directory.resolve("processes.json");
+    Processes processes = new Processes(file, Map.of("PATH", System.getenv("PATH")), List.of());
+
+    processes.start("v1", SLEEP, directory.resolve("v1.log"));
+
+    StartedProcess remembered = StartedProcess.read(file).get(0);
+    assertThat(remembered.name()).isEqualTo("v1");
+    assertThat(processes.pid("v1")).contains(remembered.pid());
+    ProcessHandle handle = remembered.alive().orElseThrow();
+    assertThat(processes.stopAll()).isEmpty();
+    assertThat(handle.isAlive()).isFalse();
+    assertThat(remembered.alive()).isEmpty();
+    assertThat(StartedProcess.read(file)).isEmpty();
+  }
+
+  @Test
+  void aRunThatIsEndingStartsNothing() {
+    Processes processes = new Processes(directory.resolve("p.json"), Map.of(), List.of());
+    processes.close();
+
+    assertThatThrownBy(() -> processes.start("v1", SLEEP, directory.resolve("v1.log")))
+        .isInstanceOf(MissionFailed.class);
+  }
+
+  @Test
+  void aProcessThatIsLeftRunsOnAndIsStillRemembered() throws Exception {
+    Path file = directory.resolve("processes.json");
+    Processes processes = new Processes(file, Map.of("PATH", System.getenv("PATH")), List.of());
+    processes.start("v1", SLEEP, directory.resolve("v1.log"));
+
+    processes.leaveRunning();
+    processes.close();
+
+    ProcessHandle handle = StartedProcess.read(file).get(0).alive().orElseThrow();
+    assertThat(Processes.end(List.of(handle), Processes.PATIENCE)).isEmpty();
+  }
+
+  @Test
+  void aProcessThatDoesNotEndWhenAskedIsKilled() throws Exception {
+    Process stubborn =
+        new ProcessBuilder("sh", "-c", "trap '' TERM; echo ready; while :; do sleep 1; done")
+            .start();
+    assertThat(stubborn.inputReader().readLine()).isEqualTo("ready");
+
+    List<ProcessHandle> killed =
+        Processes.end(List.of(stubborn.toHandle()), Duration.ofMillis(300));
+
+    assertThat(killed).containsExactly(stubborn.toHandle());
+    assertThat(stubborn.waitFor(10, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void theNodeOfAStubbornSupervisorIsKilledWithIt() throws Exception {
+    Process supervisor =
+        new ProcessBuilder("sh", "-c", "trap '' TERM; sleep 600 & echo ready; wait; wait").start();
+    assertThat(supervisor.inputReader().readLine()).isEqualTo("ready");
+    ProcessHandle node = supervisor.children().findFirst().orElseThrow();
+
+    Processes.end(List.of(supervisor.toHandle()), Duration.ofMillis(300));
+
+    node.onExit().get(10, TimeUnit.SECONDS);
+    assertThat(node.isAlive()).isFalse();
+  }
+
+  @Test
+  void anEndThatIsAwaitedHasItsExitCodeAndIsNoLoss() {
+    Processes processes =
+        new Processes(
+            directory.resolve("p.json"), Map.of("PATH", System.getenv("PATH")), List.of());
+    processes.start("v1", List.of("sh", "-c", "exit 10"), directory.resolve("v1.log"));
+    processes.start("v2", SLEEP, directory.resolve("v2.log"));
+
+    assertThat(processes.awaitEnd("v1", Duration.ofSeconds(30))).isEqualTo(10);
+    assertThat(processes.lost()).isEmpty();
+    assertThatThrownBy(() -> processes.awaitEnd("v2", Duration.ofMillis(100)))
+        .isInstanceOf(MissionFailed.class)
+        .hasMessageContaining("found it running");
+    processes.close();
+  }
+
+  @Test
+  void aProcessThatEndsByItselfIsLostWithItsLastWords() throws Exception {
+    Path log = directory.resolve("v1.log");
+    Processes processes =
+        new Processes(
+            directory.resolve("p.json"), Map.of("PATH", System.getenv("PATH")), List.of());
+    processes.start("v1", List.of("sh", "-c", "echo adn: port in use; exit 2"), log);
+
+    Optional<String> lost = await().until(processes::lost, Optional::isPresent);
+
+    assertThat(lost)
+        .get()
+        .asString()
+        .contains("v1 ended by itself with exit code 2", "adn: port in use");
+    assertThat(Files.readString(log)).contains("port in use");
+    processes.close();
+  }
+
+  @Test
+  void anotherProcessWithTheSameIdIsNotTheSame() {
+    StartedProcess self = StartedProcess.of("me", ProcessHandle.current());
+
+    assertThat(self.alive()).contains(ProcessHandle.current());
+    assertThat(new StartedProcess("me", self.pid(), self.startedMillis() - 60_000).alive())
+        .isEmpty();
+  }
+}

@@ -1,0 +1,68 @@
+package org.alphadelta.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import org.junit.jupiter.api.Test;
+
+class RelayTest {
+  private static final int PATIENCE_MILLIS = 30_000;
+  private static final int SILENCE_MILLIS = 100;
+
+  private static ServerSocket server() throws IOException {
+    ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    server.setSoTimeout(PATIENCE_MILLIS);
+    return server;
+  }
+
+  private static Socket dial(Relay relay) throws IOException {
+    return new Socket(InetAddress.getLoopbackAddress(), relay.port());
+  }
+
+  private static int read(Socket socket, int patienceMillis) throws IOException {
+    socket.setSoTimeout(patienceMillis);
+    return socket.getInputStream().read();
+  }
+
+  @Test
+  void whatIsSentOverACutArrivesWhenItIsWholeAgainAndThenTheEnd() throws IOException {
+    try (ServerSocket server = server();
+        Relay relay = Relay.to(server.getLocalPort());
+        Socket near = dial(relay);
+        Socket far = server.accept()) {
+      near.getOutputStream().write(1);
+      assertThat(read(far, PATIENCE_MILLIS)).isEqualTo(1);
+      relay.cut();
+      near.getOutputStream().write(2);
+      near.close();
+      assertThatThrownBy(() -> read(far, SILENCE_MILLIS))
+          .isInstanceOf(SocketTimeoutException.class);
+      relay.heal();
+      assertThat(read(far, PATIENCE_MILLIS)).isEqualTo(2);
+      assertThat(read(far, PATIENCE_MILLIS)).isEqualTo(-1);
+    }
+  }
+
+  @Test
+  void aRelayThatIsTurnedEndsItsConnectionsAndLeadsElsewhere() throws IOException {
+    try (ServerSocket before = server();
+        ServerSocket after = server();
+        Relay relay = Relay.to(before.getLocalPort());
+        Socket first = dial(relay);
+        Socket there = before.accept()) {
+      relay.redirect(after.getLocalPort());
+      assertThat(read(first, PATIENCE_MILLIS)).isEqualTo(-1);
+      assertThat(read(there, PATIENCE_MILLIS)).isEqualTo(-1);
+      try (Socket second = dial(relay);
+          Socket reached = after.accept()) {
+        second.getOutputStream().write(3);
+        assertThat(read(reached, PATIENCE_MILLIS)).isEqualTo(3);
+      }
+    }
+  }
+}

@@ -1,0 +1,279 @@
+package org.alphadelta.home;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.GovernorState;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.inspect.read.StoppedJournalTest;
+import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.inspect.read.VerificationReport;
+import org.alphadelta.inspect.verify.Checkpoint;
+import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.AnchorFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A journal whose votes on a rejected proposal an operator deletes. */
+class JournalPruningTest {
+  private static final long NOW = 2_000_000;
+
+  @TempDir private Path directory;
+
+  private HomeLayout home;
+  private Checkpoint checkpoint;
+
+  @BeforeEach
+  void journal() throws IOException {
+    home = new HomeLayout(directory);
+    Files.createDirectories(home.signing());
+    Files.createDirectories(home.journal());
+    Forgery.write(home.journal(), Histories.withARejection());
+    AnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
+    checkpoint = checkpoint();
+  }
+
+  private RecordSource source() {
+    return StoppedJournal.of(home.journal()).source();
+  }
+
+  private Checkpoint checkpoint() {
+    return Checkpoint.of(source()).stream()
+        .filter(known -> known.stream().equals("governor"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private JournalPruning pruning() {
+    return new JournalPruning(new FileDisk(), home, Histories.CODECS);
+  }
+
+  private JournalPruning.Plan plan() {
+    return (JournalPruning.Plan) pruning().plan(checkpoint);
+  }
+
+  private void prune() {
+    pruning().run(plan(), NOW);
+  }
+
+  private List<JournalRecord> governor() {
+    return Forgery.read(home.journal()).stream()
+        .filter(record -> record.stream().equals("governor"))
+        .toList();
+  }
+
+  private GovernorState state() {
+    GovernorState state = GovernorState.EMPTY;
+    for (JournalRecord record : governor()) {
+      if (Histories.CODECS.read(record) instanceof EventReading.Known known
+          && known.event() instanceof GovernorEvent event) {
+        state = state.after(event);
+      }
+    }
+    return state;
+  }
+
+  private VerificationReport verified() {
+    List<Finding> files = StoppedJournal.of(home.journal()).findings(home);
+    return new JournalVerifier(Histories.CODECS, Ed25519.verifier(), List.of())
+        .verify(source(), files);
+  }
+
+  @Test
+  void deletesTheVotesOnAProposalThatWasRejectedAndNothingElse() {
+    List<JournalRecord> before = governor();
+    GovernorState all = state();
+    prune();
+    List<JournalRecord> after = governor();
+    assertThat(after).hasSize(before.size() - 4 + 1);
+    assertThat(after.getFirst().previous()).isEqualTo(before.getLast().link());
+    assertThat(after.getFirst().sequence()).isEqualTo(before.size() + 1);
+    assertThat(Histories.CODECS.sentence(after.getFirst()))
+        .isEqualTo(
+            "On 1970-01-01T00:33:20Z an operator deleted the 21 records before this one, which a"
+                + " checkpoint commits to; the 17 that still count follow once more.");
+    assertThat(after.subList(1, after.size()))
+        .extracting(JournalRecord::payload)
+        .isSubsetOf(before.stream().map(JournalRecord::payload).toList());
+    assertThat(state().journaled(Histories.CHAIN).proposals())
+        .isEqualTo(all.journaled(Histories.CHAIN).proposals());
+    assertThat(state().journaled(Histories.CHAIN).votesOn(Histories.PROPOSAL))
+        .isEqualTo(all.journaled(Histories.CHAIN).votesOn(Histories.PROPOSAL))
+        .isNotEmpty();
+    assertThat(state().journaled(Histories.CHAIN).votesOn(Histories.REJECTED)).isEmpty();
+  }
+
+  @Test
+  void leavesAJournalThatVerifiesAndGoesOn() {
+    assertThat(verified().findings()).isEmpty();
+    prune();
+    assertThat(verified().findings()).isEmpty();
+    LinkChain chain = LinkChain.start("governor");
+    for (JournalRecord record : governor()) {
+      EventReading.Known known = (EventReading.Known) Histories.CODECS.read(record);
+      chain = chain.after(new Linked<>(record, known.event()));
+    }
+    assertThat(chain.sequence()).isEqualTo(governor().getLast().sequence());
+  }
+
+  /** Akka Persistence reads what was written without it. */
+  @Test
+  void anActorRecoversFromItAndGoesOn() {
+    prune();
+    long last = governor().getLast().sequence();
+    StoppedJournalTest.run(home, Map.of("governor", List.of(Histories.governor().get(10))));
+    assertThat(governor().getLast().sequence()).isEqualTo(last + 1);
+    assertThat(verified().findings()).isEmpty();
+  }
+
+  @Test
+  void isStillWhatTheCheckpointCommitsTo() {
+    prune();
+    assertThat(checkpoint.missingIn(source())).isEmpty();
+    Checkpoint later = checkpoint();
+    assertThat(later.origin()).isEqualTo(checkpoint.origin());
+    assertThat(later.size()).isEqualTo(checkpoint.size() + governor().size());
+    checkpoint = later;
+    assertThat(plan().deleted()).isZero();
+    Checkpoint other = new Checkpoint(later.origin(), 21, Histories.hash("other"));
+    assertThat(other.missingIn(source()).map(Finding::kind)).contains(Finding.Kind.REWRITTEN);
+    Checkpoint older = new Checkpoint(later.origin(), 20, Histories.hash("older"));
+    assertThat(older.missingIn(source()).map(Finding::kind)).contains(Finding.Kind.UNKNOWN);
+  }
+
+  @Test
+  void deletesNothingThatTheCheckpointDoesNotCover() {
+    checkpoint = new Checkpoint(checkpoint.origin(), 22, checkpoint.root());
+    assertThat(pruning().plan(checkpoint)).isInstanceOf(JournalPruning.Refused.class);
+    checkpoint = new Checkpoint(checkpoint.origin(), 21, Histories.hash("other"));
+    assertThat(pruning().plan(checkpoint)).isInstanceOf(JournalPruning.Refused.class);
+    assertThat(governor()).hasSize(21);
+  }
+
+  @Test
+  void aRecordThatIsMissingWithoutADeletionIsFound() {
+    Forgery.rewrite(home.journal(), records -> {});
+    prune();
+    List<JournalRecord> cut = new ArrayList<>(Forgery.read(home.journal()));
+    cut.remove(governor().getFirst());
+    for (String name : new FileDisk().list(home.journal())) {
+      new FileDisk().delete(home.journal().resolve(name));
+    }
+    Forgery.write(home.journal(), cut);
+    assertThat(verified().verdict()).isEqualTo(VerificationReport.Verdict.WRONG);
+  }
+
+  /**
+   * A power failure at every file operation: afterwards there is the old journal or the new one.
+   */
+  @Test
+  void isWholeWhereverItWasInterrupted() throws IOException {
+    int before = governor().size();
+    Path kept = directory.resolve("kept");
+    Forgery.copy(home.journal(), kept);
+    boolean isDone = false;
+    int finished = 0;
+    for (int operation = 1; !isDone; operation++) {
+      Disk disk = failingAt(operation);
+      try {
+        new JournalPruning(disk, home, Histories.CODECS).run(plan(), NOW);
+        isDone = true;
+      } catch (PowerFailure failure) {
+        assertThat(Forgery.read(JournalPruning.present(new FileDisk(), home))).isNotEmpty();
+      }
+      JournalPruning.finish(new FileDisk(), home);
+      assertThat(verified().findings()).as("after operation %d", operation).isEmpty();
+      assertThat(new FileDisk().list(directory)).containsExactly("journal", "kept", "signing");
+      if (governor().size() != before) {
+        finished++;
+        new FileDisk().list(home.journal()).forEach(n -> delete(home.journal().resolve(n)));
+        Files.delete(home.journal());
+        Forgery.copy(kept, home.journal());
+        Files.delete(home.journalAnchor());
+        AnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
+      }
+    }
+    assertThat(finished).isGreaterThan(1);
+  }
+
+  /** LevelDB syncs its last log alone. */
+  @Test
+  void everyFileIsSyncedBeforeTheOldJournalIsDeleted() {
+    FileDisk disk = new FileDisk();
+    List<Object> opened = new ArrayList<>();
+    Disk watched =
+        (Disk)
+            Proxy.newProxyInstance(
+                Disk.class.getClassLoader(),
+                new Class<?>[] {Disk.class},
+                (proxy, method, arguments) -> {
+                  if (method.getName().equals("open")) {
+                    opened.add(arguments[0]);
+                  }
+                  return method.invoke(disk, arguments);
+                });
+    new JournalPruning(watched, home, Histories.CODECS).run(plan(), NOW);
+    for (String name : disk.list(home.journal())) {
+      assertThat(opened).contains(home.prunedJournal().resolve(name));
+    }
+  }
+
+  private static final class PowerFailure extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /** The real disk, until an operation that would change something. */
+  private static Disk failingAt(int operation) {
+    int[] changes = {0};
+    FileDisk disk = new FileDisk();
+    return (Disk)
+        Proxy.newProxyInstance(
+            Disk.class.getClassLoader(),
+            new Class<?>[] {Disk.class},
+            (proxy, method, arguments) -> {
+              if (!Set.of("exists", "list").contains(method.getName())
+                  && ++changes[0] == operation) {
+                throw new PowerFailure();
+              }
+              return method.invoke(disk, arguments);
+            });
+  }
+
+  private static void delete(Path file) {
+    new FileDisk().delete(file);
+  }
+
+  @Test
+  void isReadWhereACrashLeftIt() throws IOException {
+    Optional<JournalRecord> first = governor().stream().findFirst();
+    Files.move(home.journal(), home.replacedJournal());
+    StoppedJournal.Outcome outcome = StoppedJournal.read(home);
+    assertThat(((StoppedJournal.Read) outcome).journal().source().entries("governor"))
+        .hasSize(21)
+        .first()
+        .isEqualTo(new StoredEntry.Recorded(1, first.orElseThrow()));
+  }
+}

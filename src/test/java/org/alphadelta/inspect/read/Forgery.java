@@ -1,0 +1,138 @@
+package org.alphadelta.inspect.read;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.alphadelta.core.Hash;
+import org.alphadelta.journal.AkkaEnvelope;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.leveldb.LevelEngine;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.WriteBatch;
+
+/**
+ * A journal rewritten by somebody who knows everything but keys: any records, rightly linked, in a
+ * fresh database without a trace of the old one.
+ */
+public final class Forgery {
+  /** Akka's number of the first stream; below it Akka finds none. */
+  static final int FIRST = 10;
+
+  private Forgery() {}
+
+  /** The records of a journal in a directory, stream by stream. */
+  public static List<JournalRecord> read(Path journal) {
+    RecordSource source = StoppedJournal.of(journal).source();
+    List<JournalRecord> records = new ArrayList<>();
+    for (String stream : source.streams()) {
+      source.entries(stream).forEach(entry -> records.add(((StoredEntry.Recorded) entry).record()));
+    }
+    return records;
+  }
+
+  /**
+   * Replaces a stopped node's journal by one whose records {@code change} may edit, add, remove.
+   */
+  public static void rewrite(Path journal, Consumer<List<JournalRecord>> change) {
+    RecordSource before = RecordSource.of(read(journal));
+    for (String name : new FileDisk().list(journal)) {
+      new FileDisk().delete(journal.resolve(name));
+    }
+    List<JournalRecord> all = new ArrayList<>();
+    for (String stream : before.streams()) {
+      List<JournalRecord> records = new ArrayList<>();
+      for (StoredEntry entry : before.entries(stream)) {
+        records.add(((StoredEntry.Recorded) entry).record());
+      }
+      change.accept(records);
+      all.addAll(relinked(records));
+    }
+    write(journal, all);
+  }
+
+  /** Writes whole streams into a new journal. */
+  public static void write(Path journal, List<JournalRecord> records) {
+    Map<String, Integer> numbers = new TreeMap<>();
+    try (DB db = LevelEngine.NATIVE.open(journal)) {
+      for (JournalRecord record : records) {
+        int number = numbers.computeIfAbsent(record.stream(), name -> numbers.size() + FIRST);
+        db.put(key(1, 0, number), record.stream().getBytes(StandardCharsets.UTF_8));
+        db.put(key(number, record.sequence(), 0), AkkaEnvelope.of(record));
+        db.put(
+            key(number, 0, 0), ByteBuffer.allocate(Long.BYTES).putLong(record.sequence()).array());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Writes a stream of any length, which is linked already, into a new journal. */
+  public static void write(Path journal, Iterator<JournalRecord> records) {
+    try (DB db = LevelEngine.NATIVE.open(journal)) {
+      while (records.hasNext()) {
+        try (WriteBatch batch = db.createWriteBatch()) {
+          for (int i = 0; i < 1_000 && records.hasNext(); i++) {
+            JournalRecord record = records.next();
+            batch.put(key(1, 0, FIRST), record.stream().getBytes(StandardCharsets.UTF_8));
+            batch.put(key(FIRST, record.sequence(), 0), AkkaEnvelope.of(record));
+            batch.put(
+                key(FIRST, 0, 0),
+                ByteBuffer.allocate(Long.BYTES).putLong(record.sequence()).array());
+          }
+          db.write(batch);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The same events as a whole stream of their own. */
+  public static List<JournalRecord> relinked(List<JournalRecord> records) {
+    List<JournalRecord> linked = new ArrayList<>();
+    Hash previous = JournalRecord.NOTHING_BEFORE;
+    for (JournalRecord r : records) {
+      JournalRecord next =
+          new JournalRecord(
+                  r.stream(),
+                  linked.size() + 1,
+                  previous,
+                  r.manifest(),
+                  r.payload(),
+                  r.timeMillis(),
+                  previous,
+                  r.correlation(),
+                  r.cause())
+              .linked();
+      previous = next.link();
+      linked.add(next);
+    }
+    return linked;
+  }
+
+  /** The journal's files as they are now, to be put back later. */
+  public static void copy(Path journal, Path to) {
+    try {
+      Files.createDirectories(to);
+      for (String name : new FileDisk().list(journal)) {
+        Files.copy(journal.resolve(name), to.resolve(name));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static byte[] key(int stream, long sequence, int mapping) {
+    return ByteBuffer.allocate(20).putInt(stream).putLong(sequence).putInt(mapping).array();
+  }
+}

@@ -1,0 +1,358 @@
+package org.alphadelta.inspect.read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.typed.PersistenceId;
+import akka.persistence.typed.javadsl.CommandHandler;
+import akka.persistence.typed.javadsl.EventHandler;
+import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.actor.Life;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.serial.AdnSerialization;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.leveldb.LevelEngine;
+import org.iq80.leveldb.DB;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Journals that Akka Persistence wrote, with real LevelDB files. */
+public class StoppedJournalTest {
+  private static final JournalVerifier VERIFIER =
+      new JournalVerifier(Histories.CODECS, Ed25519.verifier(), List.of());
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  @TempDir static Path directory;
+
+  /** Written once; tests copy it. */
+  private static HomeLayout written;
+
+  private record Persist(Canonical event, ActorRef<Long> done) {}
+
+  @BeforeAll
+  static void writeAJournal() throws IOException {
+    written = new HomeLayout(Files.createDirectory(directory.resolve("written")));
+    HomeLock lock = ((HomeLock.Taken) HomeLock.take(written)).lock();
+    try {
+      Map<String, List<? extends Canonical>> first = new LinkedHashMap<>();
+      first.put("genesis", Histories.genesis());
+      first.put("governor", Histories.governor().subList(0, 9));
+      run(written, first);
+      assertThat(StoppedJournal.read(written))
+          .as("a home in use")
+          .isInstanceOf(StoppedJournal.InUse.class);
+      Map<String, List<? extends Canonical>> second = new LinkedHashMap<>();
+      second.put("governor", Histories.governor().subList(9, 14));
+      second.put("ratifier", Histories.ratifier());
+      second.put("evidence-alpha", Histories.evidence());
+      run(written, second);
+    } finally {
+      lock.close();
+    }
+  }
+
+  @Test
+  void readsWhatTheActorsPersisted() throws IOException {
+    Map<Path, String> before = contents(written.home());
+    StoppedJournal copy = read(written);
+    assertThat(contents(written.home())).isEqualTo(before);
+    assertThat(copy.files().damages()).isEmpty();
+    assertThat(copy.source().streams())
+        .containsExactly("evidence-alpha", "genesis", "governor", "ratifier");
+    assertThat(records(copy, "governor"))
+        .extracting(JournalRecord::payload)
+        .containsExactlyElementsOf(
+            Histories.governor().stream().map(Canonical::canonical).toList());
+    VerificationReport report = verify(written);
+    assertThat(report.findings()).isEmpty();
+    assertThat(report.events()).isEqualTo(20);
+  }
+
+  @Test
+  void placesOneChangedBitWhereverItIs() throws IOException {
+    Random random = new Random(3);
+    int flips = 0;
+    for (Path file : dataFiles(written)) {
+      long size = Files.size(file);
+      for (int i = 0; i < 25; i++) {
+        int at = i == 0 ? 0 : i == 1 ? (int) size - 1 : random.nextInt((int) size);
+        HomeLayout home =
+            spoiled("flip-" + flips++, file, bytes -> bytes[at] ^= (byte) (1 << random.nextInt(8)));
+        VerificationReport report = verify(home);
+        assertThat(report.verdict())
+            .as(file + " byte " + at)
+            .isEqualTo(VerificationReport.Verdict.WRONG);
+        Finding found = report.findings().get(0);
+        assertThat(found.kind()).isEqualTo(Finding.Kind.DAMAGED);
+        assertThat(found.file()).contains(home.journal().resolve(file.getFileName()));
+        if (file.toString().endsWith(".log")) {
+          assertThat(found.offset()).isEqualTo(at);
+        }
+      }
+    }
+    assertThat(flips).isGreaterThanOrEqualTo(75);
+  }
+
+  /** It has no checksum, and a number that takes in the padding behind it keeps its value. */
+  @Test
+  void findsEachChangedBitInTheFooterOfATable() throws IOException {
+    Path table =
+        dataFiles(written).stream()
+            .filter(f -> f.toString().endsWith(".sst"))
+            .findFirst()
+            .orElseThrow();
+    int footer = (int) Files.size(table) - 48;
+    for (int bit = 0; bit < 10 * Byte.SIZE; bit++) {
+      int at = footer + bit / Byte.SIZE;
+      byte mask = (byte) (1 << bit % Byte.SIZE);
+      HomeLayout home = spoiled("footer-" + bit, table, bytes -> bytes[at] ^= mask);
+      assertThat(verify(home).verdict())
+          .as("bit " + bit)
+          .isEqualTo(VerificationReport.Verdict.WRONG);
+    }
+  }
+
+  @Test
+  void namesATornLastRecordAndDoesNotCallItCorruption() throws IOException {
+    Path log =
+        dataFiles(written).stream()
+            .filter(f -> f.toString().endsWith(".log"))
+            .findFirst()
+            .orElseThrow();
+    int size = (int) Files.size(log);
+    for (int cut = 1; cut <= 60; cut += 7) {
+      int length = size - cut;
+      HomeLayout home = copied("torn-" + cut);
+      Path torn = home.journal().resolve(log.getFileName());
+      Files.write(torn, java.util.Arrays.copyOf(Files.readAllBytes(torn), length));
+      VerificationReport report = verify(home);
+      assertThat(report.verdict()).as("cut " + cut).isEqualTo(VerificationReport.Verdict.OK);
+      assertThat(report.findings()).extracting(Finding::kind).containsExactly(Finding.Kind.TORN);
+      assertThat(report.findings().get(0).sentence()).startsWith("torn " + log.getFileName());
+      assertThat(report.events()).isEqualTo(19);
+    }
+  }
+
+  @Test
+  void findsAnEventThatAnotherSerializerWrote() throws IOException {
+    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("foreign")));
+    ActorTestKit kit = ActorTestKit.create("foreign", config(home));
+    TestProbe<Long> probe = kit.createTestProbe(Long.class);
+    ActorRef<Persist> actor = kit.spawn(strings());
+    actor.tell(new Persist(Histories.genesis().get(0), probe.getRef()));
+    probe.expectMessageClass(Long.class, Life.PATIENCE);
+    kit.shutdownTestKit();
+    VerificationReport report = verify(home);
+    assertThat(report.findings()).extracting(Finding::kind).containsExactly(Finding.Kind.WRONG);
+    assertThat(report.findings().get(0).sentence()).contains("an event of serializer");
+  }
+
+  /** Nothing is ever deleted: neither by the journal's own mark nor in its database. */
+  @Test
+  void findsWhatWasDeleted() throws IOException {
+    for (boolean marked : List.of(true, false)) {
+      HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("gone" + marked)));
+      Forgery.write(home.journal(), Histories.records());
+      assertThat(verify(home).verdict()).isEqualTo(VerificationReport.Verdict.OK);
+      try (DB db = LevelEngine.NATIVE.open(home.journal())) {
+        if (marked) {
+          db.put(Forgery.key(Forgery.FIRST, 1, 1), new byte[0]);
+        } else {
+          db.delete(Forgery.key(Forgery.FIRST, 1, 0));
+        }
+      }
+      assertThat(verify(home).verdict()).isEqualTo(VerificationReport.Verdict.WRONG);
+    }
+  }
+
+  @Test
+  void findsAStreamThatNoNodeHas() throws IOException {
+    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("stranger")));
+    List<JournalRecord> records = new ArrayList<>();
+    Histories.linked("stranger", Histories.genesis()).forEach(l -> records.add(l.record()));
+    Forgery.write(home.journal(), records);
+    assertThat(verify(home).verdict()).isEqualTo(VerificationReport.Verdict.WRONG);
+  }
+
+  @Test
+  void saysThatThereIsNoJournal() throws IOException {
+    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("empty")));
+    assertThat(StoppedJournal.read(home)).isEqualTo(new StoppedJournal.Missing(home.journal()));
+    Files.createDirectory(home.journal());
+    StoppedJournal.Outcome outcome = StoppedJournal.read(home);
+    assertThat(outcome).isEqualTo(new StoppedJournal.Missing(home.journal()));
+  }
+
+  /** One actor per stream persists its events; the actor system ends before this returns. */
+  public static void run(HomeLayout home, Map<String, List<? extends Canonical>> streams) {
+    ActorSystemSetup setup =
+        ActorSystemSetup.create(
+            BootstrapSetup.create(config(home)), AdnSerialization.ofEvents(Histories.CODECS));
+    ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "journal", setup);
+    ActorTestKit kit = ActorTestKit.create(system);
+    try {
+      TestProbe<Long> probe = kit.createTestProbe(Long.class);
+      streams.forEach(
+          (stream, events) -> {
+            ActorRef<Persist> actor = kit.spawn(stream(stream));
+            events.forEach(event -> actor.tell(new Persist(event, probe.getRef())));
+            events.forEach(event -> probe.expectMessageClass(Long.class, PATIENCE));
+          });
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  private static Behavior<Persist> stream(String name) {
+    return new EventSourcedBehavior<Persist, Linked<?>, LinkChain>(PersistenceId.ofUniqueId(name)) {
+      @Override
+      public LinkChain emptyState() {
+        return LinkChain.start(name);
+      }
+
+      @Override
+      public CommandHandler<Persist, Linked<?>, LinkChain> commandHandler() {
+        return (chain, command) ->
+            Effect()
+                .persist(chain.next(command.event(), Histories.CODECS, 5))
+                .thenRun((LinkChain after) -> command.done().tell(after.sequence()));
+      }
+
+      @Override
+      public EventHandler<LinkChain, Linked<?>> eventHandler() {
+        return LinkChain::after;
+      }
+    };
+  }
+
+  private static Behavior<Persist> strings() {
+    return new EventSourcedBehavior<Persist, String, Long>(PersistenceId.ofUniqueId("strange")) {
+      @Override
+      public Long emptyState() {
+        return 0L;
+      }
+
+      @Override
+      public CommandHandler<Persist, String, Long> commandHandler() {
+        return (count, command) ->
+            Effect().persist("hello").thenRun((Long after) -> command.done().tell(after));
+      }
+
+      @Override
+      public EventHandler<Long, String> eventHandler() {
+        return (count, event) -> count + 1;
+      }
+    };
+  }
+
+  private static Config config(HomeLayout home) {
+    return ConfigFactory.parseMap(
+            Map.of(
+                "akka.persistence.journal.plugin", "akka.persistence.journal.leveldb",
+                "akka.persistence.journal.leveldb.dir", home.journal().toString(),
+                "akka.persistence.journal.leveldb.fsync", "on",
+                "akka.persistence.journal.leveldb.checksum", "on",
+                "akka.persistence.journal.leveldb.native", "on",
+                "akka.persistence.snapshot-store.plugin", "akka.persistence.snapshot-store.local",
+                "akka.persistence.snapshot-store.local.dir", home.snapshots().toString(),
+                "akka.loglevel", "WARNING"))
+        .withFallback(ConfigFactory.parseResources("adn-serialization.conf"))
+        .withFallback(ConfigFactory.load())
+        .resolve();
+  }
+
+  private interface Spoiling {
+    void spoil(byte[] bytes);
+  }
+
+  private static HomeLayout spoiled(String name, Path file, Spoiling spoiling) throws IOException {
+    HomeLayout home = copied(name);
+    Path path = home.journal().resolve(file.getFileName());
+    byte[] bytes = Files.readAllBytes(path);
+    spoiling.spoil(bytes);
+    Files.write(path, bytes);
+    return home;
+  }
+
+  private static HomeLayout copied(String name) throws IOException {
+    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve(name)));
+    Files.createDirectory(home.journal());
+    for (Path file : dataFiles(written)) {
+      Files.copy(file, home.journal().resolve(file.getFileName()));
+    }
+    return home;
+  }
+
+  private static List<Path> dataFiles(HomeLayout home) throws IOException {
+    try (Stream<Path> files = Files.list(home.journal())) {
+      return files
+          .filter(f -> !f.endsWith("LOCK") && !f.getFileName().toString().startsWith("LOG"))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static StoppedJournal read(HomeLayout home) {
+    StoppedJournal.Outcome outcome = StoppedJournal.read(home);
+    assertThat(outcome).isInstanceOf(StoppedJournal.Read.class);
+    return ((StoppedJournal.Read) outcome).journal();
+  }
+
+  /** These homes have no anchor, which is a finding of its own. */
+  private static VerificationReport verify(HomeLayout home) {
+    StoppedJournal journal = read(home);
+    return VERIFIER.verify(
+        journal.source(),
+        journal.findings(home).stream().filter(f -> f.kind() != Finding.Kind.UNKNOWN).toList());
+  }
+
+  private static List<JournalRecord> records(StoppedJournal copy, String stream) {
+    List<JournalRecord> records = new ArrayList<>();
+    for (StoredEntry entry : copy.source().entries(stream)) {
+      records.add(((StoredEntry.Recorded) entry).record());
+    }
+    return records;
+  }
+
+  private static Map<Path, String> contents(Path home) throws IOException {
+    Map<Path, String> contents = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(home)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        contents.put(
+            file,
+            Files.getLastModifiedTime(file)
+                + " "
+                + java.util.Arrays.hashCode(Files.readAllBytes(file)));
+      }
+    }
+    return contents;
+  }
+}

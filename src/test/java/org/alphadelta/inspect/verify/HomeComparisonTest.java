@@ -1,0 +1,200 @@
+package org.alphadelta.inspect.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.genesis.GenesisEvent.GenesisAccepted;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.BallotCount;
+import org.alphadelta.governance.CastBallot;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.GovernorEvent.ProposalRecorded;
+import org.alphadelta.governance.GovernorEvent.StatusRecorded;
+import org.alphadelta.governance.GovernorEvent.VoteRecorded;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.RatifierEvent.ProposalApproved;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.signing.CertificateStore;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A home whose Alpha approved an upgrade, and a journal in which one event is forged: the blocks,
+ * the certificate and the pins contradict it, each by itself.
+ */
+class HomeComparisonTest {
+  private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
+  private static final GenesisPair TARGET =
+      Pairs.pair(1, Actors.committee(3, 0), 1000, Optional.of(SOURCE.alpha().hash()));
+  private static final Hash CHAIN = SOURCE.alpha().hash();
+  private static final int ACTIVATION = 40;
+  private static final List<Integer> YES = List.of(1, 2, 3);
+
+  private final TestChains chains = Pairs.chains(SOURCE);
+  @TempDir private Path folder;
+  private HomeLayout home;
+  private Hash id;
+
+  @BeforeEach
+  void aHomeWithAnApprovedUpgrade() {
+    home = new HomeLayout(folder);
+    ProposalTerms terms =
+        Records.with(Pairs.terms(SOURCE, TARGET, ACTIVATION), "readinessRequired", false);
+    id = chains.upgrade(terms, YES);
+    new ChainDirectory(new FileDisk(), home, SOURCE.id()).ensure(SOURCE);
+    new ChainPointer(new FileDisk(), home).pointAt(SOURCE.id());
+    try (LevelBlockStore alpha = open(ChainKind.ALPHA);
+        LevelBlockStore delta = open(ChainKind.DELTA)) {
+      chains.storeAlpha(alpha);
+      delta.initialize(chains.delta.origin());
+    }
+  }
+
+  private LevelBlockStore open(ChainKind kind) {
+    return LevelBlockStore.open(home.blocks(SOURCE.id(), kind));
+  }
+
+  private GenesisAccepted accepted(int governors) {
+    return new GenesisAccepted(SOURCE.id(), governors, Pairs.attestations(SOURCE, 1, governors));
+  }
+
+  private List<GovernorEvent> governor() {
+    GovernanceState state = chains.alpha.state().governance();
+    Proposal proposal = state.proposal(id).orElseThrow();
+    List<GovernorEvent> events = new ArrayList<>();
+    events.add(
+        new ProposalRecorded(
+            CHAIN,
+            proposal
+                .withStatus(ProposalStatus.OPEN)
+                .withCounts(BallotCount.NONE, BallotCount.NONE)));
+    state
+        .votes()
+        .forEach(
+            (key, cast) ->
+                events.add(
+                    new VoteRecorded(CHAIN, key.proposal(), key.voter(), Role.GOVERNOR, cast)));
+    events.add(new StatusRecorded(CHAIN, id, ACTIVATION, ProposalStatus.APPROVED));
+    return events;
+  }
+
+  private ProposalApproved approved() {
+    return new ProposalApproved(
+        CHAIN,
+        id,
+        ACTIVATION,
+        chains.alpha.hash(),
+        new BallotCount(YES.size(), 0, 0),
+        BallotCount.NONE,
+        chains.alpha.committee());
+  }
+
+  /** What is wrong with a journal of these events. */
+  private List<String> found(
+      GenesisAccepted accepted, List<GovernorEvent> governor, ProposalApproved approved) {
+    List<String> found = new ArrayList<>();
+    HomeComparison comparison =
+        new HomeComparison(home, Optional.of(Pairs.pins(SOURCE)), TestChains.VERIFIER);
+    see(comparison, "genesis", List.of(accepted), found);
+    see(comparison, "governor", governor, found);
+    see(comparison, "ratifier", List.of(approved), found);
+    comparison.end(
+        List.of(),
+        new SemanticCheck.Objections() {
+          @Override
+          public void wrong(EventId event, String what) {
+            found.add(what);
+          }
+
+          @Override
+          public void unknown(EventId event, String what) {
+            found.add(what);
+          }
+
+          @Override
+          public void damaged(StoreDamage damage) {
+            found.add(damage.what());
+          }
+        });
+    return found;
+  }
+
+  private static void see(
+      HomeComparison comparison,
+      String stream,
+      List<? extends Canonical> events,
+      List<String> found) {
+    List<JournalRecord> records =
+        Histories.linked(stream, events).stream().map(linked -> linked.record()).toList();
+    for (int i = 0; i < events.size(); i++) {
+      comparison.see(records.get(i), events.get(i), found::add);
+    }
+  }
+
+  private List<GovernorEvent> withFirstVote(UnaryOperator<CastBallot> change) {
+    List<GovernorEvent> events = governor();
+    VoteRecorded vote = (VoteRecorded) events.get(1);
+    events.set(1, Records.with(vote, "cast", change.apply(vote.cast())));
+    return events;
+  }
+
+  @Test
+  void whatHappenedIsRight() {
+    assertThat(found(accepted(3), governor(), approved())).isEmpty();
+  }
+
+  @Test
+  void aVoteThatNoBlockHolds() {
+    List<GovernorEvent> forged = withFirstVote(cast -> Records.with(cast, "transaction", CHAIN));
+    assertThat(found(accepted(3), forged, approved()))
+        .anyMatch(what -> what.startsWith("a vote that block "));
+  }
+
+  @Test
+  void anApprovalThatItsBlockDoesNotHold() {
+    ProposalApproved forged = Records.with(approved(), "stayers", Actors.committee(4, 0));
+    assertThat(found(accepted(3), governor(), forged))
+        .containsExactly("an approval that block " + ACTIVATION + " does not hold");
+  }
+
+  @Test
+  void aVoteThatTheCertificateContradicts() {
+    new CertificateStore(new FileDisk(), home)
+        .keep(Pairs.certificate(SOURCE, TARGET, ACTIVATION, YES));
+    assertThat(found(accepted(3), governor(), approved())).isEmpty();
+    List<GovernorEvent> forged = withFirstVote(cast -> Records.with(cast, "ballot", Ballot.NO));
+    assertThat(found(accepted(3), forged, approved()))
+        .anyMatch(what -> what.endsWith("which its signature in the certificate contradicts"));
+  }
+
+  @Test
+  void aGenesisThatTooFewOfThePinnedGovernorsAttested() {
+    assertThat(found(accepted(2), governor(), approved()))
+        .containsExactly("accepted on the word of 2 of the 4 governors in the pin file");
+  }
+}

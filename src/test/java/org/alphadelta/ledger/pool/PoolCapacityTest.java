@@ -1,0 +1,66 @@
+package org.alphadelta.ledger.pool;
+
+import static org.alphadelta.governance.Actors.committee;
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.api.Test;
+
+/** The bounds that many senders reach together, and one sender with the help of many members. */
+class PoolCapacityTest {
+  private static final Hash PROPOSAL = Sha256.plain(Bytes.EMPTY);
+  private static final TransactionPool.Source MEMBER = new TransactionPool.Source("member", true);
+
+  private final TestChains chains = new TestChains(committee(4, 0), 0);
+  private final PoolCapacity room = new PoolCapacity(10 * PoolCapacity.MAX_PER_SENDER);
+
+  private PooledTransaction one(long sequence, Payload payload) {
+    SignedTransaction signed =
+        TestChains.sign(chains.alpha.chain(), Actors.pair(1), sequence, payload);
+    return new PooledTransaction(signed, signed.canonical().length(), 0, MEMBER);
+  }
+
+  @Test
+  void aSendersQueueIsBoundedWhoeverBringsIt() {
+    SenderQueue queue = new SenderQueue();
+    for (int i = 0; i < PoolCapacity.MAX_PER_SENDER; i++) {
+      assertThat(room.check(false, queue, MEMBER)).isEmpty();
+      queue.add(one(i, TestChains.pay(v(2), 1)));
+    }
+    assertThat(room.check(false, queue, MEMBER)).isPresent();
+    assertThat(room.check(true, queue, MEMBER)).isPresent();
+    assertThat(room.check(false, new SenderQueue(), MEMBER)).isEmpty();
+  }
+
+  @Test
+  void governanceIsBoundedHoweverManySendItAndTakesNoRoomOfTransfers() {
+    PooledTransaction vote = one(0, new Payload.CastVote(PROPOSAL, Ballot.YES));
+    for (int i = 0; i < PoolCapacity.MAX_GOVERNANCE; i++) {
+      assertThat(room.check(true, new SenderQueue(), MEMBER)).isEmpty();
+      room.added(vote);
+    }
+    assertThat(room.check(true, new SenderQueue(), MEMBER)).isPresent();
+    assertThat(room.check(false, new SenderQueue(), MEMBER)).isEmpty();
+    room.removed(vote);
+    assertThat(room.check(true, new SenderQueue(), MEMBER)).isEmpty();
+  }
+
+  @Test
+  void aVoteThatIsInABlockTakesNoRoomOfItsSender() {
+    SenderQueue queue = new SenderQueue();
+    queue.add(one(0, new Payload.CastVote(PROPOSAL, Ballot.YES)));
+    queue.add(one(1, TestChains.pay(v(2), 1)));
+    queue.settle(new Account(10, 1));
+    assertThat(queue.size()).isEqualTo(1);
+    assertThat(queue.governing()).isZero();
+  }
+}

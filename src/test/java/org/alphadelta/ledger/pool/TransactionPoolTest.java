@@ -1,0 +1,273 @@
+package org.alphadelta.ledger.pool;
+
+import static org.alphadelta.governance.Actors.committee;
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.TermsBuilder;
+import org.alphadelta.ledger.BlockContext;
+import org.alphadelta.ledger.Execution;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A pool beside a real chain; everybody begins with 1000, the fee is 1. */
+class TransactionPoolTest {
+  private static final int MOST = 100;
+  private static final TransactionPool.Source MEMBER = new TransactionPool.Source("member", true);
+  private static final TransactionPool.Source STRANGER = new TransactionPool.Source("one", false);
+  private static final TransactionPool.Source OTHER = new TransactionPool.Source("other", false);
+
+  private final TestChains chains = new TestChains(committee(4, 0), 0);
+  private final AtomicInteger checked = new AtomicInteger();
+  private final SignatureVerifier verifier =
+      (key, message, signature) -> {
+        checked.incrementAndGet();
+        return TestChains.VERIFIER.verify(key, message, signature);
+      };
+  private TransactionPool pool = pool(MOST);
+
+  private TransactionPool pool(int most) {
+    return new TransactionPool(most, chains.alpha.state(), next());
+  }
+
+  private BlockContext next() {
+    return chains.alpha.next(Optional.empty());
+  }
+
+  private SignedTransaction sign(int from, long sequence, Payload payload) {
+    return TestChains.sign(chains.alpha.chain(), Actors.pair(from), sequence, payload);
+  }
+
+  private SignedTransaction pay(int from, long sequence, long amount) {
+    return sign(from, sequence, TestChains.pay(v(from % 4 + 1), amount));
+  }
+
+  private String add(SignedTransaction transaction, TransactionPool.Source source) {
+    return code(pool.add(transaction, source, verifier));
+  }
+
+  private static String code(TransactionPool.Check check) {
+    return switch (check) {
+      case TransactionPool.Check.Applies applies -> "applies";
+      case TransactionPool.Check.Known known -> "known";
+      case TransactionPool.Check.Refused refused -> refused.rejection().code();
+    };
+  }
+
+  private String add(SignedTransaction transaction) {
+    return add(transaction, MEMBER);
+  }
+
+  private void block(SignedTransaction... transactions) {
+    chains.alphaBlock(transactions);
+    pool.advance(chains.alpha.state(), next(), List.of(transactions));
+  }
+
+  private Hash proposal() {
+    block(
+        TestChains.sign(
+            chains.alpha,
+            Actors.pair(1),
+            new Payload.SubmitProposal(
+                TermsBuilder.from(chains.alpha.chain(), committee(3, 0)).activation(40).build())));
+    return chains.alpha.state().governance().proposals().firstKey();
+  }
+
+  private SignedTransaction vote(int voter, long sequence, Hash proposal, Ballot ballot) {
+    return sign(voter, sequence, new Payload.CastVote(proposal, ballot));
+  }
+
+  @Test
+  void aTransactionFollowsWhatWaitsOfItsSender() {
+    assertThat(add(pay(2, 1, 1))).isEqualTo("wrong-sequence");
+    assertThat(add(pay(2, 0, 600))).isEqualTo("applies");
+    assertThat(add(pay(2, 0, 600))).isEqualTo("known");
+    assertThat(add(pay(2, 0, 5))).isEqualTo("sequence-taken");
+    assertThat(add(pay(2, 1, 399))).as("599 and a fee are gone").isEqualTo("insufficient-balance");
+    assertThat(add(pay(2, 1, 398))).isEqualTo("applies");
+    assertThat(add(pay(2, 2, 1))).isEqualTo("insufficient-balance");
+    assertThat(pool.nextSequence(v(2))).isEqualTo(2);
+  }
+
+  @Test
+  void whatIsRefusedForAnotherReasonCostsNoSignature() {
+    add(pay(2, 0, 1));
+    checked.set(0);
+    SignedTransaction foreign =
+        TestChains.sign(chains.delta.chain(), Actors.pair(2), 0, TestChains.pay(v(3), 1));
+    assertThat(add(foreign)).isEqualTo("wrong-chain");
+    assertThat(add(pay(2, 7, 1))).isEqualTo("wrong-sequence");
+    assertThat(add(pay(2, 1, 5000))).isEqualTo("insufficient-balance");
+    assertThat(add(pay(5, 0, 1))).as("an empty account").isEqualTo("insufficient-balance");
+    assertThat(checked).hasValue(0);
+    assertThat(add(new SignedTransaction(pay(2, 1, 1).transaction(), pay(3, 0, 1).signature())))
+        .isEqualTo("bad-signature");
+    assertThat(pool.candidates()).containsExactly(pay(2, 0, 1));
+  }
+
+  @Test
+  void whatCameTogetherIsJudgedInItsOrderAndNotHeld() {
+    Hash proposal = proposal();
+    List<SignedTransaction> batch =
+        List.of(
+            pay(2, 0, 600),
+            pay(2, 1, 600),
+            pay(2, 1, 300),
+            vote(2, 2, proposal, Ballot.YES),
+            vote(2, 3, proposal, Ballot.YES),
+            pay(2, 3, 1));
+    checked.set(0);
+    for (int i = 0; i < 2; i++) {
+      assertThat(pool.check(batch, STRANGER).stream().map(TransactionPoolTest::code))
+          .containsExactly(
+              "applies", "insufficient-balance", "applies", "applies", "yes-is-final", "applies");
+      assertThat(pool.size()).isZero();
+    }
+    assertThat(checked).hasValue(0);
+  }
+
+  @Test
+  void aLongQueueCostsOneSignatureEachAndABlockNone() {
+    pool = pool(5_000);
+    for (int i = 0; i < PoolCapacity.MAX_PER_SENDER / 2; i++) {
+      assertThat(add(pay(2, i, 1))).isEqualTo("applies");
+    }
+    assertThat(checked).hasValue(PoolCapacity.MAX_PER_SENDER / 2);
+    block(pay(2, 0, 1), pay(2, 1, 1));
+    assertThat(pool.candidates()).hasSize(PoolCapacity.MAX_PER_SENDER / 2 - 2);
+    assertThat(checked).hasValue(PoolCapacity.MAX_PER_SENDER / 2);
+  }
+
+  @Test
+  void aBlockWithOtherTransactionsOfASenderTakesTheRoomOfThoseThatWait() {
+    add(pay(2, 0, 100));
+    add(pay(2, 1, 100));
+    add(pay(2, 2, 100));
+    block(pay(2, 0, 850));
+    assertThat(pool.candidates()).as("149 are left").containsExactly(pay(2, 1, 100));
+    assertThat(add(pay(2, 2, 47))).isEqualTo("applies");
+  }
+
+  @Test
+  void nobodyTakesAllTheRoom() {
+    pool = pool(8);
+    for (int i = 0; i < 4; i++) {
+      assertThat(add(pay(1, i, 1), STRANGER)).isEqualTo("applies");
+    }
+    assertThat(add(pay(1, 4, 1), STRANGER)).as("half alone").isEqualTo("mempool-full");
+    assertThat(add(pay(2, 0, 1), OTHER)).isEqualTo("applies");
+    assertThat(add(pay(2, 1, 1), OTHER)).isEqualTo("applies");
+    assertThat(add(pay(2, 2, 1), OTHER)).as("three quarters together").isEqualTo("mempool-full");
+    assertThat(add(pay(3, 0, 1), MEMBER)).isEqualTo("applies");
+    assertThat(add(pay(3, 1, 1), MEMBER)).isEqualTo("applies");
+    assertThat(add(pay(3, 2, 1), MEMBER)).isEqualTo("mempool-full");
+    block(pay(1, 0, 1), pay(1, 1, 1));
+    assertThat(add(pay(1, 4, 1), STRANGER)).as("a block made room").isEqualTo("applies");
+  }
+
+  @Test
+  void governanceHasRoomWhenTransfersHaveNoneAndComesFirst() {
+    Hash proposal = proposal();
+    pool = pool(1);
+    assertThat(add(pay(1, 1, 1))).isEqualTo("applies");
+    assertThat(add(pay(2, 0, 1))).isEqualTo("mempool-full");
+    assertThat(add(vote(2, 0, proposal, Ballot.YES))).isEqualTo("applies");
+    assertThat(add(vote(2, 1, proposal, Ballot.YES))).isEqualTo("yes-is-final");
+    assertThat(pool.candidates()).containsExactly(vote(2, 0, proposal, Ballot.YES), pay(1, 1, 1));
+  }
+
+  @Test
+  void oneMemberCannotFillTheRoomOfGovernance() {
+    Hash proposal = proposal();
+    for (int i = 0; i < PoolCapacity.MAX_GOVERNANCE_PER_SENDER; i++) {
+      assertThat(add(vote(2, i, proposal, i % 2 == 0 ? Ballot.NO : Ballot.ABSTAIN)))
+          .isEqualTo("applies");
+    }
+    assertThat(add(vote(2, PoolCapacity.MAX_GOVERNANCE_PER_SENDER, proposal, Ballot.YES)))
+        .isEqualTo("mempool-full");
+    assertThat(add(vote(3, 0, proposal, Ballot.YES))).isEqualTo("applies");
+  }
+
+  @Test
+  void aVoteThatCameTooLateLeavesWithWhatIsBehindIt() {
+    Hash proposal = proposal();
+    add(pay(2, 0, 1));
+    add(vote(2, 1, proposal, Ballot.YES));
+    add(pay(2, 2, 1));
+    while (chains.alpha.height()
+        < chains.alpha.state().governance().proposal(proposal).orElseThrow().votingEndsHeight()) {
+      block();
+    }
+    assertThat(pool.candidates()).containsExactly(pay(2, 0, 1));
+  }
+
+  /** Compares with the plain rule, {@link Execution#select}, after random steps. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @Tag("slow")
+  void everythingThatWaitsWouldApply(long seed) {
+    Random random = new Random(seed);
+    Hash proposal = proposal();
+    for (int step = 0; step < 300; step++) {
+      if (random.nextInt(12) == 0) {
+        block(include(random));
+      } else {
+        int from = 1 + random.nextInt(4);
+        long sequence = pool.nextSequence(v(from)) + (random.nextInt(5) == 0 ? 1 : 0);
+        compare(
+            random.nextInt(6) == 0
+                ? vote(from, sequence, proposal, Ballot.values()[random.nextInt(3)])
+                : pay(from, sequence, 1 + random.nextInt(300)));
+      }
+      assertThat(refused(pool.candidates())).as("seed %d, step %d", seed, step).isEmpty();
+    }
+  }
+
+  /** Some of what waits, or what its sender signed for the same number elsewhere. */
+  private SignedTransaction[] include(Random random) {
+    List<SignedTransaction> waiting = pool.candidates();
+    List<SignedTransaction> some =
+        new ArrayList<>(waiting.subList(0, random.nextInt(waiting.size() + 1)));
+    for (int i = 1; i <= 4; i++) {
+      if (random.nextInt(3) == 0) {
+        some.addFirst(TestChains.sign(chains.alpha, Actors.pair(i), TestChains.pay(v(4), 200)));
+      }
+    }
+    return Execution.select(chains.alpha.state(), next(), some, TestChains.VERIFIER)
+        .transactions()
+        .toArray(SignedTransaction[]::new);
+  }
+
+  private void compare(SignedTransaction one) {
+    List<SignedTransaction> before =
+        pool.candidates().stream()
+            .filter(t -> t.transaction().sender().equals(one.transaction().sender()))
+            .toList();
+    List<SignedTransaction> all = new ArrayList<>(before);
+    all.add(one);
+    String expected = refused(all).stream().map(Rejection::code).findFirst().orElse("applies");
+    assertThat(add(one)).isEqualTo(expected);
+  }
+
+  private List<Rejection> refused(List<SignedTransaction> transactions) {
+    return List.copyOf(
+        Execution.select(chains.alpha.state(), next(), transactions, TestChains.VERIFIER)
+            .refused()
+            .values());
+  }
+}

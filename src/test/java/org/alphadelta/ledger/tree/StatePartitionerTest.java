@@ -1,0 +1,146 @@
+package org.alphadelta.ledger.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.ledger.tree.StateNode.Leaf;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("slow")
+class StatePartitionerTest {
+  private final Map<StatePart, StateChunk> chunks = new HashMap<>();
+
+  private static List<Leaf> leaves(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> Leaf.of(key(i), Bytes.utf8("value " + i)))
+        .sorted(Comparator.comparing(Leaf::path))
+        .toList();
+  }
+
+  /** As long as the keys of a chain. */
+  private static Bytes key(int i) {
+    return Bytes.utf8(Sha256.plain(Bytes.utf8("key " + i)).hex());
+  }
+
+  private static Hash root(List<Leaf> leaves) {
+    Map<Bytes, Bytes> entries = new TreeMap<>();
+    leaves.forEach(leaf -> entries.put(leaf.key(), leaf.value()));
+    return StateTree.EMPTY.with(entries).root().hash();
+  }
+
+  private StateOutline divide(List<Leaf> leaves) {
+    chunks.clear();
+    return StatePartitioner.divide(leaves.iterator(), chunks::put);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 100, 20_000})
+  void thePartsHaveTheRootAndTheEntriesOfTheTree(int count) {
+    List<Leaf> leaves = leaves(count);
+    StateOutline outline = divide(leaves);
+    assertThat(outline.isOf(root(leaves))).isTrue();
+    assertThat(outline.entries()).isEqualTo(count);
+    List<Leaf> carried = new ArrayList<>();
+    for (StatePart part : outline.parts()) {
+      assertThat(part.check(chunks.get(part))).isInstanceOf(StatePart.Content.Right.class);
+      carried.addAll(chunks.get(part).leaves());
+    }
+    assertThat(carried).isEqualTo(leaves);
+  }
+
+  @Test
+  void partsAreAsLargeAsAChunkMayBeAndNoLarger() {
+    StateOutline outline = divide(leaves(20_000));
+    assertThat(outline.parts()).hasSizeBetween(8, 16);
+    assertThat(chunks.values())
+        .allMatch(chunk -> chunk.canonical().length() <= StateChunk.MAX_BYTES);
+  }
+
+  /** An attacker chooses keys so that their paths begin alike. */
+  @Test
+  void aCrowdedPartOfTheTreeIsDividedFurther() {
+    List<Leaf> crowded =
+        leaves(200_000).stream().filter(leaf -> leaf.path().bytes().at(0) == 7).toList();
+    Bytes large = Bytes.of(new byte[1_000]);
+    List<Leaf> leaves = crowded.stream().map(leaf -> Leaf.of(leaf.key(), large)).toList();
+    StateOutline outline = divide(leaves);
+    assertThat(outline.isOf(root(leaves))).isTrue();
+    assertThat(chunks.values())
+        .allMatch(chunk -> chunk.canonical().length() <= StateChunk.MAX_BYTES);
+  }
+
+  @Test
+  void aPartRefusesEveryOtherChunk() {
+    StateOutline outline = divide(leaves(20_000));
+    StatePart part = outline.parts().get(3);
+    List<StateChunk.Entry> right = chunks.get(part).entries();
+    List<StateChunk.Entry> swapped = new ArrayList<>(right.reversed());
+    List<StateChunk.Entry> altered = new ArrayList<>(right);
+    altered.set(5, new StateChunk.Entry(right.get(5).key(), Bytes.utf8("other")));
+    List<StateChunk.Entry> doubled = new ArrayList<>(right);
+    doubled.set(5, right.get(4));
+    for (List<StateChunk.Entry> wrong :
+        List.of(
+            right.subList(1, right.size()),
+            swapped,
+            altered,
+            doubled,
+            chunks.get(outline.parts().get(4)).entries(),
+            List.<StateChunk.Entry>of())) {
+      assertThat(part.check(new StateChunk(wrong))).isInstanceOf(StatePart.Content.Wrong.class);
+    }
+  }
+
+  /** The root proves hashes, not numbers: a lie about them must not make honest peers liars. */
+  @Test
+  void aFalseNumberOfEntriesDoesNotRefuseTheRightChunkAndNeverHidesOne() {
+    StatePart part = divide(leaves(100)).parts().getFirst();
+    StatePart more = new StatePart(part.prefix(), part.depth(), part.entries() + 1, part.hash());
+    assertThat(more.check(chunks.get(part))).isInstanceOf(StatePart.Content.Right.class);
+    assertThatThrownBy(() -> new StatePart(part.prefix(), part.depth(), 0, part.hash()))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void partsThatOverlapOrLeaveSomethingOutAreNoOutline() {
+    List<Leaf> leaves = leaves(20_000);
+    List<StatePart> parts = divide(leaves).parts();
+    List<StatePart> twice = new ArrayList<>(parts);
+    twice.add(parts.getLast());
+    StatePart first = parts.getFirst();
+    List<StatePart> moved = new ArrayList<>(parts);
+    moved.set(
+        0, new StatePart(parts.get(1).prefix(), first.depth(), first.entries(), first.hash()));
+    for (List<StatePart> wrong :
+        List.of(twice, moved, parts.subList(1, parts.size()), List.<StatePart>of())) {
+      assertThat(new StateOutline(wrong).isOf(root(leaves))).isFalse();
+    }
+  }
+
+  /** Otherwise one state would have several roots. */
+  @Test
+  void aBranchAboveASingleEntryIsNoOutline() {
+    Leaf only = leaves(1).getFirst();
+    boolean one = StateTree.bit(only.path(), 0);
+    byte[] half = new byte[Hash.LENGTH];
+    half[0] = (byte) 0x80;
+    Hash nothing = Hash.of(new byte[Hash.LENGTH]);
+    StatePart zero = new StatePart(nothing, 1, one ? 0 : 1, one ? nothing : only.hash());
+    StatePart other = new StatePart(Hash.of(half), 1, one ? 1 : 0, one ? only.hash() : nothing);
+    Hash root = StateNode.Branch.hash(zero.hash(), other.hash());
+    assertThat(new StateOutline(List.of(zero, other)).isOf(root)).isFalse();
+  }
+}

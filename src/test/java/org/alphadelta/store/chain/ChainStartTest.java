@@ -1,0 +1,133 @@
+package org.alphadelta.store.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.tree.StateNode.Leaf;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChainStartTest {
+  private static final int ACCOUNTS = 10_000;
+  private static final GenesisPairId PAIR = Pairs.testnet(Actors.committee(4, 0), 1_000).id();
+
+  @TempDir private Path directory;
+
+  private SnapshotFiles snapshots() {
+    return new SnapshotFiles(new FileDisk(), new HomeLayout(directory));
+  }
+
+  private StateFiles files() {
+    return snapshots().trees();
+  }
+
+  private static PublicKey owner(int i) {
+    return new PublicKey(Sha256.plain(Bytes.utf8("account " + i)).bytes());
+  }
+
+  private static Leaf leaf(int i) {
+    return Leaf.of(
+        Bytes.utf8(new Address(NetworkId.TESTNET, owner(i)).toString()),
+        new Account(i, 0).canonical());
+  }
+
+  private StateOutline accounts() {
+    List<Leaf> leaves =
+        IntStream.range(0, ACCOUNTS)
+            .mapToObj(ChainStartTest::leaf)
+            .sorted(Comparator.comparing(Leaf::path))
+            .toList();
+    StateOutline outline = StatePartitioner.divide(leaves.iterator(), files()::write);
+    files().write(outline);
+    return outline;
+  }
+
+  private static Genesis genesis(StateOutline accounts) {
+    GenesisPair small = Pairs.testnet(Actors.committee(4, 0), 1_000);
+    return GenesisGenerator.alpha(
+        small.alpha().parameters().with(new AccountsRoot(accounts.root(), accounts.entries())),
+        Optional.empty());
+  }
+
+  private ChainOrigin open(Genesis genesis) {
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"))) {
+      ChainOrigin origin = new ChainStart(store, snapshots()).open(PAIR, genesis);
+      assertThat(origin.state().account(owner(ACCOUNTS - 1)).balance()).isEqualTo(ACCOUNTS - 1);
+      assertThat(origin.state().existing(owner(ACCOUNTS))).isEmpty();
+      return origin;
+    }
+  }
+
+  @Test
+  void theStateIsBuiltOfChunksOnceAndReadFromTheStoreLater() {
+    StateOutline accounts = accounts();
+    Genesis genesis = genesis(accounts);
+    assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
+    accounts.parts().forEach(files()::remove);
+    assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
+  }
+
+  /** A joiner would refuse the genesis that names them otherwise. */
+  @Test
+  void accountsAreThereOnlyAsTheyWereChecked() {
+    StateOutline accounts = accounts();
+    AccountsRoot right = new AccountsRoot(accounts.root(), ACCOUNTS);
+    files().checked(NetworkId.TESTNET, right);
+    assertThat(files().has(NetworkId.TESTNET, right)).isTrue();
+    assertThat(files().has(NetworkId.TESTNET, new AccountsRoot(accounts.root(), 7))).isFalse();
+    assertThat(files().has(NetworkId.DEVNET, right)).isFalse();
+  }
+
+  @Test
+  void aStartThatWasInterruptedBeginsAgain() {
+    StateOutline accounts = accounts();
+    Genesis genesis = genesis(accounts);
+    files().remove(accounts.parts().getLast());
+    assertThatThrownBy(() -> open(genesis))
+        .isInstanceOf(StoreDamage.class)
+        .hasMessageContaining("found no chunk of a state with hash");
+    accounts();
+    assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
+  }
+
+  /** A snapshot's chunks are served while the next one deletes them. */
+  @Test
+  void aChunkThatIsDeletedWhileItIsAskedForIsMissing() {
+    Disk late =
+        (Disk)
+            Proxy.newProxyInstance(
+                Disk.class.getClassLoader(),
+                new Class<?>[] {Disk.class},
+                (disk, method, arguments) ->
+                    method.getName().equals("exists")
+                        ? (Object) true
+                        : new FileDisk().open((Path) arguments[0]));
+    assertThat(new StateFiles(late, directory).encodedChunk(PAIR.alpha())).isEmpty();
+  }
+}

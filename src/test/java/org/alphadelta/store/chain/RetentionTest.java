@@ -1,0 +1,147 @@
+package org.alphadelta.store.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Hash;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.genesis.UpgradeVerdict;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A chain of an approved upgrade whose store keeps five blocks and three states. */
+class RetentionTest {
+  private static final Retention SHORT = new Retention(3, 5, 0);
+  private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 1), 1_000);
+  private static final GenesisPair TARGET =
+      Pairs.pair(1, Actors.committee(3, 0), 1_000, Optional.of(SOURCE.id().alpha()));
+  private static final int ACTIVATION = 40;
+
+  @TempDir private Path directory;
+  private final TestChains chains = Pairs.chains(SOURCE);
+  private final Hash proposal = upgrade();
+
+  private Hash upgrade() {
+    ProposalTerms terms =
+        Records.with(Pairs.terms(SOURCE, TARGET, ACTIVATION), "readinessRequired", false);
+    return chains.upgrade(terms, List.of(1, 2, 3));
+  }
+
+  private Set<Long> kept(LevelBlockStore store) {
+    Set<Long> kept = new TreeSet<>();
+    for (long height = 1; height <= store.height(); height++) {
+      assertThat(store.header(height)).isPresent();
+      if (store.block(height).isPresent()) {
+        kept.add(height);
+      }
+    }
+    return kept;
+  }
+
+  @Test
+  void whatProvesAnUpgradeIsKeptAndOtherOldBlocksAreNot() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
+      chains.storeAlpha(store);
+      assertThat(kept(store)).hasSizeLessThan((int) store.height() / 2).contains((long) ACTIVATION);
+      assertThat(store.block(20)).isEmpty();
+      assertThat(StoredBlocks.hashes(directory.resolve("blocks"), Set.of(20L)))
+          .containsEntry(20L, chains.alphaBlocks.get(19).block().hash());
+      UpgradeCertificate certificate =
+          UpgradeCertificates.ofChain(
+                  chains.alpha, store, proposal, Pairs.attestations(SOURCE, 1, 4))
+              .orElseThrow();
+      assertThat(UpgradeCertificates.verify(certificate, Pairs.pins(SOURCE), TestChains.VERIFIER))
+          .isInstanceOf(UpgradeVerdict.Verified.class);
+    }
+  }
+
+  @Test
+  void blocksAreKeptForWhoBeginsWithTheNewestSnapshot() {
+    Retention snapshots = new Retention(3, 5, 10);
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), snapshots)) {
+      chains.storeAlpha(store);
+      for (long height = store.height() - 19; height <= store.height(); height++) {
+        assertThat(store.block(height)).isPresent();
+      }
+    }
+  }
+
+  @Test
+  void snapshotsComeMoreOftenWhereFewBlocksAreKept() {
+    assertThat(Retention.of(1_000, 50, 10_000)).isEqualTo(new Retention(1_000, 50, 25));
+    assertThat(Retention.of(1_000, 50, 0)).isEqualTo(new Retention(1_000, 50, 0));
+    assertThat(Retention.of(1_000, 0, 10_000)).isEqualTo(new Retention(1_000, 0, 10_000));
+  }
+
+  /** A copy of the files is what a killed process leaves. */
+  @Test
+  void aChainThatIsKilledWhileItDeletesGoesOnFromThere() throws IOException {
+    ChainOrigin origin = chains.alpha.origin();
+    Path running = directory.resolve("running");
+    Set<Long> expected;
+    try (LevelBlockStore store = LevelBlockStore.open(running, SHORT)) {
+      store.initialize(origin);
+      for (int height = 1; height <= chains.alpha.height(); height++) {
+        append(store, height);
+        if (height % 7 == 0) {
+          copy(running, directory.resolve("killed-" + height));
+        }
+      }
+      expected = kept(store);
+    }
+    for (int killed = 7; killed <= chains.alpha.height(); killed += 7) {
+      Path copy = directory.resolve("killed-" + killed);
+      try (LevelBlockStore store = LevelBlockStore.open(copy, SHORT)) {
+        assertThat(ChainHead.restore(origin, store)).isEqualTo(chains.alphaHeads.get(killed));
+        for (int height = killed + 1; height <= chains.alpha.height(); height++) {
+          append(store, height);
+        }
+        assertThat(kept(store)).isEqualTo(expected);
+        assertThat(ChainHead.restore(origin, store)).isEqualTo(chains.alpha);
+      }
+    }
+  }
+
+  private void append(LevelBlockStore store, int height) {
+    ChainHead after = chains.alphaHeads.get(height);
+    store.append(chains.alphaBlocks.get(height - 1), after.committee(), after.state());
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    Files.createDirectory(to);
+    try (Stream<Path> files = Files.list(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(file.getFileName()));
+      }
+    }
+  }
+
+  @Test
+  void theLastBlockOfDeltaUnderTheOldCommitteeIsKept() {
+    ChainHead head = chains.delta;
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("delta"), SHORT)) {
+      store.initialize(head.origin());
+      for (int i = 0; i < 10; i++) {
+        store.append(chains.deltaBlock(), chains.delta.committee(), chains.delta.state());
+      }
+      assertThat(kept(store))
+          .containsExactly(chains.delta.split().orElseThrow(), 6L, 7L, 8L, 9L, 10L);
+    }
+  }
+}

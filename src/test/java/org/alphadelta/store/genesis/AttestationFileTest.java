@@ -1,0 +1,55 @@
+package org.alphadelta.store.genesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.alphadelta.chaos.sim.FaultyDisk;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.store.disk.Faults;
+import org.junit.jupiter.api.Test;
+
+class AttestationFileTest {
+  private static final GenesisPairId PAIR =
+      new GenesisPairId(
+          NetworkId.TESTNET, 0, Sha256.plain(Bytes.utf8("alpha")), Sha256.plain(Bytes.utf8("d")));
+
+  /** Those of the largest committee on the largest genesis. */
+  private static final List<SignedAttestation> ALL =
+      IntStream.range(0, Committee.MAX_MEMBERS).mapToObj(AttestationFileTest::largest).toList();
+
+  private final FaultyDisk disk = new FaultyDisk();
+  private final AttestationFile file = new AttestationFile(disk, Faults.HOME, PAIR);
+
+  private static SignedAttestation largest(int governor) {
+    Manifest manifest =
+        new Manifest(Manifest.MAX_SIZE, Collections.nCopies(Manifest.MAX_CHUNKS, PAIR.alpha()));
+    PublicKey key = new PublicKey(Sha256.plain(Bytes.utf8("governor " + governor)).bytes());
+    return new SignedAttestation(
+        new Attestation(PAIR, manifest, manifest, key), Signature.of(new byte[Signature.LENGTH]));
+  }
+
+  @Test
+  void hasRoomForAWholeCommittee() {
+    assertThat(file.read()).isEmpty();
+    file.replace(ALL);
+    assertThat(file.read()).isEqualTo(ALL);
+  }
+
+  @Test
+  void costsAskingPeersAgainWhenItIsDamaged() {
+    file.replace(ALL.subList(0, 5));
+    disk.flip(Faults.HOME.attestations(PAIR), 0, 7);
+    assertThat(file.read()).isEmpty();
+  }
+}

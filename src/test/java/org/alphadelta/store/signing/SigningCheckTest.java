@@ -1,0 +1,203 @@
+package org.alphadelta.store.signing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.consensus.engine.LogEntry;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A chain of one validator that ends at height 4: each test damages, on a real disk, one file that
+ * keeps this validator from signing twice.
+ */
+class SigningCheckTest {
+  private static final KeyPair VALIDATOR = Actors.pair(1);
+  private static final PublicKey KEY = VALIDATOR.publicKey();
+  private static final GenesisPair PAIR = Pairs.first(NetworkId.DEVNET, Actors.committee(1, 0));
+  private static final TestChains CHAINS = Pairs.chains(PAIR);
+  private static final ChainId ALPHA = PAIR.id().chain(ChainKind.ALPHA);
+
+  private static final OwnMessage NEWEST =
+      vote(VoteType.PRECOMMIT, 4, Optional.of(CHAINS.alphaBlocks.get(3).block().hash()));
+
+  private final Disk disk = new FileDisk();
+  @TempDir private Path folder;
+  private HomeLayout home;
+
+  @BeforeEach
+  void aValidatorThatSignedTheNewestBlock() throws IOException {
+    home = new HomeLayout(folder);
+    Files.createDirectories(home.validatorKey().getParent());
+    Files.write(home.validatorKey(), new byte[1]);
+    new AttestationSlot(disk, home, NetworkId.DEVNET, 0, KEY).attest(PAIR, VALIDATOR);
+    new ChainDirectory(disk, home, PAIR.id()).ensure(PAIR);
+    new ChainPointer(disk, home).pointAt(PAIR.id());
+    for (ChainKind kind : ChainKind.values()) {
+      try (LevelBlockStore store = LevelBlockStore.open(home.blocks(PAIR.id(), kind))) {
+        if (kind == ChainKind.ALPHA) {
+          CHAINS.storeAlpha(store);
+        } else {
+          store.initialize(CHAINS.delta.origin());
+        }
+      }
+      signState(kind).create();
+    }
+    hasSigned(NEWEST);
+    logs(4, NEWEST);
+  }
+
+  private FileSignState signState(ChainKind kind) {
+    return new FileSignState(disk, home, PAIR.id().chain(kind), KEY);
+  }
+
+  private static OwnMessage vote(VoteType type, long height, Optional<Hash> value) {
+    return vote(ALPHA, type, height, value);
+  }
+
+  private static OwnMessage vote(ChainId chain, VoteType type, long height, Optional<Hash> value) {
+    Vote vote = new Vote(type, height, 0, value, KEY);
+    return new OwnMessage.OfVote(new SignedVote(vote, VALIDATOR.sign(vote.signingBytes(chain))));
+  }
+
+  /** What the sign-state holds after these messages. */
+  private void hasSigned(OwnMessage... messages) throws IOException {
+    SignRecord record = SignRecord.fresh(ALPHA, KEY);
+    for (OwnMessage message : messages) {
+      record = record.signed(message);
+    }
+    signState(ChainKind.ALPHA).store(record);
+  }
+
+  /** What the log of agreement holds of a height. */
+  private void logs(long height, OwnMessage... messages) throws IOException {
+    Path path = home.consensusLog(PAIR.id(), ChainKind.ALPHA);
+    FileConsensusLog log = FileConsensusLog.open(disk, path);
+    log.startHeight(height);
+    for (OwnMessage message : messages) {
+      log.append(new LogEntry.Own(message));
+    }
+    log.sync();
+    log.close();
+  }
+
+  private List<String> damages() {
+    List<String> found = new ArrayList<>();
+    SigningCheck.run(
+        home,
+        GenesisFiles.read(disk, home),
+        SharedBlocks.NONE,
+        damage -> found.add(String.valueOf(damage.getMessage())));
+    return found;
+  }
+
+  private void assertDamage(String what) {
+    assertThat(damages()).singleElement().asString().contains(what);
+  }
+
+  @Test
+  void whatACrashLeavesIsNoDamage() throws IOException {
+    assertThat(damages()).isEmpty();
+    OwnMessage logged = vote(VoteType.PREVOTE, 5, Optional.empty());
+    hasSigned(logged, vote(VoteType.PRECOMMIT, 5, Optional.empty()));
+    logs(5, logged);
+    assertThat(damages()).isEmpty();
+  }
+
+  @Test
+  void aSignStateOlderThanTheNewestCertificate() throws IOException {
+    OwnMessage older =
+        vote(VoteType.PRECOMMIT, 3, Optional.of(CHAINS.alphaBlocks.get(2).block().hash()));
+    Files.delete(signState(ChainKind.ALPHA).path());
+    signState(ChainKind.ALPHA).create();
+    hasSigned(older);
+    Files.delete(home.consensusLog(PAIR.id(), ChainKind.ALPHA));
+    logs(3, older);
+    assertDamage("block 4 holds another signature of this key");
+  }
+
+  @Test
+  void aSignStateOlderThanTheLog() throws IOException {
+    OwnMessage newest = vote(VoteType.PREVOTE, 5, Optional.empty());
+    logs(5, newest);
+    assertDamage("this validator has signed at " + newest.position());
+  }
+
+  @Test
+  void aLogOfAnotherChain() throws IOException {
+    ChainId delta = PAIR.id().chain(ChainKind.DELTA);
+    hasSigned(vote(VoteType.PREVOTE, 5, Optional.empty()));
+    logs(5, vote(delta, VoteType.PREVOTE, 5, Optional.empty()));
+    assertDamage("did not sign for " + ALPHA);
+  }
+
+  @Test
+  void aLogThatLacksMoreThanItsLastMessage() throws IOException {
+    hasSigned(
+        vote(VoteType.PREVOTE, 5, Optional.empty()), vote(VoteType.PRECOMMIT, 5, Optional.empty()));
+    logs(5);
+    assertDamage("it holds 0 of the 2 messages");
+  }
+
+  @Test
+  void aLogThatIsGone() throws IOException {
+    Files.delete(home.consensusLog(PAIR.id(), ChainKind.ALPHA));
+    assertDamage("no content, though this validator signed at");
+  }
+
+  @Test
+  void blocksThatEndBelowTheHeightThatWasBegun() throws IOException {
+    OwnMessage newest = vote(VoteType.PREVOTE, 6, Optional.empty());
+    hasSigned(newest);
+    logs(6, newest);
+    assertDamage("the blocks end at height 4, though this validator has begun 6");
+  }
+
+  @Test
+  void anAttestationThatIsGone() throws IOException {
+    Files.delete(home.attestation(NetworkId.DEVNET.number(), 0, KEY));
+    assertDamage("though this governor has attested");
+  }
+
+  @Test
+  void aSignStateThatIsGone() throws IOException {
+    Files.delete(signState(ChainKind.DELTA).path());
+    assertDamage("found no sign-state of " + PAIR.id().chain(ChainKind.DELTA));
+  }
+
+  @Test
+  void aCertificateThatIsDamaged() throws IOException {
+    Files.createDirectories(home.certificates());
+    Files.write(home.certificates().resolve("any.certificate"), new byte[100]);
+    assertDamage("any.certificate");
+  }
+}

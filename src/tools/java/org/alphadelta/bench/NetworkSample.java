@@ -1,0 +1,42 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+
+/**
+ * Where a network stands at one moment.
+ *
+ * @param syncs synced writes of all its nodes, but for those of LevelDB
+ * @param checks signatures that all its nodes have checked
+ */
+record NetworkSample(ProcessorTime processor, long alpha, long delta, long syncs, long checks) {
+  static NetworkSample of(LiveNetwork network) throws IOException {
+    List<LiveMember> members = network.members();
+    LiveMember first = members.getFirst();
+    List<MeteredNode.Counts> counts =
+        members.stream().map(m -> MeteredNode.read(counts(m))).toList();
+    return new NetworkSample(
+        ProcessorTime.of(members.stream().map(network::pid).toList()),
+        first.height(ChainKind.ALPHA),
+        first.height(ChainKind.DELTA),
+        counts.stream().mapToLong(MeteredNode.Counts::syncs).sum(),
+        counts.stream().mapToLong(MeteredNode.Counts::checks).sum());
+  }
+
+  /** Where a node publishes its counts. */
+  static Path counts(LiveMember member) {
+    return member.home().resolveSibling(member.name() + ".counts");
+  }
+
+  /**
+   * Synced writes of one of so many nodes for a block of either chain; one of them is LevelDB's.
+   */
+  double syncsPerBlock(NetworkSample before, int nodes) {
+    double blocks = Math.max(1, alpha - before.alpha + delta - before.delta);
+    return 1 + (syncs - before.syncs) / blocks / nodes;
+  }
+}

@@ -1,0 +1,29 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.IntConsumer;
+import org.alphadelta.ledger.SignedTransaction;
+
+/** The public port: one transaction a request. {@code statuses} hears of each answer. */
+record RestSubmitChannel(RestConnection connection, IntConsumer statuses) implements SubmitChannel {
+  private static final String PATH = "/network/transaction/broadcast";
+  private static final int ACCEPTED = 202;
+
+  @Override
+  public int most() {
+    return 1;
+  }
+
+  @Override
+  public List<SignedTransaction> send(List<SignedTransaction> transactions) throws IOException {
+    int status = connection.post(PATH, transactions.getFirst().canonical()).status();
+    statuses.accept(status);
+    return status == ACCEPTED ? List.of() : transactions;
+  }
+
+  @Override
+  public void close() throws IOException {
+    connection.close();
+  }
+}

@@ -1,0 +1,36 @@
+package org.alphadelta.bench;
+
+import java.util.List;
+import org.alphadelta.core.Labeled;
+
+/** The four validators of an upgrade that is measured. */
+enum UpgradeScenario implements Labeled {
+  ALL_PRESENT(4, false),
+  ONE_DEAD(4, true),
+  ONE_NO(3, false);
+
+  static final int VALIDATORS = 4;
+
+  private final int leaving;
+  private final boolean oneDies;
+
+  UpgradeScenario(int leaving, boolean oneDies) {
+    this.leaving = leaving;
+    this.oneDies = oneDies;
+  }
+
+  /** Those that vote Yes and are the new committee; the others vote No. */
+  <T> List<T> leavers(List<T> validators) {
+    return validators.subList(0, leaving);
+  }
+
+  /** Whether the last one is killed between its vote and the activation height. */
+  boolean oneDies() {
+    return oneDies;
+  }
+
+  @Override
+  public String toString() {
+    return label();
+  }
+}

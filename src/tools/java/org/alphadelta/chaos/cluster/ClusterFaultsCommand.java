@@ -1,0 +1,121 @@
+package org.alphadelta.chaos.cluster;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.alphadelta.chaos.ChaosMain;
+import org.alphadelta.harness.HomesOption;
+import org.alphadelta.harness.OutputOption;
+import org.alphadelta.harness.Postgres;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code adn chaos cluster}: one validator on three machines with a real PostgreSQL. */
+@Command(
+    name = "cluster",
+    description =
+        "Brings faults upon a validator that runs on three machines, and checks that it never signs"
+            + " twice, loses nothing and goes on.",
+    mixinStandardHelpOptions = true)
+public final class ClusterFaultsCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--rounds",
+      description = "How many faults, one after another (default ${DEFAULT-VALUE}).",
+      defaultValue = "18")
+  private int rounds;
+
+  @Option(names = "--seed", description = "Chooses their order (default: any).")
+  private Optional<Long> seed = Optional.empty();
+
+  @Option(
+      names = "--faults",
+      split = ",",
+      paramLabel = "FAULT",
+      description = "Of these: ${COMPLETION-CANDIDATES} (default: all).")
+  private List<MachineFault> faults = List.of(MachineFault.values());
+
+  @Option(
+      names = "--pause-seconds",
+      description = "How long a paused machine stands still (default ${DEFAULT-VALUE}).",
+      defaultValue = "30")
+  private long pauseSeconds;
+
+  @Option(
+      names = "--block-interval-ms",
+      description = "Pause before an empty block (default ${DEFAULT-VALUE}).",
+      defaultValue = "300")
+  private long blockInterval;
+
+  @Option(names = "--idle", description = "Send no transfers, so that blocks keep their interval.")
+  private boolean idle;
+
+  @Mixin private final HomesOption homes = new HomesOption();
+
+  @Mixin private final OutputOption output = new OutputOption();
+
+  @Override
+  public Integer call() throws IOException {
+    if (rounds < 1 || pauseSeconds < 1 || blockInterval < 1) {
+      say("--rounds, --pause-seconds, --block-interval-ms: expected 1 or more each");
+      return 2;
+    }
+    if (Postgres.programs().isEmpty()) {
+      say("PostgreSQL: found none in /usr/lib/postgresql, expected Debian's package postgresql");
+      return 2;
+    }
+    List<MachineFault> possible = possible();
+    if (possible.isEmpty()) {
+      say("--faults: found none that this computer can bring about");
+      return 2;
+    }
+    ClusterPlan plan =
+        new ClusterPlan(
+            rounds,
+            seed.orElseGet(() -> System.nanoTime() & 0xFFFF_FFFFL),
+            possible,
+            Duration.ofSeconds(pauseSeconds),
+            blockInterval,
+            !idle,
+            homes.directory("adn-cluster"));
+    say("homes and logs: " + plan.directory());
+    ClusterVerdict verdict = new ClusterRun(plan, this::say).run();
+    verdict.problems().forEach(this::say);
+    say("repeat: " + plan.repeat());
+    spec.commandLine().getOut().println(output.json() ? verdict.json() : text(verdict));
+    return verdict.ok() ? 0 : ChaosMain.FOUND;
+  }
+
+  private List<MachineFault> possible() {
+    List<MachineFault> possible = new ArrayList<>();
+    for (MachineFault fault : faults) {
+      Optional<String> lacks = fault.lacks();
+      if (lacks.isEmpty()) {
+        possible.add(fault);
+      } else {
+        say("skipped: " + fault + ", which needs " + lacks.get());
+      }
+    }
+    return possible;
+  }
+
+  private static String text(ClusterVerdict verdict) {
+    List<String> words = new ArrayList<>();
+    verdict
+        .json()
+        .fields()
+        .forEachRemaining(field -> words.add(field.getKey() + " " + field.getValue()));
+    return String.join(", ", words);
+  }
+
+  private void say(String line) {
+    spec.commandLine().getErr().println(line);
+  }
+}

@@ -1,0 +1,75 @@
+package org.alphadelta.chaos.cluster;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Result of a run against one clustered validator.
+ *
+ * @param faults of the rounds that were run
+ * @param takeovers milliseconds from each fault to the first vote of another machine
+ * @param missedHeights of both chains, that the others decided without any vote of the validator
+ * @param resumed whether every machine came back and both chains went on
+ * @param problems every violation, as a sentence
+ */
+record ClusterVerdict(
+    int planned,
+    List<MachineFault> faults,
+    int doubleSignatures,
+    int lostBlocks,
+    List<Long> takeovers,
+    long missedHeights,
+    boolean resumed,
+    List<String> problems) {
+  ClusterVerdict {
+    faults = List.copyOf(faults);
+    takeovers = takeovers.stream().sorted().toList();
+    problems = List.copyOf(problems);
+  }
+
+  boolean ok() {
+    return faults.size() == planned
+        && doubleSignatures == 0
+        && lostBlocks == 0
+        && resumed
+        && problems.isEmpty();
+  }
+
+  ObjectNode json() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("rounds", faults.size());
+    json.put("kills", count(MachineFault.KILL));
+    json.put("pauses", count(MachineFault.PAUSE));
+    json.put(
+        "partitions",
+        count(MachineFault.DATABASE_CUT)
+            + count(MachineFault.PEERS_CUT)
+            + count(MachineFault.MACHINES_CUT));
+    json.put("database_restarts", count(MachineFault.DATABASE_RESTART));
+    json.put(
+        "database_restores",
+        count(MachineFault.DATABASE_RESTORE) + count(MachineFault.DISK_SNAPSHOT));
+    json.put("failovers", count(MachineFault.FAILOVER) + count(MachineFault.HOLDER_AND_PRIMARY));
+    json.put("double_signatures", doubleSignatures);
+    json.put("lost_blocks", lostBlocks);
+    json.put("takeovers", takeovers.size());
+    json.putObject("takeover_ms").put("p50", median()).put("max", longest());
+    json.put("missed_heights", missedHeights);
+    json.put("resumed", resumed);
+    return json;
+  }
+
+  private int count(MachineFault fault) {
+    return Collections.frequency(faults, fault);
+  }
+
+  private long median() {
+    return takeovers.isEmpty() ? 0 : takeovers.get((takeovers.size() - 1) / 2);
+  }
+
+  private long longest() {
+    return takeovers.isEmpty() ? 0 : takeovers.getLast();
+  }
+}

@@ -1,0 +1,232 @@
+package org.alphadelta.chaos.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.Relay;
+import org.alphadelta.harness.SettableClock;
+import org.alphadelta.harness.SmallDisk;
+import org.alphadelta.harness.VictimHome;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * A network of four real validators, the first of which runs on three machines with a PostgreSQL.
+ * The others agree without it, so that nothing waits for it and nothing hides what it signs.
+ */
+final class LiveCluster implements AutoCloseable {
+  private static final int VALIDATORS = 4;
+  private static final List<String> MACHINES = List.of("v1", "v1b", "v1c");
+
+  /** Nobody listens there: nodes find each other by configuration alone, and so by relays. */
+  private static final String NOWHERE = "127.0.0.2";
+
+  /** Blocks that a node may be behind and still count as following. */
+  private static final long BEHIND = 2;
+
+  private final LiveNetwork network;
+  private final List<LiveMachine> machines = new ArrayList<>();
+  private Postgres database;
+
+  private LiveCluster(LiveNetwork network, Postgres database) {
+    this.network = network;
+    this.database = database;
+  }
+
+  /** Creates all homes and fills the database, without starting a node. */
+  static LiveCluster found(ClusterPlan plan) throws IOException {
+    LiveCluster cluster =
+        new LiveCluster(
+            LiveNetwork.found(plan.directory(), VALIDATORS, plan.blockIntervalMillis()),
+            Postgres.start());
+    try {
+      cluster.setUp(plan.faults());
+      return cluster;
+    } catch (IOException | RuntimeException e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  private void setUp(List<MachineFault> faults) throws IOException {
+    for (LiveMember other : others()) {
+      connect(other, others().stream().filter(o -> !o.equals(other)).map(LiveMember::p2pPort));
+    }
+    LiveMember first = network.members().getFirst();
+    for (String name : MACHINES) {
+      LiveMember member = name.equals(first.name()) ? first : copy(first, name);
+      Relay toDatabase = Relay.to(database.port());
+      List<Relay> toPeers = others().stream().map(o -> Relay.to(o.p2pPort())).toList();
+      connect(member, toPeers.stream().map(Relay::port));
+      set(member, "adn.cluster.machine", name);
+      set(member, "adn.cluster.database.servers", "[\"127.0.0.1:" + toDatabase.port() + "\"]");
+      set(member, "adn.cluster.database.tls", "false");
+      set(member, "adn.disk.warn-below-mib", "64");
+      Relay fromMachines = listen(member);
+      if (member.equals(first)) {
+        adn("cluster", "migrate", "--home", first.home());
+      } else {
+        Path key = Path.of("keys", "cluster.key");
+        Files.copy(
+            first.home().resolve(key),
+            member.home().resolve(key),
+            StandardCopyOption.COPY_ATTRIBUTES);
+      }
+      VictimHome.copy(member.home(), spare(member));
+      machines.add(
+          new LiveMachine(
+              member,
+              toDatabase,
+              toPeers,
+              fromMachines,
+              faults.contains(MachineFault.CLOCK)
+                  ? SettableClock.at(network.directory().resolve(name + ".clock"))
+                  : Optional.empty(),
+              faults.contains(MachineFault.FULL_DISK)
+                  ? Optional.of(SmallDisk.under(member.home()))
+                  : Optional.empty()));
+    }
+  }
+
+  /** Each machine has an address of its own, by which a relay knows who speaks. */
+  private Relay listen(LiveMember member) {
+    String host = "127.0.1." + (machines.size() + 1);
+    int port = Ports.free(1, 7 * member.p2pPort()).getFirst();
+    Relay relay = Relay.to(host, port);
+    set(member, "adn.cluster.host", host);
+    set(member, "adn.cluster.port", String.valueOf(port));
+    set(member, "adn.cluster.advertised-port", String.valueOf(relay.port()));
+    return relay;
+  }
+
+  /** The home of another machine of the same validator. */
+  private LiveMember copy(LiveMember first, String name) throws IOException {
+    Path keys = first.home().resolve("keys");
+    LiveMember made =
+        network.newcomer(name, List.of("--passphrase-file", keys.resolve("passphrase").toString()));
+    Files.copy(
+        keys.resolve("validator.key"),
+        made.home().resolve("keys").resolve("validator.key"),
+        StandardCopyOption.REPLACE_EXISTING,
+        StandardCopyOption.COPY_ATTRIBUTES);
+    Path genesis = network.directory().resolve("genesis").resolve("genesis.pair");
+    adn("genesis", "import", genesis, "--home", made.home());
+    return LiveMember.of(name, made.home(), made.p2pPort(), made.restPort(), first.address());
+  }
+
+  /** A copy of a machine's home from before its first start. */
+  static Path spare(LiveMember member) {
+    return member.home().resolveSibling(member.name() + ".spare");
+  }
+
+  private static void connect(LiveMember member, Stream<Integer> ports) {
+    String peers =
+        ports.map(port -> "\"127.0.0.1:" + port + "\"").collect(Collectors.joining(", ", "[", "]"));
+    set(member, "adn.p2p.peers", peers);
+    set(member, "adn.p2p.advertised-host", NOWHERE);
+  }
+
+  /** The last line with a key counts. */
+  static void set(LiveMember member, String key, String value) {
+    try {
+      Files.writeString(
+          new HomeLayout(member.home()).config(),
+          "\n" + key + " = " + value + "\n",
+          StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static void adn(Object... arguments) {
+    OperatorCommands.json(Stream.of(arguments).map(String::valueOf).toList());
+  }
+
+  LiveNetwork network() {
+    return network;
+  }
+
+  /** The validators that have one machine. */
+  List<LiveMember> others() {
+    return network.members().subList(1, VALIDATORS);
+  }
+
+  List<LiveMember> nodes() {
+    return Stream.concat(machines.stream().map(LiveMachine::member), others().stream()).toList();
+  }
+
+  void start() {
+    others().forEach(network::start);
+    machines.forEach(this::start);
+  }
+
+  void start(LiveMachine machine) {
+    network.start(machine.member(), machine.environment());
+  }
+
+  /** The machine that signs, as the database says it. */
+  Optional<LiveMachine> holder() {
+    String name = database.sql("adn", "-c", "SELECT holder FROM adn.seat");
+    return machines.stream().filter(machine -> machine.name().equals(name)).findFirst();
+  }
+
+  List<LiveMachine> machines() {
+    return List.copyOf(machines);
+  }
+
+  Postgres database() {
+    return database;
+  }
+
+  /** Another server has taken the place of the database, as an operator's failover arranges it. */
+  void useInstead(Postgres server) {
+    Postgres before = database;
+    database = server;
+    machines.forEach(machine -> machine.toDatabase().redirect(server.port()));
+    before.close();
+  }
+
+  /** The newest Alpha height of the validators that have one machine. */
+  long height() {
+    return others().stream().mapToLong(other -> other.height(ChainKind.ALPHA)).max().orElse(0);
+  }
+
+  /** Whether every node runs and follows both chains. */
+  boolean isComplete() {
+    for (ChainKind kind : ChainKind.values()) {
+      List<Long> heights = nodes().stream().map(node -> node.height(kind)).toList();
+      long highest = heights.stream().max(Long::compare).orElse(0L);
+      if (heights.stream().anyMatch(height -> height < Math.max(1, highest - BEHIND))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Ends all nodes in order; homes stay readable. */
+  void stop() {
+    network.stop(nodes());
+  }
+
+  @Override
+  public void close() {
+    stop();
+    network.close();
+    machines.forEach(LiveMachine::close);
+    machines.clear();
+    database.close();
+  }
+}

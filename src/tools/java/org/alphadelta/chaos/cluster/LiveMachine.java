@@ -1,0 +1,42 @@
+package org.alphadelta.chaos.cluster;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.Relay;
+import org.alphadelta.harness.SettableClock;
+import org.alphadelta.harness.SmallDisk;
+
+/**
+ * One machine of a clustered validator: its node, and everything around it that may fail. Whatever
+ * it says to the database and to the other validators, and whatever the other machines say to it,
+ * goes through these relays.
+ */
+record LiveMachine(
+    LiveMember member,
+    Relay toDatabase,
+    List<Relay> toPeers,
+    Relay fromMachines,
+    Optional<SettableClock> clock,
+    Optional<SmallDisk> disk) {
+  LiveMachine {
+    toPeers = List.copyOf(toPeers);
+  }
+
+  String name() {
+    return member.name();
+  }
+
+  Map<String, String> environment() {
+    return clock.map(SettableClock::environment).orElse(Map.of());
+  }
+
+  /** Of a machine that has ended. */
+  void close() {
+    toDatabase.close();
+    fromMachines.close();
+    toPeers.forEach(Relay::close);
+    disk.ifPresent(SmallDisk::close);
+  }
+}

@@ -1,0 +1,333 @@
+package org.alphadelta.chaos.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.PgBouncer;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.Relay;
+import org.alphadelta.harness.SettableClock;
+import org.alphadelta.harness.SmallDisk;
+import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.harness.VictimHome;
+
+/** Brings faults upon a clustered validator, and takes them away again. */
+final class Nemesis {
+  /** So that a database which is replaced lacks signatures. */
+  private static final long BLOCKS_FORGOTTEN = 3;
+
+  private static final long BLOCKS_WITH_WRONG_CLOCK = 5;
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  /** What was sent before a fault has arrived. */
+  private static final Duration UNDER_WAY = Duration.ofMillis(200);
+
+  private static final String GIVEN_UP = "has given up the seat";
+  private static final String PUT_OUT = "is out of the cluster of machines";
+
+  private final LiveCluster cluster;
+  private final ClusterFindings findings;
+  private final Random random;
+  private final Duration pause;
+  private final LongSupplier signed;
+
+  /** {@code signed}: the newest Alpha height at which the validator was seen to sign. */
+  Nemesis(
+      LiveCluster cluster,
+      ClusterFindings findings,
+      Random random,
+      Duration pause,
+      LongSupplier signed) {
+    this.signed = signed;
+    this.cluster = cluster;
+    this.findings = findings;
+    this.random = random;
+    this.pause = pause;
+  }
+
+  /**
+   * A fault in force.
+   *
+   * @param since from when on another machine could know of it, by {@link System#nanoTime}
+   * @param end takes it away
+   */
+  record Strike(long since, Runnable end) {}
+
+  /** Returns when the fault is in force, and what was signed before has been seen. */
+  Strike strike(MachineFault fault, LiveMachine holder) {
+    Strike strike =
+        switch (fault) {
+          case KILL -> kill(holder);
+          case PAUSE -> pause(holder);
+          case DATABASE_CUT -> cut(List.of(holder.toDatabase()));
+          case PEERS_CUT -> cutPeers(holder);
+          case DATABASE_RESTART -> restart();
+          case MACHINES_CUT -> cutMachines(holder);
+          case DATABASE_RESTORE -> restore(Postgres::save);
+          case DISK_SNAPSHOT -> restore(Postgres::saveDisk);
+          case FAILOVER -> failOver(List.of());
+          case HOLDER_AND_PRIMARY -> failOver(List.of(holder));
+          case STANDBY_LOST -> loseStandby();
+          case TWO_PRIMARIES -> promoteBeside(holder);
+          case MOVE -> move(holder);
+          case RESTART -> stop(holder);
+          case POOLER -> pool(holder);
+          case CLOCK -> setClock(holder);
+          case FULL_DISK -> fillDisk(holder);
+          case SECOND_START -> startAgain(holder);
+        };
+    sleep(UNDER_WAY);
+    return strike;
+  }
+
+  private static Strike now(Runnable end) {
+    return new Strike(System.nanoTime(), end);
+  }
+
+  private Strike kill(LiveMachine holder) {
+    cluster.network().kill(holder.member());
+    return now(() -> cluster.start(holder));
+  }
+
+  private Strike pause(LiveMachine holder) {
+    signal("STOP", holder);
+    long wake = System.nanoTime() + pause.toNanos();
+    return now(
+        () -> {
+          sleep(Duration.ofNanos(Math.max(0, wake - System.nanoTime())));
+          signal("CONT", holder);
+        });
+  }
+
+  private void signal(String signal, LiveMachine machine) {
+    long pid = cluster.network().pid(machine.member());
+    SystemCommand.run(List.of("kill", "-" + signal, String.valueOf(pid)));
+  }
+
+  private static Strike cut(List<Relay> ways) {
+    ways.forEach(Relay::cut);
+    return now(() -> ways.forEach(Relay::heal));
+  }
+
+  /** The database has no reason to take the seat from it: the coordinator has to. */
+  private Strike cutPeers(LiveMachine holder) {
+    Strike strike = cut(holder.toPeers());
+    awaitGone(holder);
+    return strike;
+  }
+
+  private void awaitGone(LiveMachine holder) {
+    findings.await(
+        "end of the seat of " + holder.name(), () -> !cluster.holder().equals(Optional.of(holder)));
+  }
+
+  private Strike restart() {
+    cluster.database().kill();
+    cluster.database().begin();
+    return now(() -> {});
+  }
+
+  private Strike restore(Consumer<Postgres> save) {
+    save.accept(cluster.database());
+    long saved = cluster.height();
+    findings.await("signature after the copy", () -> signed.getAsLong() > saved + 1);
+    awaitBlocks(BLOCKS_FORGOTTEN);
+    cluster.database().restore();
+    return now(() -> {});
+  }
+
+  private Strike failOver(List<LiveMachine> lost) {
+    try (Relay way = Relay.to(cluster.database().port())) {
+      Postgres standby = cluster.database().standby(way.port());
+      way.cut();
+      awaitBlocks(BLOCKS_FORGOTTEN);
+      lost.forEach(machine -> cluster.network().kill(machine.member()));
+      cluster.database().kill();
+      standby.promote();
+      cluster.useInstead(standby);
+      return now(() -> lost.forEach(cluster::start));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The resolver puts the holder out of the cluster; it signs on, and is taken in again. */
+  private Strike cutMachines(LiveMachine holder) {
+    awaitJoined();
+    long before = timesSaid(holder, PUT_OUT);
+    cluster
+        .machines()
+        .forEach(machine -> machine.fromMachines().cutFrom(holder.fromMachines().host()));
+    holder.fromMachines().cut();
+    findings.await("machine outside of the cluster", () -> timesSaid(holder, PUT_OUT) > before);
+    return now(
+        () -> {
+          cluster.machines().forEach(machine -> machine.fromMachines().heal());
+          awaitJoined();
+        });
+  }
+
+  private long timesSaid(LiveMachine machine, String words) {
+    try (Stream<String> lines = Files.lines(cluster.network().log(machine.member()))) {
+      return lines.filter(line -> line.contains(words)).count();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void awaitJoined() {
+    findings.await(
+        "cluster of all machines", () -> cluster.database().joined() == cluster.machines().size());
+  }
+
+  private Strike loseStandby() {
+    cluster.database().waitFor("lost");
+    awaitSilence("without the standby");
+    cluster.database().waitFor("");
+    return now(() -> {});
+  }
+
+  private Strike promoteBeside(LiveMachine holder) {
+    awaitJoined();
+    LiveMachine misled = other(holder);
+    try (Postgres second = cluster.database().standby(cluster.database().port())) {
+      second.promote();
+      misled.toDatabase().redirect(second.port());
+      for (LiveMachine machine : cluster.machines()) {
+        findings.await(
+            "word of two primaries from " + machine.name(),
+            () -> machine.member().status().toString().contains("two database servers"));
+      }
+      awaitSilence("with two primaries");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    misled.toDatabase().redirect(cluster.database().port());
+    return now(() -> {});
+  }
+
+  private void awaitSilence(String when) {
+    findings.await(
+        "end of signatures " + when,
+        () -> cluster.height() > signed.getAsLong() + BLOCKS_FORGOTTEN);
+  }
+
+  private Strike move(LiveMachine holder) {
+    Strike typed = now(() -> {});
+    LiveCluster.adn(
+        "cluster", "seat", "move", other(holder).name(), "--home", holder.member().home());
+    return typed;
+  }
+
+  private Strike stop(LiveMachine holder) {
+    // Asking the database takes a process each time, and the processors from the next holder.
+    long before = timesSaid(holder, GIVEN_UP);
+    signal("TERM", holder);
+    findings.await(
+        "end of the seat of " + holder.name(),
+        () -> timesSaid(holder, GIVEN_UP) > before || !cluster.network().isAlive(holder.member()));
+    return now(
+        () -> {
+          cluster.network().stop(List.of(holder.member()));
+          cluster.start(holder);
+        });
+  }
+
+  private LiveMachine other(LiveMachine one) {
+    List<LiveMachine> all = cluster.machines();
+    return all.get((all.indexOf(one) + 1) % all.size());
+  }
+
+  private Strike pool(LiveMachine holder) {
+    try {
+      PgBouncer pooler = PgBouncer.before(cluster.database().port());
+      holder.toDatabase().redirect(pooler.port());
+      return now(
+          () -> {
+            awaitEnd(holder.member(), ExitCodes.USAGE);
+            holder.toDatabase().redirect(cluster.database().port());
+            pooler.close();
+            cluster.start(holder);
+          });
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Strike setClock(LiveMachine holder) {
+    SettableClock clock = holder.clock().orElseThrow();
+    clock.set(random.nextBoolean() ? HOUR : HOUR.negated());
+    return now(
+        () -> {
+          awaitBlocks(BLOCKS_WITH_WRONG_CLOCK);
+          clock.set(Duration.ZERO);
+        });
+  }
+
+  private Strike fillDisk(LiveMachine holder) {
+    SmallDisk disk = holder.disk().orElseThrow();
+    disk.fill();
+    return now(
+        () -> {
+          awaitEnd(holder.member(), ExitCodes.NO_ROOM);
+          disk.free();
+          cluster.start(holder);
+        });
+  }
+
+  /** From a copy of the whole machine as it was in the beginning, with other addresses. */
+  private Strike startAgain(LiveMachine holder) {
+    LiveMember first = holder.member();
+    String name = first.name() + "-again" + random.nextInt(Integer.MAX_VALUE);
+    Path home = first.home().resolveSibling(name);
+    VictimHome.copy(LiveCluster.spare(first), home);
+    List<Integer> ports = Ports.free(2, name.hashCode());
+    LiveMember again =
+        LiveMember.of(name, home, ports.getFirst(), ports.getLast(), first.address());
+    LiveCluster.set(again, "adn.p2p.port", String.valueOf(again.p2pPort()));
+    LiveCluster.set(again, "adn.rest.port", String.valueOf(again.restPort()));
+    LiveCluster.set(again, "adn.cluster.port", "0");
+    LiveCluster.set(again, "adn.cluster.advertised-port", "0");
+    cluster.network().start(again);
+    return now(() -> awaitEnd(again, ExitCodes.USAGE));
+  }
+
+  private void awaitEnd(LiveMember member, int exitCode) {
+    if (findings.await(
+            "end of " + member.name(), () -> cluster.network().exitCode(member).isPresent())
+        && cluster.network().exitCode(member).orElseThrow() != exitCode) {
+      findings.add(
+          member.name()
+              + " ended with exit code "
+              + cluster.network().exitCode(member).orElseThrow()
+              + ", expected "
+              + exitCode
+              + ": "
+              + cluster.network().log(member));
+    }
+  }
+
+  private void awaitBlocks(long more) {
+    long before = cluster.height();
+    findings.await(more + " blocks", () -> cluster.height() >= before + more);
+  }
+
+  private static void sleep(Duration time) {
+    try {
+      Thread.sleep(time);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

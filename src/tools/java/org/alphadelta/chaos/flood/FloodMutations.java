@@ -1,0 +1,65 @@
+package org.alphadelta.chaos.flood;
+
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.wire.Envelope;
+import org.alphadelta.wire.FrameRead;
+import org.alphadelta.wire.FrameReader;
+import org.alphadelta.wire.Phase;
+
+/**
+ * Frames with altered bytes. A victim hangs up on the first that is malformed, so most still have a
+ * meaning, if a wrong one, and one that has none comes now and then.
+ */
+final class FloodMutations {
+  private static final int BATCHES = 64;
+  private static final int PER_BATCH = 256;
+
+  /** A refusal costs a handshake, which floods of their own are about. */
+  private static final int BATCHES_PER_MALFORMED = 16;
+
+  private FloodMutations() {}
+
+  static List<FloodBatch> of(List<byte[]> frames, long seed) {
+    Random random = new Random(seed);
+    List<FloodBatch> batches = new ArrayList<>();
+    while (batches.size() < BATCHES) {
+      ByteArrayOutputStream meaningful = new ByteArrayOutputStream();
+      byte[] malformed = {0, 0, 0, 0};
+      for (int count = 0; count < PER_BATCH; ) {
+        byte[] mutated = mutated(frames.get(random.nextInt(frames.size())), random);
+        if (isTaken(mutated)) {
+          meaningful.writeBytes(mutated);
+          count++;
+        } else {
+          malformed = mutated;
+        }
+      }
+      batches.add(new FloodBatch(meaningful.toByteArray(), PER_BATCH, new int[0]));
+      if (batches.size() % BATCHES_PER_MALFORMED == 0) {
+        batches.add(new FloodBatch(malformed, 1, new int[0]));
+      }
+    }
+    return batches;
+  }
+
+  /** The length stays, so that the next frame begins where the victim looks for it. */
+  private static byte[] mutated(byte[] frame, Random random) {
+    byte[] mutated = frame.clone();
+    for (int i = 0; i <= random.nextInt(3); i++) {
+      mutated[4 + random.nextInt(mutated.length - 4)] = (byte) random.nextInt();
+    }
+    return mutated;
+  }
+
+  private static boolean isTaken(byte[] frame) {
+    FrameReader reader = new FrameReader();
+    reader.feed(Bytes.of(frame));
+    return reader.next(Phase.FULL) instanceof FrameRead.Whole whole
+        && Envelope.decode(whole.kind(), whole.content()) instanceof Decoded.Ok<?>;
+  }
+}

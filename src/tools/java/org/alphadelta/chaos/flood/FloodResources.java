@@ -1,0 +1,166 @@
+package org.alphadelta.chaos.flood;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerMessage;
+
+/** What the attackers of one network know and own, and the attack of each kind. */
+final class FloodResources {
+  private static final int PARAMETERS_BYTES = 1 << 20;
+  private static final int REQUESTS = 64;
+  private static final int MOST_BLOCKS = 50;
+  private static final long SLOWLY_MILLIS = 100;
+
+  private final LiveNetwork network;
+  private final List<KeyPair> accounts;
+  private final Cid parameters;
+  private final long seed;
+  private final FloodTransactions transactions;
+  private final FloodStatements statements;
+
+  /** It follows the chain from one burst to the next. */
+  private final FullBlocks fullBlocks;
+
+  private FloodResources(LiveNetwork network, List<KeyPair> accounts, Cid parameters, long seed)
+      throws IOException {
+    this.network = network;
+    this.accounts = accounts;
+    this.parameters = parameters;
+    this.seed = seed;
+    this.transactions = new FloodTransactions(network.pair(), accounts);
+    this.statements = new FloodStatements(network.pair(), accounts, seed);
+    this.fullBlocks = new FullBlocks(network.genesis().alpha(), fourth().validatorKeys());
+  }
+
+  /** A new network of four, whose nodes hold a large parameter file; none is started. */
+  static FloodResources found(FloodPlan plan, Path directory) throws IOException {
+    List<KeyPair> accounts = FloodTransactions.accounts(plan.seed());
+    LiveNetwork network =
+        LiveNetwork.found(
+            directory,
+            4,
+            plan.blockIntervalMillis(),
+            accounts.stream().map(KeyPair::publicKey).toList());
+    Bytes content = Bytes.of(new byte[PARAMETERS_BYTES]);
+    Cid cid = Cid.ofContent(content);
+    for (LiveMember member : network.members()) {
+      new ParameterStore(new FileDisk(), new HomeLayout(member.home())).write(content);
+    }
+    return new FloodResources(network, accounts, cid, plan.seed());
+  }
+
+  LiveNetwork network() {
+    return network;
+  }
+
+  /** The validator whose key the attacker has. */
+  LiveMember fourth() {
+    return network.members().getLast();
+  }
+
+  /** The other three. */
+  List<LiveMember> victims() {
+    return network.members().subList(0, 3);
+  }
+
+  GenesisPairId pair() {
+    return network.pair();
+  }
+
+  /** The attack, with everything made that can be made before it begins. */
+  FloodAttack attack(FloodKind kind, ToLongFunction<ChainKind> working) {
+    return switch (kind) {
+      case UNFINISHED_FRAMES ->
+          FloodConnections.unfinishedFrames(
+              FrameKind.CERTIFICATES, FrameKind.ENDPOINTS, FrameKind.PROPOSAL);
+      case BLOCKS_REQUESTS -> FloodFrames.asked(blocks(), FrameKind.BLOCKS_RESPONSE, 0);
+      case SLOW_READER -> FloodFrames.asked(blocks(), FrameKind.BLOCKS_RESPONSE, SLOWLY_MILLIS);
+      case GENESIS_REQUESTS -> FloodFrames.asked(chunks(), FrameKind.GENESIS_CHUNK, 0);
+      case PARAMETERS_REQUESTS ->
+          FloodFrames.asked(
+              repeated(new GenesisMessage.ParametersRequest(parameters)),
+              FrameKind.PARAMETERS_RESPONSE,
+              0);
+      case BAD_TRANSACTIONS -> FloodFrames.told(transactions.badSignatures());
+      case ONE_ACCOUNT_QUEUE -> FloodFrames.told(transactions.oneQueue());
+      case MANY_ACCOUNTS -> FloodFrames.told(transactions.manyAccounts());
+      case FUTURE_SEQUENCES -> FloodFrames.told(transactions.future());
+      case ENDPOINTS -> FloodFrames.told(statements.endpoints());
+      case ATTESTATIONS_OF_STRANGERS ->
+          FloodFrames.told(statements.attestations(victims().getFirst().key()));
+      case PROPOSALS -> FloodFrames.told(statements.proposals(fourth().validatorKeys(), working));
+      case FULL_BLOCKS -> new FloodBlocks(fullBlocks);
+      case IDLE_PLACES -> FloodConnections.idlePlaces();
+      case HANDSHAKE_STORM -> FloodConnections.handshakes(accounts.getFirst());
+      case BYTE_AT_A_TIME -> FloodConnections.byteAtATime();
+      case TINY_RECORDS -> FloodConnections.tinyRecords();
+      case REST_REQUESTS -> FloodConnections.requests();
+      case RECONNECT_STORM -> FloodConnections.reconnecting();
+      case SLOW_REST -> FloodConnections.slowRequests(LiveMember::restPort);
+      case SLOW_ADMIN -> FloodConnections.slowRequests(LiveMember::adminPort);
+      case MUTATED_FRAMES -> FloodFrames.told(FloodMutations.of(samples(), seed));
+      case FUTURE_HEIGHT, FUTURE_ROUND, GARBAGE, EVIDENCE, ALL ->
+          new FloodVotes(kind, pair(), fourth().validatorKeys(), working, seed);
+    };
+  }
+
+  private static List<PeerMessage> repeated(PeerMessage message) {
+    return Collections.nCopies(REQUESTS, message);
+  }
+
+  private static List<PeerMessage> blocks() {
+    List<PeerMessage> all = new ArrayList<>();
+    for (int i = 0; i < REQUESTS; i++) {
+      ChainKind kind = ChainKind.values()[i % 2];
+      all.add(new PeerMessage.BlocksRequest(kind, 1 + i / 2, MOST_BLOCKS));
+    }
+    return all;
+  }
+
+  private List<PeerMessage> chunks() {
+    List<PeerMessage> all = new ArrayList<>();
+    for (int i = 0; i < REQUESTS; i++) {
+      all.add(new GenesisMessage.GenesisChunkRequest(pair(), ChainKind.values()[i % 2], 0));
+    }
+    return all;
+  }
+
+  /** One frame of most kinds that a stranger may send. */
+  private List<byte[]> samples() {
+    Hash hash = Sha256.tagged("adn/flood", Bytes.EMPTY);
+    List<PeerMessage> small =
+        List.of(
+            new PeerMessage.Ping(7),
+            new PeerMessage.ChainStatus(ChainKind.ALPHA, 7, hash),
+            new PeerMessage.BlocksRequest(ChainKind.DELTA, 7, 7),
+            new GenesisMessage.AttestationsRequest(NetworkId.DEVNET, 0),
+            new GenesisMessage.GenesisChunkRequest(pair(), ChainKind.ALPHA, 0),
+            new GenesisMessage.ParametersRequest(parameters),
+            new GenesisMessage.CertificatesRequest(NetworkId.DEVNET, 0));
+    FloodSource votes = new FloodSource(pair(), accounts.getFirst(), chain -> 7, seed);
+    return Stream.concat(
+            small.stream().map(message -> FloodBatch.of(List.of(message)).bytes()),
+            Stream.of(votes.vote()))
+        .toList();
+  }
+}

@@ -1,0 +1,128 @@
+package org.alphadelta.chaos.flood;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.ToLongFunction;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.wire.Endpoint;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.SignedEndpoint;
+
+/** Signed statements that nobody asked for: addresses, attestations, proposals. */
+final class FloodStatements {
+  private static final int PER_FRAME = 100;
+  private static final int DISCARD_PORT = 9;
+  private static final int BODY_BYTES = 1 << 20;
+
+  private final GenesisPairId pair;
+  private final List<KeyPair> strangers;
+  private final Random random;
+
+  FloodStatements(GenesisPairId pair, List<KeyPair> strangers, long seed) {
+    this.pair = pair;
+    this.strangers = List.copyOf(strangers);
+    this.random = new Random(seed);
+  }
+
+  /**
+   * First the true addresses of nodes that are not there, of many validators that are none; then
+   * newer ones with forged signatures.
+   */
+  List<FloodBatch> endpoints() {
+    List<FloodBatch> all = new ArrayList<>();
+    for (List<KeyPair> some : FloodBatch.split(strangers, PER_FRAME)) {
+      GenesisMessage.Endpoints valid = endpoints(some, 1);
+      all.add(new FloodBatch(FloodBatch.of(List.of(valid)).bytes(), some.size(), new int[0]));
+      GenesisMessage.Endpoints newer = endpoints(some, Long.MAX_VALUE);
+      all.add(
+          FloodBatch.forging(
+              newer,
+              some.size(),
+              newer.endpoints().stream().map(SignedEndpoint::signature).toList()));
+    }
+    return all;
+  }
+
+  private GenesisMessage.Endpoints endpoints(List<KeyPair> some, long serial) {
+    return new GenesisMessage.Endpoints(
+        some.stream()
+            .map(
+                key ->
+                    SignedEndpoint.sign(
+                        new Endpoint(
+                            pair.network(),
+                            key.publicKey(),
+                            key.publicKey(),
+                            new ListenAddress("127.0.1." + (1 + random.nextInt(254)), DISCARD_PORT),
+                            serial),
+                        key))
+            .toList());
+  }
+
+  /** Of governors that nobody pinned, and in the name of one that everybody did. */
+  List<FloodBatch> attestations(PublicKey governor) {
+    List<SignedAttestation> all = new ArrayList<>();
+    for (KeyPair stranger : strangers.subList(0, PER_FRAME)) {
+      PublicKey author = random.nextBoolean() ? governor : stranger.publicKey();
+      Manifest manifest = new Manifest(1 + random.nextInt(1000), List.of(anyHash()));
+      Attestation attestation = new Attestation(pair, manifest, manifest, author);
+      all.add(new SignedAttestation(attestation, stranger.sign(attestation.signingBytes())));
+    }
+    return List.of(
+        FloodBatch.forging(
+            new GenesisMessage.Attestations(all),
+            all.size(),
+            all.stream().map(SignedAttestation::signature).toList()));
+  }
+
+  /** Blocks of a megabyte for the next heights, properly signed by {@code author}. */
+  List<FloodBatch> proposals(Signer author, ToLongFunction<ChainKind> working) {
+    List<FloodBatch> all = new ArrayList<>();
+    for (ChainKind kind : ChainKind.values()) {
+      for (int above = 0; above < 4; above++) {
+        BlockProposal proposal =
+            new BlockProposal(
+                working.applyAsLong(kind) + above,
+                random.nextInt(3),
+                anyHash(),
+                Optional.empty(),
+                author.publicKey());
+        byte[] body = new byte[BODY_BYTES];
+        random.nextBytes(body);
+        SignedProposal signed =
+            new SignedProposal(
+                proposal, author.sign(proposal.signingBytes(pair.chain(kind))), Optional.empty());
+        all.add(
+            FloodBatch.of(
+                List.of(
+                    new PeerMessage.ConsensusFrame(
+                        kind,
+                        new ConsensusMessage.ProposalMessage(
+                            signed, Optional.of(Bytes.of(body)))))));
+      }
+    }
+    return all;
+  }
+
+  private Hash anyHash() {
+    byte[] hash = new byte[Hash.LENGTH];
+    random.nextBytes(hash);
+    return Hash.of(hash);
+  }
+}

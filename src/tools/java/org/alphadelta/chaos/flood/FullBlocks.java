@@ -1,0 +1,112 @@
+package org.alphadelta.chaos.flood;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBuilder;
+import org.alphadelta.ledger.BlockLimits;
+import org.alphadelta.ledger.BuiltBlock;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Alpha as a member follows it that fills each block which it may propose: valid, as large as a
+ * block may be, with transfers that nobody has seen before. Any thread may use it.
+ */
+final class FullBlocks {
+  /** What the honest have certified needs no second check. */
+  private static final SignatureVerifier TRUSTING = (key, message, signature) -> true;
+
+  /** As many as a block may hold; all together they are smaller than a block. */
+  static final int TRANSFERS = BlockLimits.MAX_TRANSACTIONS;
+
+  private final Signer author;
+  private final SimStore store = new SimStore();
+  private final AlphaView alpha;
+  private ChainHead head;
+  private List<SignedTransaction> transfers = List.of();
+  private Optional<PeerMessage> proposal = Optional.empty();
+
+  FullBlocks(Genesis genesis, Signer author) {
+    ChainOrigin origin = GenesisGenerator.origin(genesis);
+    this.author = author;
+    this.head = ChainHead.genesis(origin);
+    this.alpha = new StoredAlphaView(origin, store);
+    store.initialize(origin);
+  }
+
+  synchronized long nextHeight() {
+    return head.nextHeight();
+  }
+
+  /** Applies the next final block; another one changes nothing. */
+  synchronized void follow(CertifiedBlock block) {
+    if (block.block().height() != head.nextHeight()
+        || !(Ledger.apply(head, block, alpha, TRUSTING) instanceof LedgerStep.Applied applied)) {
+      return;
+    }
+    head = applied.storeIn(store);
+    proposal = Optional.empty();
+    if (block.block().header().proposer().equals(author.publicKey())) {
+      transfers = sign(); // before the next turn
+    }
+  }
+
+  /** The proposal for the next height, if it is this member's turn. */
+  synchronized Optional<PeerMessage> proposal() {
+    boolean due =
+        Proposers.ROTATING
+            .proposer(head.nextHeight(), 0, head.committee())
+            .equals(author.publicKey());
+    if (due && proposal.isEmpty()) {
+      transfers = transfers.isEmpty() ? sign() : transfers;
+      proposal =
+          BlockBuilder.build(head, alpha, author.publicKey(), 0, transfers, TRUSTING)
+                  instanceof BuiltBlock.Built built
+              ? Optional.of(message(built.block()))
+              : Optional.empty();
+    }
+    return proposal;
+  }
+
+  private PeerMessage message(Block block) {
+    BlockProposal value =
+        new BlockProposal(block.height(), 0, block.hash(), Optional.empty(), author.publicKey());
+    SignedProposal signed =
+        new SignedProposal(value, author.sign(value.signingBytes(head.chain())), Optional.empty());
+    return new PeerMessage.ConsensusFrame(
+        ChainKind.ALPHA,
+        new ConsensusMessage.ProposalMessage(signed, Optional.of(block.canonical())));
+  }
+
+  private List<SignedTransaction> sign() {
+    long first = head.state().account(author.publicKey()).nextSequence();
+    List<SignedTransaction> all = new ArrayList<>();
+    for (int i = 0; i < TRANSFERS; i++) {
+      Payload payload = new Payload.TransferPublic(author.publicKey(), 1);
+      Transaction next = new Transaction(head.chain(), author.publicKey(), first + i, payload);
+      all.add(SignedTransaction.sign(next, author));
+    }
+    return all;
+  }
+}

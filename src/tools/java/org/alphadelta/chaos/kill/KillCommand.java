@@ -1,0 +1,90 @@
+package org.alphadelta.chaos.kill;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.alphadelta.chaos.ChaosMain;
+import org.alphadelta.harness.HomesOption;
+import org.alphadelta.harness.OutputOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code adn chaos kill}: kills real processes, again and again. */
+@Command(
+    name = "kill",
+    description =
+        "Kills validators of a real network under load, and checks that nobody signs twice and"
+            + " nothing is lost.",
+    mixinStandardHelpOptions = true)
+public final class KillCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--kills",
+      description = "How many (default ${DEFAULT-VALUE}).",
+      defaultValue = "100")
+  private int kills;
+
+  @Option(
+      names = "--validators",
+      description = "Of how many (default ${DEFAULT-VALUE}).",
+      defaultValue = "4")
+  private int validators;
+
+  @Option(
+      names = "--block-interval-ms",
+      description = "Pause before an empty block (default ${DEFAULT-VALUE}).",
+      defaultValue = "150")
+  private long blockInterval;
+
+  @Option(names = "--seed", description = "Chooses who is killed and when (default: any).")
+  private Optional<Long> seed = Optional.empty();
+
+  @Mixin private final HomesOption homes = new HomesOption();
+
+  @Mixin private final OutputOption output = new OutputOption();
+
+  @Override
+  public Integer call() throws IOException {
+    if (kills < 1 || validators < KillPlan.FEWEST_VALIDATORS || blockInterval < 1) {
+      say("--kills: expected 1 or more; --validators: 4 or more; --block-interval-ms: 1 or more");
+      return 2;
+    }
+    KillPlan plan =
+        new KillPlan(
+            kills,
+            validators,
+            seed.orElseGet(() -> System.nanoTime() & 0xFFFF_FFFFL),
+            blockInterval,
+            homes.directory("adn-kill"));
+    say("homes and logs: " + plan.directory());
+    KillVerdict verdict = new KillRun(plan, this::say).run();
+    verdict.problems().forEach(this::say);
+    say("repeat: " + plan.repeat());
+    spec.commandLine().getOut().println(output.json() ? verdict.json() : text(verdict));
+    return verdict.ok() ? 0 : ChaosMain.FOUND;
+  }
+
+  private static String text(KillVerdict v) {
+    return v.kills()
+        + " kills in "
+        + Math.round(v.seconds())
+        + " s, heights "
+        + v.heights()
+        + ", "
+        + v.signatures().votes()
+        + " votes recorded, "
+        + v.signatures().doubles().size()
+        + " double signatures, "
+        + v.lostBlocks()
+        + " lost blocks, "
+        + (v.resumed() ? "resumed" : "not resumed");
+  }
+
+  private void say(String line) {
+    spec.commandLine().getErr().println(line);
+  }
+}

@@ -1,0 +1,23 @@
+package org.alphadelta.chaos.sim;
+
+import java.util.Optional;
+import org.alphadelta.consensus.engine.Engine;
+
+/** A node that does not run this chain. */
+record Bystander() implements SimPeer {
+  @Override
+  public void deliver(int from, Packet packet) {}
+
+  @Override
+  public void linked(int peer) {}
+
+  @Override
+  public boolean runs() {
+    return false;
+  }
+
+  @Override
+  public Optional<Engine.View> view() {
+    return Optional.empty();
+  }
+}

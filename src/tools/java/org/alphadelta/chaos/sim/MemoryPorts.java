@@ -1,0 +1,58 @@
+package org.alphadelta.chaos.sim;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.consensus.engine.ConsensusLog;
+import org.alphadelta.consensus.engine.LogEntry;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.consensus.signing.SignState;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+
+/** Log and sign-state in memory that never fail, for nodes whose disks do not matter. */
+public final class MemoryPorts implements ConsensusLog, SignState {
+  private final List<LogEntry> entries = new ArrayList<>();
+  private long height;
+  private SignRecord record;
+
+  public MemoryPorts(ChainId chain, PublicKey key) {
+    record = SignRecord.fresh(chain, key);
+  }
+
+  @Override
+  public long height() {
+    return height;
+  }
+
+  @Override
+  public Entries entries() {
+    Iterator<LogEntry> all = List.copyOf(entries).iterator();
+    return () -> all.hasNext() ? Optional.of(all.next()) : Optional.empty();
+  }
+
+  @Override
+  public void startHeight(long next) {
+    entries.clear();
+    height = next;
+  }
+
+  @Override
+  public void append(LogEntry entry) {
+    entries.add(entry);
+  }
+
+  @Override
+  public void sync() {}
+
+  @Override
+  public Optional<SignRecord> load() {
+    return Optional.of(record);
+  }
+
+  @Override
+  public void store(SignRecord next) {
+    record = next;
+  }
+}

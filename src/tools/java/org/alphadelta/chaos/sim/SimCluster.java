@@ -1,0 +1,207 @@
+package org.alphadelta.chaos.sim;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.alphadelta.cluster.SeatWatch;
+import org.alphadelta.cluster.SharedHome;
+import org.alphadelta.store.disk.DiskFailure;
+
+/**
+ * The two or three machines of one honest operator over one database, and what befalls them. The
+ * validator runs on whichever has taken the seat.
+ */
+final class SimCluster {
+  private static final int LOOK_MILLIS = 200;
+  private static final int AWAY_MILLIS = 1_000;
+  private static final int PAUSE_MILLIS = 600;
+  private static final int LOST_MILLIS = 10_000;
+
+  /** More than the writes of one height, so that a fault meets each of them. */
+  private static final int SOON_WRITES = 12;
+
+  private final SimWorld world;
+  private final HonestNode node;
+  private final SimDatabase database;
+  private final List<SimMachine> machines;
+  private Optional<SimMachine.Taken> last = Optional.empty();
+  private int takeovers;
+
+  SimCluster(SimWorld world, HonestNode node) {
+    this.world = world;
+    this.node = node;
+    List<String> names = List.of("m1", "m2", "m3").subList(0, 2 + world.random.nextInt(2));
+    this.database = new SimDatabase(world, names);
+    this.machines =
+        names.stream().map(name -> new SimMachine(world, node, database, name)).toList();
+  }
+
+  void start() {
+    machines.forEach(this::tick);
+  }
+
+  /** Of the machine that signs, or did so last. */
+  NodeHome home() {
+    return last.map(SimMachine.Taken::machine).orElse(machines.getFirst()).home();
+  }
+
+  SharedHome shared() {
+    return last.orElseThrow().shared();
+  }
+
+  boolean holds() {
+    return last.filter(taken -> taken.session().holds()).isPresent();
+  }
+
+  int takeovers() {
+    return takeovers;
+  }
+
+  void stored(SimWorld chain, long height) {
+    last.orElseThrow().machine().stores(chain, height);
+  }
+
+  private boolean signs(SimMachine machine) {
+    return node.runs() && machine.home() == home();
+  }
+
+  private void tick(SimMachine machine) {
+    world.time.after(1 + world.random.nextInt(LOOK_MILLIS), () -> tick(machine));
+    if (node.runs() && !holds()) {
+      machine.note("finds that the seat has moved");
+      pause(world.random.nextInt(LOOK_MILLIS));
+    }
+    if (machine.runs()) {
+      guarded(machine, () -> work(machine));
+    }
+  }
+
+  private void work(SimMachine machine) throws IOException {
+    Optional<SeatWatch.Call> call;
+    try {
+      call = machine.look();
+    } catch (SQLException e) {
+      throw new IllegalStateException("a simulated database speaks no SQL", e);
+    }
+    if (signs(machine)) {
+      node.chains().forEach(chain -> forgetStored(chain.world()));
+      return;
+    }
+    if (world.random.nextBoolean()) {
+      node.chains().forEach(chain -> machine.follow(chain, served(chain.world())));
+    }
+    if (call.isPresent()) {
+      machine
+          .answer(call.get())
+          .ifPresent(
+              taken -> {
+                last = Optional.of(taken);
+                takeovers++;
+                node.run();
+              });
+    }
+  }
+
+  private void guarded(SimMachine machine, HonestNode.Body body) {
+    try {
+      body.run();
+    } catch (FaultyDisk.Crash crash) {
+      fail(machine, crash.isPowerLoss() || world.random.nextBoolean());
+    } catch (IOException | DiskFailure failure) {
+      if (!machine.home().mayHaveFailed()) {
+        world.observer.violation("a machine of node " + node.index() + " stopped: " + failure);
+      }
+      fail(machine, false);
+    }
+  }
+
+  private void fail(SimMachine machine, boolean powerLoss) {
+    if (signs(machine)) {
+      node.die(powerLoss);
+    } else {
+      machine.crash(powerLoss, 1 + world.random.nextInt(AWAY_MILLIS));
+    }
+  }
+
+  /** The machine on which the validator ran has ended. */
+  void crashed(boolean powerLoss) {
+    last.orElseThrow().session().close();
+    fail(last.orElseThrow().machine(), powerLoss);
+  }
+
+  /** In a storm nothing reaches a machine that follows. */
+  private long served(SimWorld chain) {
+    if (world.network.storming()) {
+      return 0;
+    }
+    LongStream peers =
+        IntStream.range(0, chain.peers.size())
+            .filter(peer -> chain.peers.get(peer).runs())
+            .mapToLong(chain.observer::height);
+    return LongStream.concat(
+            peers,
+            machines.stream().filter(SimMachine::runs).mapToLong(other -> other.stored(chain)))
+        .max()
+        .orElse(0);
+  }
+
+  private void forgetStored(SimWorld chain) {
+    long everywhere = machines.stream().mapToLong(machine -> machine.stored(chain)).min().orElse(0);
+    database.tables().decided(chain.chain).headMap(everywhere, true).clear();
+  }
+
+  /** Brings one fault, or schedules it. */
+  void strike() {
+    switch (world.random.nextInt(8)) {
+      case 0 -> database.restart(world.random.nextInt(AWAY_MILLIS), 0, false);
+      case 1 -> forget(world.random.nextBoolean());
+      case 2, 3 -> world.time.after(1, () -> pause(world.random.nextInt(PAUSE_MILLIS)));
+      case 4 -> machines.get(world.random.nextInt(machines.size())).home().strikeSoon();
+      default -> database.strike(1 + world.random.nextInt(SOON_WRITES));
+    }
+  }
+
+  private void forget(boolean failover) {
+    // Without a new timeline only the machine that signed can know of the very last writes.
+    boolean witnessed = machines.stream().allMatch(SimMachine::runs);
+    int writes = 1 + world.random.nextInt(SimDatabase.HISTORY);
+    world.note(node.index(), () -> "has a database that forgets " + writes + " writes");
+    database.restart(world.random.nextInt(LOOK_MILLIS), writes, failover || !witnessed);
+    node.chains().forEach(HonestChain::mayLackBlocks);
+  }
+
+  /** The holder is lost for long, and the database's last writes with it. */
+  void loseHolderAndPrimary() {
+    node.die(true);
+    last.orElseThrow().machine().standStill(LOST_MILLIS);
+    forget(true);
+  }
+
+  /** The holder stands still, and then goes on beside its successor as if nothing had happened. */
+  private void pause(long millis) {
+    if (!node.runs()) {
+      return;
+    }
+    SimMachine.Taken paused = last.orElseThrow();
+    List<HonestVoter> voters =
+        node.chains().stream().flatMap(chain -> chain.voter().stream()).toList();
+    node.end();
+    paused.session().fallSilent();
+    paused.machine().standStill(millis + 1);
+    world.time.after(
+        millis,
+        () -> {
+          paused.machine().note("wakes up");
+          guarded(paused.machine(), () -> voters.forEach(HonestVoter::wakeUp));
+          paused.session().close();
+        });
+  }
+
+  void calm() {
+    database.strike(0);
+    machines.forEach(machine -> machine.home().calm());
+  }
+}

@@ -1,0 +1,210 @@
+package org.alphadelta.chaos.sim;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.alphadelta.cluster.RollbackDetector;
+import org.alphadelta.cluster.Seat;
+import org.alphadelta.cluster.SeatPoll;
+import org.alphadelta.cluster.SeatView;
+import org.alphadelta.cluster.SharedStore;
+import org.alphadelta.cluster.SigningRecovery;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.ledger.CertifiedBlock;
+
+/**
+ * One operator's database in memory: transactions are serial, writes are fenced by the seat, and it
+ * loses connections, commits late, goes away and forgets.
+ */
+final class SimDatabase {
+  /** A server that has just started waits so long for every machine's look. */
+  private static final long GRACE_MILLIS = 3_000;
+
+  /** The most writes that it forgets at once. */
+  static final int HISTORY = 40;
+
+  /** What may happen to a write; each ends the session. */
+  enum Fault {
+    LOST_BEFORE_COMMIT,
+    LOST_AFTER_COMMIT,
+    /** It is slow, and reaches the fence when its sender has long given up. */
+    GHOST
+  }
+
+  record File(SharedStore.Entry entry, SortedMap<Integer, Bytes> blocks) {}
+
+  private record Told(long doubt, int server, List<String> signed) {}
+
+  /** All that is durable. */
+  static final class Tables {
+    Seat seat = new Seat("", 0, "", "", "", new Seat.Doubt("", 0, false, 0), "");
+    final SortedMap<String, File> files = new TreeMap<>();
+    private final Map<ChainId, NavigableMap<Long, CertifiedBlock>> decided = new LinkedHashMap<>();
+    private final SortedMap<String, Told> told = new TreeMap<>();
+    private long log;
+
+    NavigableMap<Long, CertifiedBlock> decided(ChainId chain) {
+      return decided.computeIfAbsent(chain, any -> new TreeMap<>());
+    }
+
+    /** The seat's next epoch. */
+    void raise(String holder, String token, Seat.Doubt doubt) {
+      seat = new Seat("", Math.max(seat.epoch() + 1, doubt.since()), token, holder, "", doubt, "");
+    }
+
+    void doubt(String reason, long above) {
+      raise(
+          "",
+          "",
+          new Seat.Doubt(reason, Math.max(seat.epoch(), above) + 1, false, seat.doubt().trusted()));
+    }
+
+    private Tables copy() {
+      Tables copy = new Tables();
+      copy.seat = seat;
+      copy.files.putAll(files);
+      decided.forEach((chain, blocks) -> copy.decided(chain).putAll(blocks));
+      copy.told.putAll(told);
+      copy.log = log;
+      return copy;
+    }
+  }
+
+  private final SimWorld world;
+  private final List<String> machines;
+  private final Deque<Tables> history = new ArrayDeque<>();
+  private final Set<String> looked = new TreeSet<>();
+  private Tables tables = new Tables();
+  private Optional<SimSession> holder = Optional.empty();
+  private int server;
+  private int timeline;
+  private long startsAt;
+  private int tokens;
+  private int writesToFault;
+
+  SimDatabase(SimWorld world, List<String> machines) {
+    this.world = world;
+    this.machines = List.copyOf(machines);
+  }
+
+  Tables tables() {
+    return tables;
+  }
+
+  /** Counts its starts; a session belongs to one. */
+  int server() {
+    return server;
+  }
+
+  boolean answers() {
+    return world.time.now() >= startsAt;
+  }
+
+  void commit(Consumer<Tables> change) {
+    history.addLast(tables.copy());
+    if (history.size() > HISTORY) {
+      history.removeFirst();
+    }
+    change.accept(tables);
+    tables.log++;
+  }
+
+  /** A fault occurs at this write from now on; 0: at none. */
+  void strike(int writes) {
+    writesToFault = writes;
+  }
+
+  Optional<Fault> nextFault() {
+    return writesToFault > 0 && --writesToFault == 0
+        ? Optional.of(Fault.values()[world.random.nextInt(Fault.values().length)])
+        : Optional.empty();
+  }
+
+  /**
+   * Is gone for some time and comes back without its last writes, after a failover on another
+   * timeline.
+   */
+  void restart(long millis, int forgotten, boolean failover) {
+    for (int i = 0; i < forgotten && !history.isEmpty(); i++) {
+      tables = history.removeLast();
+    }
+    server++;
+    timeline += failover ? 1 : 0;
+    startsAt = world.time.now() + millis;
+    looked.clear();
+  }
+
+  SimSession take(String machine) {
+    commit(all -> all.raise(machine, String.valueOf(++tokens), all.seat.doubt()));
+    holder = Optional.of(new SimSession(world, this));
+    return holder.get();
+  }
+
+  private List<String> signed() {
+    List<String> signed = new ArrayList<>();
+    tables.files.forEach(
+        (name, file) -> file.entry().position().ifPresent(last -> signed.add(name + " " + last)));
+    return signed;
+  }
+
+  SigningRecovery recollection() {
+    SortedMap<String, List<String>> told = new TreeMap<>();
+    tables.told.forEach(
+        (name, one) -> {
+          if (one.doubt() == tables.seat.doubt().since() && one.server() == server) {
+            told.put(name, one.signed());
+          }
+        });
+    return new SigningRecovery(
+        tables.seat,
+        signed(),
+        told,
+        machines.stream().filter(name -> !told.containsKey(name)).toList());
+  }
+
+  SeatView view(String machine) {
+    return new SeatView() {
+      @Override
+      public SeatPoll look() {
+        looked.add(machine);
+        boolean waits =
+            looked.size() < machines.size() && world.time.now() < startsAt + GRACE_MILLIS;
+        boolean free = !waits && holder.filter(SimSession::isHeard).isEmpty();
+        return new SeatPoll(
+            tables.seat,
+            new RollbackDetector(
+                "", String.valueOf(timeline), tables.seat.epoch(), tables.log, signed(), machines),
+            String.valueOf(server),
+            looked.size(),
+            free ? Optional.of("it was free") : Optional.empty());
+      }
+
+      @Override
+      public void doubt(Seat seen, long epoch, String reason, List<String> known) {
+        commit(all -> all.doubt(reason, epoch));
+      }
+
+      @Override
+      public boolean tell(long doubt, List<String> signed, List<String> known) {
+        commit(all -> all.told.put(machine, new Told(doubt, server, signed)));
+        return true;
+      }
+
+      @Override
+      public SigningRecovery recollection() {
+        return SimDatabase.this.recollection();
+      }
+    };
+  }
+}

@@ -1,0 +1,190 @@
+package org.alphadelta.chaos.sim;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.actor.chain.MemberHeights;
+import org.alphadelta.cluster.SeatLost;
+import org.alphadelta.cluster.SeatWatch;
+import org.alphadelta.cluster.SharedHome;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.store.disk.DiskFailure;
+
+/**
+ * One machine of a simulated operator: a disk of its own, and a process that follows the chains and
+ * asks for the seat by the product's rules.
+ */
+final class SimMachine {
+  /** The seat, and the files of the machine that has it. */
+  record Taken(SimMachine machine, SimSession session, SharedHome shared) {}
+
+  private final SimWorld world;
+  private final HonestNode node;
+  private final SimDatabase database;
+  private final String name;
+  private final NodeHome home;
+  private final Map<SimWorld, Long> stored = new LinkedHashMap<>();
+  private Optional<SeatWatch> watch = Optional.empty();
+  private MemberHeights heights;
+  private long askedAt = -1;
+  private long backAt;
+
+  SimMachine(SimWorld world, HonestNode node, SimDatabase database, String name) {
+    this.world = world;
+    this.node = node;
+    this.database = database;
+    this.name = name;
+    this.home = new NodeHome(world);
+    this.heights = new MemberHeights(this::nanos);
+  }
+
+  private long nanos() {
+    return TimeUnit.MILLISECONDS.toNanos(world.time.now());
+  }
+
+  NodeHome home() {
+    return home;
+  }
+
+  boolean runs() {
+    return world.time.now() >= backAt;
+  }
+
+  /** Does nothing for some time. */
+  void standStill(long millis) {
+    backAt = world.time.now() + millis;
+  }
+
+  void crash(boolean powerLoss, long millis) {
+    home.crash(powerLoss);
+    watch = Optional.empty();
+    askedAt = -1;
+    standStill(millis);
+  }
+
+  /** The height that it has last told of a chain. */
+  long stored(SimWorld chain) {
+    return stored.getOrDefault(chain, 0L);
+  }
+
+  void stores(SimWorld chain, long height) {
+    stored.put(chain, height);
+  }
+
+  /** Looks at the database, after reading its disk if it has just started. */
+  Optional<SeatWatch.Call> look() throws SQLException {
+    if (watch.isEmpty()) {
+      for (HonestChain chain : node.chains()) {
+        stores(chain.world(), chain.home().follow(home.disk()));
+      }
+      watch =
+          Optional.of(new SeatWatch(name, home.disk(), NodeHome.LAYOUT, this::nanos, this::note));
+    }
+    return database.answers() ? watch.get().look(database.view(name)).call() : Optional.empty();
+  }
+
+  /** Stores the final blocks that the validator needs, up to a height that somebody serves. */
+  void follow(HonestChain chain, long served) {
+    SimWorld of = chain.world();
+    for (long height = stored(of) + 1; height <= served && isMember(of, height); height++) {
+      Optional<CertifiedBlock> block =
+          of.oracle
+              .store()
+              .block(height)
+              .filter(found -> chain.isAnchored(found, alpha -> stored(alpha.world())));
+      if (block.isEmpty()) {
+        return;
+      }
+      StoredBlock.append(home.disk(), chain.home().blocksFile(), StoredBlock.of(block.get()));
+      stores(of, height);
+    }
+  }
+
+  private boolean isMember(SimWorld of, long height) {
+    return of.oracle
+        .committee(height)
+        .filter(all -> all.contains(world.key(node.index())))
+        .isPresent();
+  }
+
+  /** Does what it is called to; returns the seat when the validator can start here. */
+  Optional<Taken> answer(SeatWatch.Call call) throws IOException {
+    Optional<Map<ChainId, Long>> last =
+        call instanceof SeatWatch.Doubted doubted ? askMembers(doubted) : Optional.of(Map.of());
+    if (last.isEmpty()) {
+      return Optional.empty();
+    }
+    SimSession session = database.take(name);
+    SharedHome shared = new SharedHome(home.disk(), NodeHome.LAYOUT, session);
+    boolean signs = false;
+    try {
+      switch (call) {
+        case SeatWatch.Free free -> {
+          shared.copyHere();
+          signs = shared.hasBlocks(this::storedBeside, true);
+          note(signs ? "takes the seat" : "lacks blocks, and leaves the seat");
+        }
+        case SeatWatch.Remind remind -> {
+          shared.remind();
+          note("has told the database what it forgot");
+        }
+        case SeatWatch.Doubted doubted -> {
+          shared.forbid(world.key(node.index()), last.get());
+          note("forbids signatures up to " + last.get().values());
+        }
+      }
+    } catch (SeatLost | DiskFailure | IOException e) {
+      if (session.holds()) {
+        throw e;
+      }
+    } finally {
+      if (!signs) {
+        session.close();
+      }
+    }
+    return signs ? Optional.of(new Taken(this, session, shared)) : Optional.empty();
+  }
+
+  private long storedBeside(Path log) {
+    return node.chains().stream()
+        .filter(chain -> chain.home().blocksFile().equals(log.resolveSibling("blocks")))
+        .mapToLong(chain -> stored(chain.world()))
+        .sum();
+  }
+
+  /** Some of the running members answer each time; Byzantine ones say that they have nothing. */
+  private Optional<Map<ChainId, Long>> askMembers(SeatWatch.Doubted doubted) {
+    if (askedAt != doubted.sinceMillis()) {
+      askedAt = doubted.sinceMillis();
+      heights = new MemberHeights(this::nanos);
+    }
+    List<SimWorld> all = node.chains().stream().map(HonestChain::world).toList();
+    int generation = isMember(world, stored(world) + 1) ? 0 : 1;
+    for (SimWorld of : all.stream().filter(any -> any.chain.generation() <= generation).toList()) {
+      Optional<Committee> next = of.oracle.committee(stored(of) + 1);
+      if (next.isEmpty()) {
+        return Optional.empty();
+      }
+      heights.stored(of.chain, next.get(), stored(of));
+      for (int peer = 0; peer < of.peers.size(); peer++) {
+        if (peer != node.index() && of.peers.get(peer).runs() && world.random.nextBoolean()) {
+          heights.heard(of.chain, of.key(peer), of.observer.height(peer));
+        }
+      }
+    }
+    return heights.lastSigned(
+        world.key(node.index()),
+        all.stream().map(of -> of.chain).filter(id -> id.generation() == generation).toList());
+  }
+
+  void note(String what) {
+    world.note(node.index(), () -> name + " " + what);
+  }
+}

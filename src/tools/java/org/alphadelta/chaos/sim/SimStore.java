@@ -1,0 +1,85 @@
+package org.alphadelta.chaos.sim;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.TransactionLocation;
+
+/**
+ * A simulated node's index of a chain's final blocks, which are on the simulated disk as {@link
+ * StoredBlock}; a crash destroys it. State is executed again from the blocks, so none is stored.
+ */
+public class SimStore implements BlockStore {
+  private final List<CertifiedBlock> blocks = new ArrayList<>();
+  private final SortedMap<Hash, Committee> committees = new TreeMap<>();
+
+  @Override
+  public ChainOrigin initialize(ChainOrigin origin) {
+    blocks.clear();
+    committees.put(origin.founders().hash(), origin.founders());
+    return origin;
+  }
+
+  @Override
+  public ChainState append(CertifiedBlock block, Committee next, ChainState state) {
+    if (block.block().height() != height() + 1) {
+      throw new IllegalStateException(
+          "expected height " + (height() + 1) + ", found " + block.block().height());
+    }
+    blocks.add(block);
+    committees.put(block.block().header().nextCommittee(), next);
+    return state;
+  }
+
+  @Override
+  public long height() {
+    return blocks.size();
+  }
+
+  @Override
+  public Optional<CertifiedBlock> block(long height) {
+    return height < 1 || height > height()
+        ? Optional.empty()
+        : Optional.of(blocks.get((int) height - 1));
+  }
+
+  @Override
+  public Optional<Bytes> encoded(long height) {
+    return block(height).map(CertifiedBlock::canonical);
+  }
+
+  @Override
+  public Optional<Header> header(long height) {
+    return block(height).map(b -> b.block().header());
+  }
+
+  @Override
+  public Optional<CertifiedBlock> block(Hash hash) {
+    return blocks.stream().filter(b -> b.block().hash().equals(hash)).findFirst();
+  }
+
+  @Override
+  public Optional<TransactionLocation> transaction(Hash id) {
+    throw new IllegalStateException("nobody in a simulation looks for a transaction");
+  }
+
+  @Override
+  public ChainState state() {
+    throw new IllegalStateException("state is executed again from the blocks");
+  }
+
+  @Override
+  public Optional<Committee> committee(Hash hash) {
+    return Optional.ofNullable(committees.get(hash));
+  }
+}

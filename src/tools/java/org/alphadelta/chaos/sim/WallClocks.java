@@ -1,0 +1,99 @@
+package org.alphadelta.chaos.sim;
+
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/**
+ * The wall clocks of the simulated machines: no two agree, each runs at a speed of its own, and
+ * storms set them an hour ahead or back. Those of Byzantine validators are wrong in calms too.
+ * Intervals are measured in {@link VirtualTime}, which no operator can set.
+ */
+final class WallClocks {
+  /** The right time at virtual time zero. */
+  private static final long EPOCH_MILLIS = 1_700_000_000_000L;
+
+  private static final long HOUR_MILLIS = 3_600_000;
+
+  /** A clock that is right is at most this much ahead or behind. */
+  private static final int APART_MILLIS = 2_000;
+
+  /** Seconds that a clock gains or loses in a million, at most. */
+  private static final int MOST_PPM = 500;
+
+  private static final int PPM = 1_000_000;
+
+  /** In a storm, one look in this many sets a clock. */
+  private static final int SET_EVERY = 5;
+
+  private final SimulationPlan plan;
+  private final VirtualTime time;
+  private final EventLog events;
+  private final Random random;
+  private final long[] aheadMillis;
+  private final int[] ppm;
+
+  WallClocks(SimulationPlan plan, VirtualTime time, EventLog events) {
+    this.plan = plan;
+    this.time = time;
+    this.events = events;
+    this.random = new Random(plan.seed() * 0x2545F4914F6CDD1DL + 13);
+    this.aheadMillis = new long[plan.validators()];
+    this.ppm = new int[plan.validators()];
+    for (int i = 0; i < ppm.length; i++) {
+      ppm[i] = around(MOST_PPM);
+      aheadMillis[i] = around(APART_MILLIS);
+    }
+  }
+
+  private int around(int most) {
+    return random.nextInt(2 * most + 1) - most;
+  }
+
+  /** What a machine's clock shows. */
+  long millis(int machine) {
+    return EPOCH_MILLIS + time.now() + gained(machine) + aheadMillis[machine];
+  }
+
+  private long gained(int machine) {
+    return time.now() * ppm[machine] / PPM;
+  }
+
+  /** Called from time to time in a storm: sets one clock wrong, or all, or all of them right. */
+  void storm() {
+    if (random.nextInt(SET_EVERY) > 0) {
+      return;
+    }
+    long together = wrong();
+    switch (random.nextInt(plan.darkness() ? 2 : 6)) {
+      case 0 -> machines().forEach(i -> set(i, together));
+      case 1 -> machines().forEach(i -> set(i, 0));
+      case 2 -> machines().forEach(i -> set(i, wrong()));
+      default -> set(random.nextInt(ppm.length), together);
+    }
+  }
+
+  /** The storm is over: clocks of honest validators are right again, but for so many of them. */
+  void calm(int faulty) {
+    int left = faulty;
+    for (int i : machines().toArray()) {
+      boolean lies = plan.byzantine(i);
+      set(i, lies || left > 0 ? wrong() : 0);
+      left -= lies ? 0 : 1;
+    }
+  }
+
+  private IntStream machines() {
+    return IntStream.range(0, ppm.length);
+  }
+
+  private long wrong() {
+    return random.nextBoolean() ? HOUR_MILLIS : -HOUR_MILLIS;
+  }
+
+  private void set(int machine, long aheadOfTime) {
+    long before = millis(machine);
+    aheadMillis[machine] = aheadOfTime + around(APART_MILLIS) - gained(machine);
+    long jump = millis(machine) - before;
+    events.add(time.now(), () -> "the clock of n" + machine + " jumps by " + jump + " ms");
+  }
+}

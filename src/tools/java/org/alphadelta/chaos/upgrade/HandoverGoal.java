@@ -1,0 +1,44 @@
+package org.alphadelta.chaos.upgrade;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.home.Takeover;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+
+/** The only validator has ended with exit code 20, and left a home that mainnet can take over. */
+final class HandoverGoal extends TrialGoal {
+  private final LiveNetwork network;
+  private final LiveMember member;
+  private final GenesisPairId target;
+
+  HandoverGoal(LiveNetwork network, GenesisPairId target, Path scratch) {
+    super(network.members().getFirst(), network.pair(), scratch);
+    this.network = network;
+    this.member = network.members().getFirst();
+    this.target = target;
+  }
+
+  @Override
+  boolean isReached() {
+    return network.exitCode(member).equals(Optional.of(ExitCodes.OTHER_BUILD));
+  }
+
+  @Override
+  boolean leavesOldChains() {
+    return true;
+  }
+
+  @Override
+  Optional<String> wrong() {
+    Optional<GenesisPairId> found =
+        Takeover.handedOver(new FileDisk(), new HomeLayout(member.home()));
+    return found.equals(Optional.of(target))
+        ? Optional.empty()
+        : Optional.of("found a handover to " + found + ", expected " + target);
+  }
+}

@@ -1,0 +1,72 @@
+package org.alphadelta.chaos.upgrade;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+
+/** Every file of a pair that has ended, by its name in the pair's directory, with its hash. */
+record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
+  static OldChainFiles of(Path directory) {
+    SortedMap<Path, Hash> hashes = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        hashes.put(directory.relativize(file), Sha256.plain(content(file)));
+      }
+    } catch (NoSuchFileException merged) {
+      if (!Files.isDirectory(directory)) {
+        throw new UncheckedIOException(merged);
+      }
+      return of(directory); // LevelDB has deleted a table meanwhile
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return new OldChainFiles(directory, hashes);
+  }
+
+  /** LevelDB reserves zeros behind its manifest and its log, and cuts them when it is closed. */
+  private static Bytes content(Path file) throws IOException {
+    byte[] content = Files.readAllBytes(file);
+    boolean reserves = String.valueOf(file.getFileName()).matches("MANIFEST-[0-9]+|[0-9]+\\.log");
+    int end = content.length;
+    while (reserves && end > 0 && content[end - 1] == 0) {
+      end--;
+    }
+    return Bytes.between(content, 0, end);
+  }
+
+  /** The files that were changed, added or removed since. */
+  List<Path> changed() {
+    SortedMap<Path, Hash> now = of(directory).hashes();
+    return Stream.concat(hashes.keySet().stream(), now.keySet().stream())
+        .distinct()
+        .filter(file -> !Objects.equals(hashes.get(file), now.get(file)))
+        .filter(file -> !wasCompacted(file.resolveSibling("LOG"), now))
+        .toList();
+  }
+
+  /**
+   * LevelDB may merge its tables after mere reading, and notes that; the blocks are compared
+   * anyway.
+   */
+  private boolean wasCompacted(Path notes, SortedMap<Path, Hash> now) {
+    try {
+      return now.containsKey(notes)
+          && !Objects.equals(hashes.get(notes), now.get(notes))
+          && Files.readString(directory.resolve(notes), StandardCharsets.ISO_8859_1)
+              .contains("Compacting");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package org.alphadelta.chaos.upgrade;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Copies of a node's home, one from the beginning of each step of a run without faults. Each is
+ * named by the number of points that the node had passed.
+ *
+ * @param folder where they are
+ */
+record StepHomes(Path folder) {
+  /** A process whose threads have all stopped shows the files that a kill would leave. */
+  private static final String COPY_FROZEN =
+      """
+      kill -STOP "$1" || exit
+      trap 'kill -CONT "$1"' EXIT
+      while grep -qs '^State:.[RSD]' /proc/"$1"/task/*/status; do :; done
+      mkdir -p "${3%/*}" && cp -a "$2" "$3"
+      """;
+
+  /** A saved home, and a point as a process that starts from it counts it. */
+  record Entry(Path home, FaultPoint point) {}
+
+  /** Those that belong to this file of points. */
+  static StepHomes beside(Path points) {
+    return new StepHomes(points.resolveSibling(points.getFileName() + ".steps"));
+  }
+
+  /** Saves the home of the node in this process. */
+  void save(Path home, int passed) {
+    String self = String.valueOf(ProcessHandle.current().pid());
+    try {
+      Process copy =
+          new ProcessBuilder(
+                  "sh", "-c", COPY_FROZEN, "sh", self, home.toString(), after(passed).toString())
+              .inheritIO()
+              .start();
+      if (copy.onExit().join().exitValue() != 0) {
+        throw new IllegalStateException("cannot save " + home + " in " + folder);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The beginning of the step in which a run with these points came to one of them. */
+  Entry before(FaultPoint point, List<FaultPoint> passed) {
+    int occurrence = 0;
+    for (int i = passed.indexOf(point); i >= 0; i--) {
+      FaultPoint earlier = passed.get(i);
+      if (earlier.at(point.occurrence()).equals(point)) {
+        occurrence++;
+      }
+      if (earlier.actor().equals(point.actor()) && Files.isDirectory(after(i))) {
+        return new Entry(after(i), point.at(occurrence));
+      }
+    }
+    throw new IllegalStateException("found no home before '" + point + "' in " + folder);
+  }
+
+  private Path after(int passed) {
+    return folder.resolve(String.valueOf(passed));
+  }
+}

@@ -1,0 +1,73 @@
+package org.alphadelta.chaos.upgrade;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.alphadelta.chaos.ChaosMain;
+import org.alphadelta.harness.HomesOption;
+import org.alphadelta.harness.OutputOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code adn chaos upgrade}: the crash matrix of an upgrade. */
+@Command(
+    name = "upgrade",
+    description =
+        "Lets a validator fail at every step of an upgrade, and checks that it completes it once"
+            + " the cause is gone.",
+    mixinStandardHelpOptions = true)
+public final class UpgradeMatrixCommand implements Callable<Integer> {
+  private static final String ALL = "all";
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--cases",
+      paramLabel = "N|all",
+      description = "How many, chosen by the seed (default: ${DEFAULT-VALUE}).",
+      defaultValue = "40")
+  private String cases = "";
+
+  @Option(names = "--seed", description = "Chooses the cases (default: any).")
+  private Optional<Long> seed = Optional.empty();
+
+  @Option(
+      names = "--matching",
+      paramLabel = "TEXT",
+      description = "Only cases whose description contains this, as a failure shows it.",
+      defaultValue = "")
+  private String matching = "";
+
+  @Mixin private final HomesOption homes = new HomesOption();
+
+  @Mixin private final OutputOption output = new OutputOption();
+
+  @Override
+  public Integer call() throws IOException {
+    if (!cases.equals(ALL) && !cases.matches("[1-9][0-9]{0,8}")) {
+      say("--cases: found '" + cases + "', expected a number from 1 or 'all'");
+      return 2;
+    }
+    int most = cases.equals(ALL) ? Integer.MAX_VALUE : Integer.parseInt(cases);
+    long chosen = seed.orElseGet(() -> System.nanoTime() & 0xFFFF_FFFFL);
+    UpgradeMatrixResult verdict =
+        new UpgradeMatrix(homes.directory("adn-upgrade"), matching, this::say).run(chosen, most);
+    say(
+        "repeat: ./adn chaos upgrade --cases "
+            + cases
+            + " --seed "
+            + chosen
+            + " --matching \""
+            + matching
+            + "\"");
+    spec.commandLine().getOut().println(output.json() ? verdict.json() : verdict);
+    return verdict.ok() ? 0 : ChaosMain.FOUND;
+  }
+
+  private void say(String line) {
+    spec.commandLine().getErr().println(line);
+  }
+}

@@ -1,0 +1,321 @@
+package org.alphadelta.harness;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.GenesisPair;
+
+/**
+ * A network of real node processes on this machine: homes and genesis are made by the operator's
+ * commands, processes are started, killed and ended by their ids.
+ */
+public final class LiveNetwork implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private static final int MOST_NAMED_ACCOUNTS = 5_000;
+  private static final long CREDITS = 1_000_000_000_000L;
+
+  private final Path directory;
+  private final List<LiveMember> members;
+  private final GenesisPairId pair;
+  private final Launch launch;
+  private final Map<String, Process> running = new LinkedHashMap<>();
+  private boolean closed;
+
+  private LiveNetwork(Path directory, List<LiveMember> members, GenesisPairId pair) {
+    this.directory = directory;
+    this.members = members;
+    this.pair = pair;
+    this.launch = Launch.ofBuiltJar();
+  }
+
+  /** Creates homes and genesis in a new directory, without starting a node. */
+  public static LiveNetwork found(Path directory, int validators, long blockIntervalMillis)
+      throws IOException {
+    return found(directory, validators, blockIntervalMillis, List.of());
+  }
+
+  /** Like the other, with accounts beside those of the validators. */
+  public static LiveNetwork found(
+      Path directory, int validators, long blockIntervalMillis, List<PublicKey> accounts)
+      throws IOException {
+    return found(
+        directory,
+        validators,
+        accounts,
+        List.of(
+            "--block-interval-ms",
+            String.valueOf(blockIntervalMillis),
+            "--delta-min-alpha-blocks",
+            "3"));
+  }
+
+  /** {@code numbers}: options of {@code adn genesis create} for the chains' parameters. */
+  public static LiveNetwork found(
+      Path directory, int validators, List<PublicKey> accounts, List<String> numbers)
+      throws IOException {
+    return found(directory, NetworkId.DEVNET, validators, accounts, numbers);
+  }
+
+  /** Like the other, of any network. */
+  public static LiveNetwork found(
+      Path directory,
+      NetworkId network,
+      int validators,
+      List<PublicKey> accounts,
+      List<String> numbers)
+      throws IOException {
+    Files.createDirectories(directory);
+    List<Integer> ports =
+        Ports.free(2 * validators, (int) (ProcessHandle.current().pid() * 2 * validators));
+    List<LiveMember> members = new ArrayList<>();
+    for (int i = 0; i < validators; i++) {
+      members.add(home(directory, network, i, ports));
+    }
+    Path genesis = directory.resolve("genesis");
+    List<String> create =
+        new ArrayList<>(List.of("genesis", "create", "--network", network.label()));
+    create.addAll(List.of("--generation", "0", "--out", genesis.toString()));
+    create.addAll(numbers);
+    for (LiveMember member : members) {
+      create.addAll(List.of("--governor", member.address()));
+      create.addAll(List.of("--account", member.address() + "=" + CREDITS));
+    }
+    if (accounts.size() > MOST_NAMED_ACCOUNTS) {
+      create.addAll(List.of("--accounts", write(accounts, directory).toString()));
+    } else {
+      accounts.forEach(account -> create.addAll(List.of("--account", line(account))));
+    }
+    JsonNode made = OperatorCommands.json(create);
+    for (LiveMember member : members) {
+      Files.copy(
+          genesis.resolve("pins.json"), member.home().resolve("config").resolve("pins.json"));
+      OperatorCommands.json(
+          List.of(
+              "genesis",
+              "import",
+              genesis.resolve("genesis.pair").toString(),
+              "--home",
+              member.home().toString()));
+    }
+    GenesisPairId pair =
+        new GenesisPairId(
+            network,
+            0,
+            Hash.ofHex(made.path("alpha_hash").asText()),
+            Hash.ofHex(made.path("delta_hash").asText()));
+    return new LiveNetwork(directory, List.copyOf(members), pair);
+  }
+
+  /** A file for accounts that are too many for a command line. */
+  private static Path write(List<PublicKey> accounts, Path directory) throws IOException {
+    Iterable<String> lines = accounts.stream().map(LiveNetwork::line)::iterator;
+    return Files.write(directory.resolve("accounts"), lines);
+  }
+
+  private static String line(PublicKey account) {
+    return new Address(NetworkId.DEVNET, account) + "=" + CREDITS;
+  }
+
+  private static LiveMember home(
+      Path directory, NetworkId network, int index, List<Integer> ports) {
+    List<Integer> peers = new ArrayList<>();
+    for (int other = 0; other < ports.size() / 2; other++) {
+      if (other != index) {
+        peers.add(ports.get(2 * other));
+      }
+    }
+    return home(
+        directory,
+        "v" + (index + 1),
+        ports.subList(2 * index, 2 * index + 2),
+        peers,
+        List.of("--network", network.label()));
+  }
+
+  private static LiveMember home(
+      Path directory, String name, List<Integer> ports, List<Integer> peers, List<String> more) {
+    Path home = directory.resolve(name);
+    int p2p = ports.getFirst();
+    int rest = ports.getLast();
+    List<String> init = new ArrayList<>(List.of("init"));
+    init.addAll(List.of("--home", home.toString(), "--p2p-host", "127.0.0.1"));
+    init.addAll(List.of("--p2p-port", String.valueOf(p2p), "--rest-port", String.valueOf(rest)));
+    init.addAll(List.of("--admin-port", "0"));
+    peers.forEach(port -> init.addAll(List.of("--peer", "127.0.0.1:" + port)));
+    init.addAll(more);
+    String address = OperatorCommands.json(init).path("validator").path("address").asText();
+    return LiveMember.of(name, home, p2p, rest, address);
+  }
+
+  /**
+   * The home of a node that knows the pinned governors and the members' addresses, nothing else.
+   */
+  public LiveMember newcomer(String name) throws IOException {
+    return newcomer(name, List.of());
+  }
+
+  /** Like the other, with more options of {@code adn init}. */
+  public LiveMember newcomer(String name, List<String> more) throws IOException {
+    List<Integer> ports = Ports.free(2, members.getLast().restPort());
+    List<String> options = new ArrayList<>(List.of("--network", pair.network().label()));
+    options.addAll(more);
+    LiveMember newcomer =
+        home(directory, name, ports, members.stream().map(LiveMember::p2pPort).toList(), options);
+    Files.copy(
+        directory.resolve("genesis").resolve("pins.json"),
+        newcomer.home().resolve("config").resolve("pins.json"));
+    return newcomer;
+  }
+
+  public List<LiveMember> members() {
+    return members;
+  }
+
+  public GenesisPairId pair() {
+    return pair;
+  }
+
+  /** The genesis that all members have. */
+  public GenesisPair genesis() throws IOException {
+    Path file = directory.resolve("genesis").resolve("genesis.pair");
+    return GenesisPair.CODEC.decode(Bytes.of(Files.readAllBytes(file))).orThrow();
+  }
+
+  public Path directory() {
+    return directory;
+  }
+
+  /** Starts one node; its output is appended to its log. */
+  public synchronized void start(LiveMember member) {
+    start(member, Map.of());
+  }
+
+  /** Like {@link #start}, with more variables in its environment. */
+  public synchronized void start(LiveMember member, Map<String, String> more) {
+    start(member, launch.node(member.home(), false), more);
+  }
+
+  /** Starts one node by another main class, of the tools. */
+  public synchronized void start(LiveMember member, Class<?> main, List<String> options) {
+    start(member, launch.node(member.home(), main, options), Map.of());
+  }
+
+  /** Starts one node with classes of its own in front of the others. */
+  public synchronized void start(LiveMember member, Path classes) {
+    start(member, launch.withFirst(classes).node(member.home(), false), Map.of());
+  }
+
+  /** Starts a node that leaves a class-data archive when it ends in order, unless one fits. */
+  public void startArchivist(LiveMember member) {
+    start(member, launch.node(member.home(), true), Map.of());
+  }
+
+  /**
+   * Starts the first node alone and ends it in order, which leaves the class-data archive that
+   * halves the start of all others.
+   */
+  public void archiveClasses() {
+    LiveMember first = members.getFirst();
+    startArchivist(first);
+    if (!Waiting.until(PATIENCE, () -> first.status().isPresent())) {
+      throw new IllegalStateException(
+          "found no answer of " + first.name() + " in " + PATIENCE.toSeconds() + " s");
+    }
+    stop(List.of(first));
+  }
+
+  private synchronized void start(
+      LiveMember member, List<String> command, Map<String, String> more) {
+    if (closed || isAlive(member)) {
+      throw new IllegalStateException(member.name() + " cannot be started now");
+    }
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .redirectInput(Redirect.from(new File("/dev/null")))
+            .redirectErrorStream(true)
+            .redirectOutput(Redirect.appendTo(log(member).toFile()));
+    builder.environment().clear();
+    builder.environment().putAll(OperatorCommands.environment());
+    builder.environment().putAll(more);
+    try {
+      running.put(member.name(), builder.start());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public Path log(LiveMember member) {
+    return directory.resolve(member.name() + ".log");
+  }
+
+  /** The end of what a node has said, for a run whose files are deleted. */
+  public String lastWords(LiveMember member) throws IOException {
+    return String.join(
+        "; ", Files.readAllLines(log(member)).reversed().stream().limit(3).toList().reversed());
+  }
+
+  public synchronized boolean isAlive(LiveMember member) {
+    return process(member).filter(Process::isAlive).isPresent();
+  }
+
+  /** The exit code of a started process that has ended. */
+  public synchronized Optional<Integer> exitCode(LiveMember member) {
+    return process(member).filter(p -> !p.isAlive()).map(Process::exitValue);
+  }
+
+  public synchronized long pid(LiveMember member) {
+    return process(member).map(Process::pid).orElse(-1L);
+  }
+
+  private Optional<Process> process(LiveMember member) {
+    return Optional.ofNullable(running.get(member.name()));
+  }
+
+  /** Sends SIGKILL; returns when the process is gone. */
+  public synchronized void kill(LiveMember member) {
+    process(member).ifPresent(p -> p.destroyForcibly());
+    process(member).ifPresent(LiveNetwork::await);
+  }
+
+  /** Sends SIGTERM to all of them and waits; kills those that remain. */
+  public synchronized void stop(List<LiveMember> some) {
+    some.forEach(m -> process(m).ifPresent(Process::destroy));
+    some.forEach(m -> process(m).ifPresent(LiveNetwork::await));
+  }
+
+  private static void await(Process process) {
+    try {
+      if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        process.destroyForcibly().waitFor();
+      }
+    } catch (InterruptedException e) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    stop(members);
+    running.values().forEach(Process::destroyForcibly);
+  }
+}

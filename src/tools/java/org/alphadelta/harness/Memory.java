@@ -1,0 +1,67 @@
+package org.alphadelta.harness;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.alphadelta.core.Digits;
+
+/** Resident memory of another process. */
+public final class Memory {
+  private static final Pattern LINE = Pattern.compile("(VmRSS|VmHWM):\\s+([0-9]+) kB");
+  private static final Pattern ANONYMOUS = Pattern.compile("RssAnon:\\s+([0-9]+) kB");
+  private static final long KIB_PER_MIB = 1024;
+
+  /** Current and peak, in MiB. Systems without {@code /proc} have only the current one. */
+  public record Resident(long nowMib, long mostMib) {}
+
+  private Memory() {}
+
+  /**
+   * MiB of the current that no file backs, so that the system cannot take them back; 0 without
+   * {@code /proc}.
+   */
+  public static long anonymousMib(long pid) throws IOException {
+    Path status = Path.of("/proc", String.valueOf(pid), "status");
+    Matcher match = ANONYMOUS.matcher(Files.exists(status) ? Files.readString(status) : "");
+    return match.find() ? Digits.toLong(match.group(1)) / KIB_PER_MIB : 0;
+  }
+
+  /** From {@code /proc/PID/status}, else from ps; 0 when the process is gone. */
+  public static Resident of(long pid) throws IOException {
+    Path status = Path.of("/proc", String.valueOf(pid), "status");
+    if (Files.exists(status)) {
+      return parse(Files.readAllLines(status));
+    }
+    long now = ps(pid).orElse(0) / KIB_PER_MIB;
+    return new Resident(now, now);
+  }
+
+  public static Resident parse(List<String> lines) {
+    long now = 0;
+    long most = 0;
+    for (String line : lines) {
+      Matcher match = LINE.matcher(line);
+      if (match.matches()) {
+        long mib = Digits.toLong(match.group(2)) / KIB_PER_MIB;
+        if (match.group(1).equals("VmRSS")) {
+          now = mib;
+        } else {
+          most = mib;
+        }
+      }
+    }
+    return new Resident(now, Math.max(now, most));
+  }
+
+  private static OptionalLong ps(long pid) throws IOException {
+    Process process = new ProcessBuilder("ps", "-o", "rss=", "-p", String.valueOf(pid)).start();
+    String text =
+        new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    return text.matches("[0-9]+") ? OptionalLong.of(Digits.toLong(text)) : OptionalLong.empty();
+  }
+}

@@ -1,0 +1,46 @@
+package org.alphadelta.harness;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Command lines of nodes that another build than this one runs, now or after a handover: through
+ * the launcher, as an operator starts them.
+ */
+public record OtherBuilds(Path launcher, String javaOptions) {
+  public static OtherBuilds of(Launch launch) {
+    return new OtherBuilds(
+        Path.of(launch.launcher()),
+        launch.options().stream()
+            .filter(option -> !option.startsWith("-D"))
+            .collect(Collectors.joining(" ")));
+  }
+
+  /**
+   * {@code deploy/adn-run}, which goes on with the mainnet build and an archive after a handover.
+   */
+  public List<String> supervised(Path home, Participant archive) {
+    Path supervisor = launcher.resolveSibling("deploy").resolve("adn-run");
+    return environment(
+        List.of("ADN=" + launcher, "ADN_ARCHIVE=" + archive.p2pPort() + " " + archive.restPort()),
+        List.of("sh", supervisor.toString(), home.toString()));
+  }
+
+  /** A command of the mainnet build. */
+  public List<String> mainnet(String... arguments) {
+    List<String> command = new ArrayList<>(List.of(launcher.toString()));
+    command.addAll(Arrays.asList(arguments));
+    return environment(List.of("ADN_BUILD=mainnet"), command);
+  }
+
+  private List<String> environment(List<String> variables, List<String> command) {
+    List<String> all = new ArrayList<>(List.of("env"));
+    all.addAll(variables);
+    all.add("ADN_JAVA_OPTS=" + javaOptions);
+    all.addAll(command);
+    return List.copyOf(all);
+  }
+}

@@ -1,0 +1,118 @@
+package org.alphadelta.harness;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.Ballot;
+
+/**
+ * One node as seen from outside: its home, the network for which that was made, and its public
+ * port. {@link Processes} has its process.
+ */
+public record Participant(
+    String name,
+    NetworkId network,
+    Optional<Ballot> vote,
+    Path home,
+    int p2pPort,
+    int restPort,
+    String address,
+    NodeHttpClient node) {
+  private static final String HOST = "127.0.0.1";
+
+  public static Participant of(
+      String name,
+      NetworkId network,
+      Optional<Ballot> vote,
+      Path home,
+      int p2pPort,
+      int restPort,
+      String address) {
+    URI url = URI.create("http://" + HOST + ":" + restPort);
+    return new Participant(
+        name, network, vote, home, p2pPort, restPort, address, NodeHttpClient.at(url));
+  }
+
+  /** The public port's address. */
+  public String rest() {
+    return node.toString();
+  }
+
+  /** The validator's address as a network writes it. */
+  public String address(NetworkId network) {
+    return Stream.of(NetworkId.values())
+        .flatMap(written -> Address.find(written, address).stream())
+        .map(found -> new Address(network, found.key()).toString())
+        .findFirst()
+        .orElse("");
+  }
+
+  /** The address that peers dial. */
+  public String peer() {
+    return HOST + ":" + p2pPort;
+  }
+
+  /**
+   * An answer; empty when the node answers 404, is not ready, or cannot be reached. Another refusal
+   * is thrown.
+   */
+  public Optional<JsonNode> ask(String path) {
+    try {
+      return node.find(path);
+    } catch (CommandFailure failure) {
+      if (failure.exitCode() == ExitCodes.UNREACHABLE) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
+  }
+
+  public Optional<JsonNode> status() {
+    return ask("/v1/node/status");
+  }
+
+  /** A block of the chain that this node runs now. */
+  public Optional<JsonNode> block(ChainKind kind, long height) {
+    return ask("/network/" + kind.label() + "/block/" + height);
+  }
+
+  /** A block of any chain that this node keeps. */
+  public Optional<JsonNode> block(Generation generation, ChainKind kind, long height) {
+    return ask(path(generation, kind, "block", height));
+  }
+
+  /** The committee of a height of any chain that this node keeps. */
+  public Optional<JsonNode> committee(Generation generation, ChainKind kind, long height) {
+    return ask(path(generation, kind, "committee", height));
+  }
+
+  private static String path(Generation generation, ChainKind kind, String what, long height) {
+    return "/%s/%s/%s/%d?generation=%d"
+        .formatted(generation.network().label(), kind.label(), what, height, generation.number());
+  }
+
+  /** The value under a key of program {@code credits.alpha}. */
+  public Optional<JsonNode> value(String mapping, String key) {
+    return ask("/network/program/credits.alpha/mapping/" + mapping + "/" + key)
+        .map(json -> json.path("value"));
+  }
+
+  /** The events of one stream of the journal. */
+  public Optional<JsonNode> events(String stream) {
+    return ask("/v1/journal/streams/" + stream + "/events?from=1&limit=1000")
+        .map(json -> json.path("events"));
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

@@ -1,0 +1,68 @@
+package org.alphadelta.harness;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A connection pooler in transaction mode before a PostgreSQL: consecutive transactions of one
+ * client may run in different sessions.
+ */
+public record PgBouncer(Process process, int port) implements AutoCloseable {
+  public static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
+
+  /** One that lets a node in, by dropping the settings with which its sessions begin. */
+  public static PgBouncer before(int server) throws IOException {
+    return before(server, "options,extra_float_digits,search_path");
+  }
+
+  /**
+   * {@code ignored}: startup parameters that it drops, none by default; it refuses other unknown
+   * ones.
+   */
+  public static PgBouncer before(int server, String ignored) throws IOException {
+    int port = Ports.free(1, server).getFirst();
+    Path users = Files.writeString(readable("users"), "\"adn\" \"\"\n");
+    Path settings =
+        Files.writeString(
+            readable("ini"),
+            """
+            [databases]
+            * = host=127.0.0.1 port=%d
+            [pgbouncer]
+            listen_addr = 127.0.0.1
+            listen_port = %d
+            unix_socket_dir =
+            auth_type = trust
+            auth_file = %s
+            pool_mode = transaction
+            ignore_startup_parameters = %s
+            """
+                .formatted(server, port, users, ignored));
+    List<String> command = Postgres.ownersCommand(PROGRAM, List.of("-q", settings.toString()));
+    return new PgBouncer(
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(Redirect.DISCARD)
+            .start(),
+        port);
+  }
+
+  /** A temporary file for the server's user. */
+  private static Path readable(String name) throws IOException {
+    Path file = Files.createTempFile("pgbouncer", "." + name);
+    file.toFile().deleteOnExit();
+    if (!file.toFile().setReadable(true, false)) {
+      throw new IOException("cannot make " + file + " readable");
+    }
+    return file;
+  }
+
+  @Override
+  public void close() {
+    process.descendants().forEach(ProcessHandle::destroy);
+    process.destroy();
+  }
+}

@@ -1,0 +1,279 @@
+package org.alphadelta.harness;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.app.Main;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.core.Digits;
+import org.alphadelta.testnet.Script;
+
+/**
+ * A PostgreSQL of this machine's own programs, with the roles of {@code deploy/postgresql}. It
+ * refuses to run as root, so that its folder belongs to another user then.
+ */
+public final class Postgres implements AutoCloseable {
+  private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final String USER = "postgres";
+
+  private final Path programs;
+  private final Path folder;
+  private final int port;
+  private final Thread atExit = new Thread(this::close, "stop-postgres");
+
+  private Postgres(Path programs, Path folder, int port) {
+    this.programs = programs;
+    this.folder = folder;
+    this.port = port;
+  }
+
+  /** The folder of the newest installed server's programs, which are on nobody's path. */
+  public static Optional<Path> programs() {
+    if (!Files.isDirectory(INSTALLED)) {
+      return Optional.empty();
+    }
+    try (Stream<Path> versions = Files.list(INSTALLED)) {
+      return versions
+          .map(version -> version.resolve("bin"))
+          .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
+          .max(Path::compareTo);
+    } catch (IOException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /**
+   * Starts a server with one empty database {@code adn}, the role {@code adn} for nodes, and {@code
+   * locked}, which needs a password.
+   */
+  public static Postgres start() throws IOException {
+    return start(LOOPBACK);
+  }
+
+  /** The same at one more loopback address. */
+  public static Postgres start(String host) throws IOException {
+    Postgres server = inNewFolder();
+    server.asOwner(
+        "initdb", "-D", server.data(), "-A", "trust", "-U", USER, "--no-sync", "--wal-segsize=1");
+    server.configure(LOOPBACK + "," + host);
+    Path access = server.folder.resolve("data").resolve("pg_hba.conf");
+    Files.writeString(
+        access,
+        "host all locked 127.0.0.1/32 scram-sha-256\nhost adn adn 127.0.0.0/8 trust\n"
+            + Files.readString(access));
+    server.begin();
+    server.sql(
+        "postgres", "-f", roles().toString(), "-c", "CREATE ROLE locked LOGIN PASSWORD 'known'");
+    server.renew();
+    return server;
+  }
+
+  private static Postgres inNewFolder() throws IOException {
+    Path folder = Files.createTempDirectory("adn-postgres");
+    int port = Ports.free(1, (int) ProcessHandle.current().pid()).get(0);
+    if (SystemCommand.isRoot()) {
+      SystemCommand.run(List.of("chown", USER, folder.toString()));
+    }
+    Postgres server = new Postgres(programs().orElseThrow(), folder, port);
+    Runtime.getRuntime().addShutdownHook(server.atExit);
+    return server;
+  }
+
+  private void configure(String hosts) throws IOException {
+    Files.writeString(
+        folder.resolve("data").resolve("postgresql.auto.conf"),
+        """
+        listen_addresses = '%s'
+        port = %d
+        unix_socket_directories = ''
+        shared_buffers = 16MB
+        max_connections = 60
+        wal_keep_size = 16MB
+        """
+            .formatted(hosts, port),
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+  }
+
+  /** Begins with an empty schema, made as an operator does it. */
+  public void renew() {
+    dropSchema();
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
+    Shell shell = new Shell(out, out, Map.of(), Optional.empty(), new SecureRandom());
+    if (Main.run(shell, "cluster", "schema", "--database", LOOPBACK + ":" + port, "--no-tls")
+        != 0) {
+      throw new IllegalStateException(said.toString());
+    }
+  }
+
+  /** Ends the sessions of nodes, and drops every table. */
+  public void dropSchema() {
+    sql(
+        "adn",
+        "-c",
+        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'adn'",
+        "-c",
+        "SET client_min_messages = error",
+        "-c",
+        "DROP SCHEMA IF EXISTS adn CASCADE");
+  }
+
+  /**
+   * Lets the server outlive this process; returns a command that ends it when it is ended itself.
+   */
+  public List<String> keeper() {
+    Runtime.getRuntime().removeShutdownHook(atExit);
+    String stop =
+        Script.quoted(
+            ownersCommand(programs.resolve("pg_ctl"), List.of("-D", data(), "-m", "fast", "stop")));
+    String end = "kill $!; " + stop + "; " + Script.quoted(List.of("rm", "-rf", folder.toString()));
+    return List.of("sh", "-c", "cd /; trap " + Script.quoted(end) + " TERM; sleep infinity & wait");
+  }
+
+  /** Beside the launcher, which is in the working directory of tests. */
+  private static Path roles() {
+    return Path.of(System.getProperty("adn.launcher", "adn"))
+        .resolveSibling(Path.of("deploy", "postgresql", "roles.sql"))
+        .toAbsolutePath();
+  }
+
+  /** Makes a base backup, while the server runs. */
+  public void save() {
+    SystemCommand.run(List.of("rm", "-rf", folder.resolve("saved").toString()));
+    backUp(port, folder.resolve("saved"));
+  }
+
+  /** Copies its disk as a crash leaves it, in the place of a backup. */
+  public void saveDisk() {
+    kill();
+    SystemCommand.run(List.of("cp", "-aT", data(), folder.resolve("saved").toString()));
+    begin();
+  }
+
+  /** From now on a commit waits for the standby of this name; for none when it is empty. */
+  public void waitFor(String standby) {
+    sql(
+        USER,
+        "-c",
+        "ALTER SYSTEM SET synchronous_standby_names = '" + standby + "'",
+        "-c",
+        "SELECT pg_reload_conf()");
+  }
+
+  /** Goes back to that backup. */
+  public void restore() {
+    kill();
+    SystemCommand.run(List.of("rm", "-rf", data()));
+    SystemCommand.run(List.of("mv", folder.resolve("saved").toString(), data()));
+    begin();
+  }
+
+  /**
+   * Starts a standby, which gets what this server writes and confirms nothing.
+   *
+   * @param way a port that leads to this server
+   */
+  public Postgres standby(int way) throws IOException {
+    Postgres standby = inNewFolder();
+    standby.backUp(way, standby.folder.resolve("data"), "-R");
+    standby.configure(LOOPBACK);
+    standby.begin();
+    return standby;
+  }
+
+  /** Makes a standby the server that takes writes. Nobody else may do so any more. */
+  public void promote() {
+    asOwner("pg_ctl", "-D", data(), "-w", "promote");
+  }
+
+  private void backUp(int from, Path to, String... more) {
+    List<String> arguments =
+        new ArrayList<>(List.of("-D", to.toString(), "-c", "fast", "--no-sync"));
+    arguments.addAll(List.of("-h", "127.0.0.1", "-p", String.valueOf(from), "-U", USER));
+    arguments.addAll(List.of(more));
+    asOwner("pg_basebackup", arguments.toArray(String[]::new));
+  }
+
+  /** How many running machines are in their Akka Cluster. */
+  public int joined() {
+    return Digits.toInt(
+        sql(
+            "adn",
+            "-c",
+            "SELECT count(*) FROM adn.machine WHERE joined AND seen_at > clock_timestamp() -"
+                + " interval '3 s'"));
+  }
+
+  public int port() {
+    return port;
+  }
+
+  /** Starts the server again. */
+  public void begin() {
+    asOwner("pg_ctl", "-D", data(), "-w", "-l", folder.resolve("log").toString(), "start");
+  }
+
+  /** Ends the server without any preparation, as a crash of its machine does. */
+  public void kill() {
+    asOwner("pg_ctl", "-D", data(), "-w", "-m", "immediate", "stop");
+  }
+
+  /** Runs psql as the owner of a database; returns what it prints. */
+  public String sql(String database, String... arguments) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                programs.resolve("psql").toString(),
+                "-h",
+                "127.0.0.1",
+                "-p",
+                String.valueOf(port),
+                "-U",
+                USER,
+                "-qAt",
+                "-v",
+                "ON_ERROR_STOP=1",
+                database));
+    command.addAll(List.of(arguments));
+    return SystemCommand.run(command);
+  }
+
+  private String data() {
+    return folder.resolve("data").toString();
+  }
+
+  private void asOwner(String program, String... arguments) {
+    SystemCommand.run(ownersCommand(programs.resolve(program), List.of(arguments)));
+  }
+
+  /** A command line of the server's user, which root is not. */
+  public static List<String> ownersCommand(Path program, List<String> arguments) {
+    List<String> command = new ArrayList<>();
+    if (SystemCommand.isRoot()) {
+      command.addAll(List.of("runuser", "-u", USER, "--"));
+    }
+    command.add(program.toString());
+    command.addAll(arguments);
+    return command;
+  }
+
+  /** Ends the server and deletes everything; at the end of this process at the latest. */
+  @Override
+  public void close() {
+    if (Files.exists(folder.resolve("data").resolve("postmaster.pid"))) {
+      kill();
+    }
+    SystemCommand.run(List.of("rm", "-rf", folder.toString()));
+  }
+}

@@ -1,0 +1,239 @@
+package org.alphadelta.harness;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/**
+ * The processes of one run: started here, recorded in a file at once, ended by their id and no
+ * other way. Safe for the shutdown hook's thread.
+ */
+public final class Processes implements AutoCloseable {
+  /** As TimeoutStopSec in deploy/adn.service; afterwards the process is killed. */
+  public static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  private static final File NOTHING = new File("/dev/null");
+
+  private final Path file;
+  private final Map<String, String> environment;
+  private final Map<String, Process> running = new LinkedHashMap<>();
+  private final Map<String, Path> logs = new LinkedHashMap<>();
+  private final Map<String, StartedProcess> started = new LinkedHashMap<>();
+  private boolean closed;
+  private boolean left;
+
+  /** {@code earlier}: processes of an earlier command that stay in the file. */
+  public Processes(Path file, Map<String, String> environment, List<StartedProcess> earlier) {
+    this.file = file;
+    earlier.forEach(one -> started.put(one.name(), one));
+    this.environment = Map.copyOf(environment);
+  }
+
+  /** Starts a process whose output is appended to a log file. */
+  public synchronized void start(String name, List<String> command, Path log) {
+    if (closed) {
+      throw new MissionFailed(name, "found a run that is ending, expected one that goes on");
+    }
+    Process earlier = running.get(name);
+    if (earlier != null && earlier.isAlive()) {
+      throw new IllegalStateException(name + " runs already as process " + earlier.pid());
+    }
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .redirectInput(Redirect.from(NOTHING))
+            .redirectErrorStream(true)
+            .redirectOutput(Redirect.appendTo(log.toFile()));
+    builder.environment().clear();
+    builder.environment().putAll(environment);
+    try {
+      Process process = builder.start();
+      running.put(name, process);
+      logs.put(name, log);
+      started.put(name, StartedProcess.of(name, process.toHandle()));
+      remember();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Waits until a process ends by itself; returns its exit code.
+   *
+   * @throws MissionFailed when it goes on for longer than that
+   */
+  public int awaitEnd(String name, Duration patience) {
+    Process process;
+    synchronized (this) {
+      process = Optional.ofNullable(running.get(name)).orElseThrow();
+    }
+    try {
+      if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new MissionFailed(
+            name, "found it running after " + patience.toSeconds() + " s, expected its end");
+      }
+      take(name);
+      return process.exitValue();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new MissionFailed(name, "interrupted");
+    }
+  }
+
+  public synchronized Optional<Long> pid(String name) {
+    return Optional.ofNullable(running.get(name)).filter(Process::isAlive).map(Process::pid);
+  }
+
+  /** The process of the node itself, which a supervisor may have started. */
+  public synchronized Optional<Long> nodePid(String name) {
+    return Optional.ofNullable(running.get(name))
+        .filter(Process::isAlive)
+        .map(
+            process ->
+                process
+                    .children()
+                    .filter(Processes::isJava)
+                    .findFirst()
+                    .orElse(process.toHandle())
+                    .pid());
+  }
+
+  private static boolean isJava(ProcessHandle process) {
+    return process.info().command().filter(command -> command.endsWith("java")).isPresent();
+  }
+
+  /** A description of a process that ended unasked, if there is one. */
+  public synchronized Optional<String> lost() {
+    for (Map.Entry<String, Process> entry : running.entrySet()) {
+      if (!entry.getValue().isAlive()) {
+        return Optional.of(
+            entry.getKey()
+                + " ended by itself with exit code "
+                + entry.getValue().exitValue()
+                + lastLine(entry.getKey()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The last line of a log, and its path. */
+  private String lastLine(String name) {
+    Optional<Path> log = Optional.ofNullable(logs.get(name));
+    if (log.isEmpty()) {
+      return "";
+    }
+    try (Stream<String> lines = Files.lines(log.get())) {
+      String last =
+          lines.filter(line -> !line.isBlank()).reduce((one, next) -> next).orElse("nothing");
+      return "; " + log.get() + " ends with: " + last;
+    } catch (IOException | UncheckedIOException e) {
+      return "; see " + log.get();
+    }
+  }
+
+  /** Ends one process without a word; returns when it is gone. */
+  public void kill(String name) {
+    take(name).ifPresent(process -> process.destroyForcibly().onExit().join());
+  }
+
+  /** Ends one process; true when it ended on request. */
+  public boolean stop(String name) {
+    Optional<Process> process = take(name);
+    return process.isEmpty() || end(List.of(process.get().toHandle()), PATIENCE).isEmpty();
+  }
+
+  /** Ends all; returns the names of those that had to be killed. */
+  @Override
+  public void close() {
+    stopAll();
+  }
+
+  /** Ends all processes and starts no more; returns the names of those that had to be killed. */
+  public List<String> stopAll() {
+    Map<String, Process> all;
+    synchronized (this) {
+      closed = true;
+      if (left) {
+        return List.of();
+      }
+      all = new LinkedHashMap<>(running);
+      running.clear();
+    }
+    List<ProcessHandle> killed =
+        end(all.values().stream().map(Process::toHandle).toList(), PATIENCE);
+    synchronized (this) {
+      started.clear();
+      try {
+        remember();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return all.entrySet().stream()
+        .filter(e -> killed.contains(e.getValue().toHandle()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Leaves the processes running; {@code adn testnet stop} ends them. */
+  public synchronized void leaveRunning() {
+    closed = true;
+    left = true;
+    running.clear();
+  }
+
+  private synchronized Optional<Process> take(String name) {
+    return Optional.ofNullable(running.remove(name));
+  }
+
+  private void remember() throws IOException {
+    StartedProcess.write(file, new ArrayList<>(started.values()));
+  }
+
+  /**
+   * Asks processes to end and waits; kills and returns those that do not, with the processes that
+   * they have started.
+   */
+  public static List<ProcessHandle> end(List<ProcessHandle> handles, Duration patience) {
+    handles.forEach(ProcessHandle::destroy);
+    CompletableFuture<?> all =
+        CompletableFuture.allOf(
+            handles.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new));
+    if (waited(all, patience)) {
+      return List.of();
+    }
+    List<ProcessHandle> stubborn = handles.stream().filter(ProcessHandle::isAlive).toList();
+    List<ProcessHandle> children = stubborn.stream().flatMap(ProcessHandle::descendants).toList();
+    stubborn.forEach(ProcessHandle::destroyForcibly);
+    children.forEach(ProcessHandle::destroyForcibly);
+    waited(all, patience);
+    return stubborn;
+  }
+
+  private static boolean waited(CompletableFuture<?> all, Duration patience) {
+    try {
+      all.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("waiting for a process does not fail", e);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package org.alphadelta.harness;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * The only way from one machine to one port of this host. Cut, it carries nothing, not even the end
+ * of a connection; what was under way arrives when it is whole again, as after a lost route.
+ */
+public final class Relay implements AutoCloseable {
+  private static final int CHUNK = 16 * 1024;
+  private static final int BACKLOG = 50;
+
+  private final ServerSocket listener;
+  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private int target;
+  private Predicate<InetAddress> cut = from -> false;
+
+  private Relay(ServerSocket listener, int target) {
+    this.listener = listener;
+    this.target = target;
+  }
+
+  public static Relay to(int target) {
+    return to(InetAddress.getLoopbackAddress().getHostAddress(), target);
+  }
+
+  /** At a loopback address of its own. */
+  public static Relay to(String host, int target) {
+    try {
+      Relay relay = new Relay(new ServerSocket(0, BACKLOG, InetAddress.getByName(host)), target);
+      daemon(relay::accept);
+      return relay;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public int port() {
+    return listener.getLocalPort();
+  }
+
+  public synchronized void cut() {
+    cut = from -> true;
+  }
+
+  /** Cuts the connections that come from one address. */
+  public synchronized void cutFrom(String host) {
+    cut = from -> from.getHostAddress().equals(host);
+  }
+
+  public synchronized void heal() {
+    cut = from -> false;
+    notifyAll();
+  }
+
+  /** Leads to another port from now on; every connection to the one before ends. */
+  public void redirect(int port) {
+    synchronized (this) {
+      target = port;
+    }
+    open.forEach(Relay::close);
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        Socket near = listener.accept();
+        daemon(() -> connect(near));
+      }
+    } catch (IOException closed) {
+      // This relay has ended.
+    }
+  }
+
+  private void connect(Socket near) {
+    open.add(near);
+    try {
+      near.setTcpNoDelay(true);
+      Socket far = new Socket(listener.getInetAddress(), awaitWhole(near));
+      far.setTcpNoDelay(true);
+      open.add(far);
+      daemon(() -> carry(near, far, near));
+      carry(far, near, near);
+    } catch (IOException refused) {
+      end(near);
+    }
+  }
+
+  private void carry(Socket from, Socket to, Socket near) {
+    byte[] chunk = new byte[CHUNK];
+    try {
+      while (true) {
+        int count = from.getInputStream().read(chunk);
+        awaitWhole(near);
+        if (count < 0) {
+          break;
+        }
+        to.getOutputStream().write(chunk, 0, count);
+      }
+    } catch (IOException ended) {
+      awaitWhole(near);
+    }
+    end(from);
+    end(to);
+  }
+
+  /** Waits until this way is whole; returns where it leads. */
+  private synchronized int awaitWhole(Socket near) {
+    try {
+      while (cut.test(near.getInetAddress())) {
+        wait();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return target;
+  }
+
+  private void end(Socket socket) {
+    open.remove(socket);
+    close(socket);
+  }
+
+  private static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void daemon(Runnable work) {
+    Thread.ofPlatform().daemon().name("relay").start(work);
+  }
+
+  @Override
+  public void close() {
+    try {
+      listener.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    open.forEach(Relay::close);
+    heal();
+  }
+
+  public String host() {
+    return listener.getInetAddress().getHostAddress();
+  }
+}

@@ -1,0 +1,63 @@
+package org.alphadelta.harness;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A disk of its own for one home, which can be filled; only root may make one. */
+public record SmallDisk(Path home) implements AutoCloseable {
+  private static final String SIZE = "256m";
+  private static final int CHUNK = 1 << 20;
+  private static final long LEFT = 16L * CHUNK;
+
+  /** Moves a home that nobody uses to a new disk. */
+  public static SmallDisk under(Path home) {
+    Path before = home.resolveSibling(home.getFileName() + ".before");
+    run("mv", home, before);
+    run("mkdir", home);
+    run("mount", "-t", "tmpfs", "-o", "size=" + SIZE + ",mode=700", "tmpfs", home);
+    run("cp", "-a", before + "/.", home);
+    run("rm", "-rf", before);
+    return new SmallDisk(home);
+  }
+
+  /** Leaves less than a node needs, and enough for it to end in order. */
+  public void fill() {
+    try (var file = Files.newOutputStream(filler())) {
+      while (home.toFile().getUsableSpace() > LEFT) {
+        file.write(new byte[CHUNK]);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public void free() {
+    try {
+      Files.deleteIfExists(filler());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Path filler() {
+    return home.resolve("filler");
+  }
+
+  private static void run(Object... words) {
+    SystemCommand.run(List.of(words).stream().map(String::valueOf).toList());
+  }
+
+  /** Moves the home back to where it was, for whoever wants to read it. */
+  @Override
+  public void close() {
+    free();
+    Path after = home.resolveSibling(home.getFileName() + ".after");
+    run("cp", "-a", home, after);
+    run("umount", home);
+    run("rmdir", home);
+    run("mv", after, home);
+  }
+}

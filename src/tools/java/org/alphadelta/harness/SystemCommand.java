@@ -1,0 +1,48 @@
+package org.alphadelta.harness;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Short commands of the operating system, which must succeed. */
+public final class SystemCommand {
+  private static final long PATIENCE_SECONDS = 60;
+
+  private SystemCommand() {}
+
+  /** Whether this process may do everything. */
+  public static boolean isRoot() {
+    return "root".equals(System.getProperty("user.name"));
+  }
+
+  /** Runs a command to its end; returns what it prints. */
+  public static String run(List<String> command) {
+    try {
+      Path out = Files.createTempFile("command", ".out");
+      try {
+        Process process =
+            new ProcessBuilder(command)
+                .directory(Path.of("/").toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(out.toFile())
+                .start();
+        boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        String said = Files.readString(out);
+        if (!ended || process.exitValue() != 0) {
+          process.destroyForcibly();
+          throw new IllegalStateException(command + " failed: " + said);
+        }
+        return said.strip();
+      } finally {
+        Files.delete(out);
+      }
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot run " + command, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted at " + command, e);
+    }
+  }
+}

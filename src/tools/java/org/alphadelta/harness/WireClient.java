@@ -1,0 +1,228 @@
+package org.alphadelta.harness;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Optional;
+import javax.net.ssl.SSLSocket;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.wire.Admission;
+import org.alphadelta.wire.Envelope;
+import org.alphadelta.wire.FrameRead;
+import org.alphadelta.wire.FrameReader;
+import org.alphadelta.wire.Frames;
+import org.alphadelta.wire.Handshake;
+import org.alphadelta.wire.HandshakeMessage;
+import org.alphadelta.wire.HandshakeState;
+import org.alphadelta.wire.HandshakeStep;
+import org.alphadelta.wire.Hello;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.Phase;
+import org.alphadelta.wire.Scope;
+import org.alphadelta.wire.Side;
+import org.alphadelta.wire.Wanted;
+import org.alphadelta.wire.WireMessage;
+
+/**
+ * A dialed connection to a node over a blocking socket, for the running pair. One thread reads, any
+ * may write.
+ */
+public final class WireClient implements AutoCloseable {
+  private static final int CONNECT_MILLIS = 5_000;
+  private static final int HANDSHAKE_MILLIS = 20_000;
+  private static final int CHUNK = 16 * 1024;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final Socket plain;
+  private final SSLSocket socket;
+  private final OutputStream out;
+  private final FrameReader reader = new FrameReader();
+  private final byte[] chunk = new byte[CHUNK];
+  private Phase phase;
+
+  private WireClient(Socket plain, SSLSocket socket, Phase phase) throws IOException {
+    this.phase = phase;
+    this.plain = plain;
+    this.socket = socket;
+    this.out = socket.getOutputStream();
+  }
+
+  /**
+   * Dials a port of this machine and performs the handshake; with a validator key it authenticates
+   * as that validator.
+   *
+   * @throws IOException when the port is closed, or the node refuses
+   */
+  public static WireClient dial(
+      int port, GenesisPairId pair, KeyPair nodeKey, Optional<Signer> validator)
+      throws IOException {
+    return dial(new Socket(), port, pair, nodeKey, validator);
+  }
+
+  /** Like the other, over a new socket, which may be bound to an address. */
+  public static WireClient dial(
+      Socket plain, int port, GenesisPairId pair, KeyPair nodeKey, Optional<Signer> validator)
+      throws IOException {
+    try {
+      plain.setTcpNoDelay(true);
+      plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);
+      plain.setSoTimeout(HANDSHAKE_MILLIS);
+      SSLSocket socket = NodeTls.of(nodeKey).clientSocket(plain);
+      socket.startHandshake();
+      WireClient client = new WireClient(plain, socket, Phase.DIALING);
+      client.shake(Side.DIALER, new Wanted.Pair(pair), nodeKey, validator);
+      plain.setSoTimeout(0);
+      return client;
+    } catch (IOException | RuntimeException e) {
+      plain.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Performs the listener's part of the handshake with a joiner, which gets what it wants.
+   *
+   * @throws IOException when the joiner refuses or hangs up
+   */
+  static WireClient accept(Socket plain, Wanted network, KeyPair nodeKey, NodeTls tls)
+      throws IOException {
+    try {
+      plain.setTcpNoDelay(true);
+      plain.setSoTimeout(HANDSHAKE_MILLIS);
+      SSLSocket socket = tls.serverSocket(plain);
+      socket.startHandshake();
+      WireClient client = new WireClient(plain, socket, Phase.ACCEPTING);
+      client.shake(Side.LISTENER, network, nodeKey, Optional.empty());
+      plain.setSoTimeout(0);
+      return client;
+    } catch (IOException | RuntimeException e) {
+      plain.close();
+      throw e;
+    }
+  }
+
+  private void shake(Side side, Wanted wanted, KeyPair nodeKey, Optional<Signer> validator)
+      throws IOException {
+    PublicKey there = NodeTls.peerKey(socket.getSession());
+    byte[] nonce = new byte[Hello.NONCE_BYTES];
+    RANDOM.nextBytes(nonce);
+    Hello hello =
+        new Hello(
+            Hello.OLDEST_PROTOCOL,
+            Hello.NEWEST_PROTOCOL,
+            wanted,
+            Bytes.of(nonce),
+            nodeKey.publicKey(),
+            validator.map(Signer::publicKey),
+            Optional.empty(),
+            Optional.empty(),
+            "adn chaos");
+    Handshake handshake =
+        new Handshake(
+            side,
+            hello,
+            nodeKey,
+            validator,
+            there,
+            Ed25519.verifier(),
+            dialer ->
+                new Admission.Decision.Granted(
+                    dialer.wanted().pairId().isPresent() ? Scope.FULL : Scope.BOOTSTRAP));
+    HandshakeStep step = handshake.begin();
+    while (true) {
+      for (HandshakeMessage message : step.send()) {
+        write(Frames.encode(message).toArray());
+      }
+      switch (step) {
+        case HandshakeStep.Established done -> {
+          phase = done.result().scope().phase();
+          return;
+        }
+        case HandshakeStep.Failed failed ->
+            throw new IOException("no session: " + failed.rejection().sentence());
+        case HandshakeStep.Continue next ->
+            step = handshake.on(next.state(), awaited(next.state()));
+      }
+    }
+  }
+
+  private HandshakeMessage awaited(HandshakeState state) throws IOException {
+    if (read() instanceof HandshakeMessage message) {
+      return message;
+    }
+    throw new IOException("found another message, expected " + state.awaited());
+  }
+
+  /** The next message of the other side; pings are answered meanwhile. */
+  public PeerMessage next() throws IOException {
+    while (true) {
+      if (read() instanceof PeerMessage message) {
+        if (message instanceof PeerMessage.Ping ping) {
+          send(new PeerMessage.Pong(ping.nonce()));
+        }
+        return message;
+      }
+    }
+  }
+
+  private WireMessage read() throws IOException {
+    FrameRead.Whole frame = frame();
+    return switch (Envelope.decode(frame.kind(), frame.content())) {
+      case Decoded.Ok<WireMessage> ok -> ok.value();
+      case Decoded.Malformed<WireMessage> bad -> throw new IOException(bad.rejection().sentence());
+    };
+  }
+
+  /** The next frame, not decoded. */
+  public FrameRead.Whole frame() throws IOException {
+    while (true) {
+      switch (reader.next(phase)) {
+        case FrameRead.Whole whole -> {
+          return whole;
+        }
+        case FrameRead.Broken broken -> throw new IOException(broken.rejection().sentence());
+        case FrameRead.NeedsMore more -> fill();
+      }
+    }
+  }
+
+  private void fill() throws IOException {
+    int count = socket.getInputStream().read(chunk);
+    if (count < 0) {
+      throw new EOFException("the other side hung up");
+    }
+    reader.feed(Bytes.of(Arrays.copyOf(chunk, count)));
+  }
+
+  public void send(PeerMessage message) throws IOException {
+    write(Frames.encode(message).toArray());
+  }
+
+  /** Writes any bytes, also such as no node sends; blocks while the other side does not read. */
+  public synchronized void write(byte[] bytes) throws IOException {
+    out.write(bytes);
+    out.flush();
+  }
+
+  /** Closes the connection; a blocked reader or writer fails. */
+  @Override
+  public void close() {
+    try {
+      plain.close();
+    } catch (IOException e) {
+      throw new java.io.UncheckedIOException(e);
+    }
+  }
+}
