@@ -60,7 +60,7 @@ class NamesInDocsTest {
   @Test
   void aNameThatNothingHasIsNoticed() {
     assertThat(missing("RoundState")).isEmpty();
-    assertThat(missing("consensus/RoundState.apply")).isEmpty();
+    assertThat(missing("consensus/round/RoundState.apply")).isEmpty();
     assertThat(missing("actor/peer/Peers")).isEmpty();
     assertThat(missing("actor/node/Peers")).isPresent();
     assertThat(missing("IllegalStateException")).isEmpty();

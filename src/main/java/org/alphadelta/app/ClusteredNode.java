@@ -20,7 +20,6 @@ import org.alphadelta.actor.node.SeatReport;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
@@ -34,6 +33,7 @@ import org.alphadelta.cluster.SharedJournal;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
@@ -200,7 +200,7 @@ final class ClusteredNode {
         }
       }
       if (end.isPresent()) {
-        end.filter(why -> why.exitCode() != ExitCodes.DONE).ifPresent(why -> say(why.line()));
+        end.filter(why -> why.exitCode() != ExitCode.DONE).ifPresent(why -> say(why.line()));
         return end.get().exitCode();
       }
     }
@@ -209,7 +209,7 @@ final class ClusteredNode {
   /** A process that was told to stop begins no other node. */
   private Optional<Node.Stop> unlessStopping(Optional<Node.Stop> end) {
     return end.isEmpty() && stopping
-        ? Optional.of(new Node.Stop(ExitCodes.DONE, "told to stop"))
+        ? Optional.of(new Node.Stop(ExitCode.DONE, "told to stop"))
         : end;
   }
 
@@ -292,11 +292,11 @@ final class ClusteredNode {
 
   /** A node that fails because its epoch is over does not end the process. */
   private static void requireHeld(HeldSeat seat, Node.Stop why) {
-    if (why.exitCode() != ExitCodes.DONE) {
+    if (why.exitCode() != ExitCode.DONE) {
       // What looks wrong to a holder may be its successor's: signatures of its own key above all.
       seat.check();
     }
-    if (why.exitCode() == ExitCodes.UNREACHABLE) {
+    if (why.exitCode() == ExitCode.UNREACHABLE) {
       throw seat.lose("a write of the journal has failed");
     }
   }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.actor.node.Node;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.Failures;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ final class NodeIncarnation {
 
   /** Ends the node and not the process. */
   void over(String reason) {
-    Node.Stop why = new Node.Stop(ExitCodes.DONE, reason);
+    Node.Stop why = new Node.Stop(ExitCode.DONE, reason);
     over.compareAndSet(null, why);
     node.end(why);
   }
@@ -51,7 +51,7 @@ final class NodeIncarnation {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      CommandFailure told = Failures.told(e);
+      OperatorError told = Failures.told(e);
       node.end(new Node.Stop(told.exitCode(), String.join("; ", told.lines())));
     }
   }

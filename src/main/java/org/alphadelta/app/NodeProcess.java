@@ -31,9 +31,9 @@ import org.alphadelta.actor.peer.PeerPort;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
@@ -130,7 +130,7 @@ final class NodeProcess {
             // Only now: a start that the checks of a home refuse leaves it as it was.
             AnchorFile.open(disk, home)
                 .orElseGet(() -> AnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical())),
-            e -> shutdown.begin(ExitCodes.SAFETY_STOP, String.valueOf(e.getMessage())));
+            e -> shutdown.begin(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage())));
   }
 
   /**
@@ -140,7 +140,7 @@ final class NodeProcess {
    */
   int run(List<String> recovered) throws IOException {
     Node.Stop why = runToEnd(recovered);
-    if (why.exitCode() != ExitCodes.DONE) {
+    if (why.exitCode() != ExitCode.DONE) {
       say(why.line());
     }
     return why.exitCode();
@@ -150,11 +150,11 @@ final class NodeProcess {
   Node.Stop runToEnd(List<String> recovered) throws IOException {
     Optional<String> smallHeap = settings.heapShare().problem();
     if (smallHeap.isPresent()) {
-      return new Node.Stop(ExitCodes.USAGE, smallHeap.get());
+      return new Node.Stop(ExitCode.USAGE, smallHeap.get());
     }
     Optional<String> full = room.shortage();
     if (full.isPresent()) {
-      return new Node.Stop(ExitCodes.NO_ROOM, full.get());
+      return new Node.Stop(ExitCode.NO_ROOM, full.get());
     }
     NativeLibrary.unpackInto(home.temporary(), config.journalNative());
     NodeTls tls = NodeTls.of(nodeKey);
@@ -163,11 +163,11 @@ final class NodeProcess {
         ActorSystem.create(Node.create(setup(peers, recovered)), "adn", settings.akka(storage));
 
     shutdown.follow(system);
-    FreeSpaceMonitor.start(system, room, shortage -> shutdown.begin(ExitCodes.NO_ROOM, shortage));
+    FreeSpaceMonitor.start(system, room, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
     try {
       open(system, peers);
     } catch (BindFailure e) {
-      return unopened(system, new Node.Stop(ExitCodes.USAGE, String.valueOf(e.getMessage())));
+      return unopened(system, new Node.Stop(ExitCode.USAGE, String.valueOf(e.getMessage())));
     } catch (CompletionException e) {
       return unopened(system, unopened(e));
     }
@@ -194,9 +194,9 @@ final class NodeProcess {
 
   /** A write that failed for want of room is no reason never to start again. */
   private Node.Stop fullOr(Node.Stop why) {
-    return why.exitCode() != ExitCodes.DONE && why.reason().contains(NO_SPACE)
+    return why.exitCode() != ExitCode.DONE && why.reason().contains(NO_SPACE)
         ? new Node.Stop(
-            ExitCodes.NO_ROOM, "the disk of " + home.home() + " is full: " + why.reason())
+            ExitCode.NO_ROOM, "the disk of " + home.home() + " is full: " + why.reason())
         : why;
   }
 
@@ -214,7 +214,7 @@ final class NodeProcess {
   /** After this the next start may succeed. */
   private static Node.Stop unopened(CompletionException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    return new Node.Stop(ExitCodes.FAILURE, "the node did not start: " + cause);
+    return new Node.Stop(ExitCode.FAILURE, "the node did not start: " + cause);
   }
 
   private void open(ActorSystem<Node.Command> system, PeerSettings peers) throws IOException {
@@ -299,7 +299,7 @@ final class NodeProcess {
     try {
       StartCheck.runInBackground(disk, home);
     } catch (StoreDamage damage) {
-      shutdown.begin(ExitCodes.SAFETY_STOP, String.valueOf(damage.getMessage()));
+      shutdown.begin(ExitCode.SAFETY_STOP, String.valueOf(damage.getMessage()));
     }
   }
 }

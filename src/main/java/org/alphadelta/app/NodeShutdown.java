@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.alphadelta.actor.node.Node;
 import org.alphadelta.api.http.HttpServer;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 
 /**
  * Ends a node in order and knows why: a reason of its own, a signal, or an actor system that ended
@@ -80,8 +80,8 @@ final class NodeShutdown {
     boolean signal =
         phases.getShutdownReason().filter(CoordinatedShutdown.jvmExitReason()::equals).isPresent();
     return signal
-        ? new Node.Stop(ExitCodes.DONE, "told to stop")
-        : new Node.Stop(ExitCodes.FAILURE, "the actor system ended by itself");
+        ? new Node.Stop(ExitCode.DONE, "told to stop")
+        : new Node.Stop(ExitCode.FAILURE, "the actor system ended by itself");
   }
 
   /** Journals why the process ends; a journal that cannot answer does not keep it from ending. */

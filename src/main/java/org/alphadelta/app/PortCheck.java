@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.Setting;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -42,7 +42,7 @@ final class PortCheck {
       }
       socket.bind(address);
     } catch (IOException e) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           key.key(),
           ListenAddress.text(host, port) + ", which cannot be bound (" + e.getMessage() + ")",
           "a free port of this machine");

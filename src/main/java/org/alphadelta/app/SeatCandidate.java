@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.actor.chain.MemberHeights;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.MachinePoller;
@@ -18,6 +17,7 @@ import org.alphadelta.cluster.SeatPoll;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -158,7 +158,7 @@ final class SeatCandidate {
         }
       }
       return new Taken(seat, shared, reason);
-    } catch (InterruptedException | CommandFailure e) {
+    } catch (InterruptedException | OperatorError e) {
       seat.close();
       throw e;
     } catch (RuntimeException e) {

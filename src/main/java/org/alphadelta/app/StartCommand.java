@@ -10,8 +10,6 @@ import java.util.Optional;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.ClusterSettings;
@@ -24,6 +22,8 @@ import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.NodeConfig.NodeRole;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.Ed25519;
@@ -130,8 +130,8 @@ final class StartCommand extends AdnCommand {
   /** What the validator has signed since it has several machines is not in this home. */
   private void requireOnlyMachine(HomeLayout home) {
     if (disk.exists(home.follower().records())) {
-      throw new CommandFailure(
-          ExitCodes.SAFETY_STOP,
+      throw new OperatorError(
+          ExitCode.SAFETY_STOP,
           ClusterKeys.MACHINE.key()
               + ": found nothing, expected the name with which "
               + home.home()
@@ -171,8 +171,8 @@ final class StartCommand extends AdnCommand {
     BuildInfo build = context.build();
     if (handedOver.filter(pair -> !build.kind().runs(pair.network())).isPresent()
         && build.kind().runs(config.network())) {
-      throw new CommandFailure(
-          ExitCodes.OTHER_BUILD,
+      throw new OperatorError(
+          ExitCode.OTHER_BUILD,
           "this home was handed over and goes on as "
               + handedOver.get()
               + ": start the mainnet build");

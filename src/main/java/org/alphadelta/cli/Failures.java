@@ -9,6 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Objects;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.store.disk.HomeLock;
@@ -36,7 +38,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
                 + " (see "
                 + command.getCommandSpec().qualifiedName()
                 + " --help)");
-    return ExitCodes.USAGE;
+    return ExitCode.USAGE;
   }
 
   @Override
@@ -46,9 +48,9 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
 
   /** Prints a failure's lines and returns its exit code. */
   public static int report(Throwable failure, PrintWriter err) {
-    CommandFailure told = told(failure);
+    OperatorError told = told(failure);
     told.lines().forEach(line -> err.println(PREFIX + Printable.line(line)));
-    if (told.exitCode() == ExitCodes.FAILURE && !(failure instanceof CommandFailure)) {
+    if (told.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
       trace(failure, err);
     }
     err.flush();
@@ -68,39 +70,39 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   }
 
   /** Converts a failure: the operator's mistakes keep their lines, a bug gets all details. */
-  public static CommandFailure told(Throwable failure) {
+  public static OperatorError told(Throwable failure) {
     return switch (failure) {
-      case CommandFailure told -> told;
-      case ConfigException config -> new CommandFailure(ExitCodes.USAGE, config.lines());
+      case OperatorError told -> told;
+      case ConfigException config -> new OperatorError(ExitCode.USAGE, config.lines());
       case KeyFileException key ->
-          new CommandFailure(ExitCodes.USAGE, String.valueOf(key.getMessage()));
+          new OperatorError(ExitCode.USAGE, String.valueOf(key.getMessage()));
       case StoreDamage damage ->
-          new CommandFailure(
-              ExitCodes.SAFETY_STOP, "safety stop: " + String.valueOf(damage.getMessage()));
+          new OperatorError(
+              ExitCode.SAFETY_STOP, "safety stop: " + String.valueOf(damage.getMessage()));
       case UncheckedIOException unchecked ->
           told(Objects.requireNonNullElse(unchecked.getCause(), unchecked), unchecked);
       case IOException io -> told(io, io);
-      default -> new CommandFailure(ExitCodes.FAILURE, "unexpected failure: " + failure);
+      default -> new OperatorError(ExitCode.FAILURE, "unexpected failure: " + failure);
     };
   }
 
   /** Another process holds the home's lock; exit code 10. */
-  public static CommandFailure inUse(HomeLock.InUse use) {
-    return CommandFailure.of(ExitCodes.SAFETY_STOP, use);
+  public static OperatorError inUse(HomeLock.InUse use) {
+    return OperatorError.of(ExitCode.SAFETY_STOP, use);
   }
 
-  private static CommandFailure told(Throwable cause, Throwable shown) {
+  private static OperatorError told(Throwable cause, Throwable shown) {
     return switch (cause) {
       case NoSuchFileException missing ->
-          CommandFailure.usage(String.valueOf(missing.getFile()), "no file", "a readable file");
+          OperatorError.usage(String.valueOf(missing.getFile()), "no file", "a readable file");
       case AccessDeniedException denied ->
-          CommandFailure.usage(
+          OperatorError.usage(
               String.valueOf(denied.getFile()), "permission denied", "a file this user may use");
       case FileSystemException file ->
-          new CommandFailure(
-              ExitCodes.FAILURE,
+          new OperatorError(
+              ExitCode.FAILURE,
               List.of(file.getFile() + ": found " + file.getReason() + ", expected to use it"));
-      default -> new CommandFailure(ExitCodes.FAILURE, "unexpected failure: " + shown.getMessage());
+      default -> new OperatorError(ExitCode.FAILURE, "unexpected failure: " + shown.getMessage());
     };
   }
 }

@@ -19,6 +19,8 @@ import org.alphadelta.config.ConfigLoader;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PinFile;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
@@ -41,7 +43,7 @@ public final class HomeFiles {
   public static Home existing(Path root) {
     Home home = new Home(root);
     if (!home.exists()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           home.root().toString(), "no config/adn.conf", "a home made by 'adn init'");
     }
     return home;
@@ -53,12 +55,12 @@ public final class HomeFiles {
       return;
     }
     if (!Files.isDirectory(root)) {
-      throw CommandFailure.usage(root.toString(), "a file", "a directory that is new or empty");
+      throw OperatorError.usage(root.toString(), "a file", "a directory that is new or empty");
     }
     try (Stream<Path> entries = Files.list(root)) {
       if (entries.findAny().isPresent()) {
         String found = new Home(root).exists() ? "an existing home" : "a directory with content";
-        throw CommandFailure.usage(root.toString(), found, "a directory that is new or empty");
+        throw OperatorError.usage(root.toString(), found, "a directory that is new or empty");
       }
     }
   }
@@ -83,8 +85,8 @@ public final class HomeFiles {
   /** Exit code 11 when this build does not run the network. */
   public static void requireBuildRuns(NetworkId network, BuildInfo build) {
     if (!build.kind().runs(network)) {
-      throw new CommandFailure(
-          ExitCodes.WRONG_BUILD,
+      throw new OperatorError(
+          ExitCode.WRONG_BUILD,
           "refused by this build ("
               + build.kind()
               + "): found network "
@@ -98,7 +100,7 @@ public final class HomeFiles {
   public static Pins pins(NodeConfig config) throws ConfigException {
     Pins pins = PinFile.read(config.home().pinFile());
     if (pins.network() != config.network()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           config.home().pinFile().toString(),
           "pins of " + pins.network(),
           "pins of " + config.network());

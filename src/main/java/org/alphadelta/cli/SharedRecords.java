@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -28,14 +30,14 @@ public interface SharedRecords {
     try {
       return Optional.of(HomeFiles.config(home, context)).filter(NodeConfig::clustered);
     } catch (ConfigException e) {
-      throw new CommandFailure(ExitCodes.USAGE, e.lines());
+      throw new OperatorError(ExitCode.USAGE, e.lines());
     }
   }
 
   /** For commands that change a home's own records: exit code 2 where those are mere copies. */
   static void requireNone(HomeLayout home) {
     if (Files.exists(home.follower().records())) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           home.home().toString(), "one machine of several", "the only one of its validator");
     }
   }

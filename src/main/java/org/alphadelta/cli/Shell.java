@@ -12,6 +12,8 @@ import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
 
 /**
@@ -66,15 +68,15 @@ public record Shell(
     }
     say(whatWillHappen);
     if (person.isEmpty()) {
-      throw new CommandFailure(
-          ExitCodes.NOT_CONFIRMED, "not confirmed: found no terminal to ask at, expected --yes");
+      throw new OperatorError(
+          ExitCode.NOT_CONFIRMED, "not confirmed: found no terminal to ask at, expected --yes");
     }
     err.print("Go on? [y/N] ");
     err.flush();
     String answer = answer(person.get());
     if (!answer.equals("y") && !answer.equals("yes")) {
-      throw new CommandFailure(
-          ExitCodes.NOT_CONFIRMED, "not confirmed: found '" + answer + "', expected y or --yes");
+      throw new OperatorError(
+          ExitCode.NOT_CONFIRMED, "not confirmed: found '" + answer + "', expected y or --yes");
     }
   }
 

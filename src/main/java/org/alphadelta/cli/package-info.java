@@ -4,7 +4,7 @@
  *
  * <p>Must not know: actors, serializers, HTTP servers; how a node runs. Commands need no actors and
  * start none. Read first: {@link org.alphadelta.cli.root.Commands}, {@link
- * org.alphadelta.cli.ExitCodes}, {@link org.alphadelta.cli.AdnCommand}.
+ * org.alphadelta.core.ExitCode}, {@link org.alphadelta.cli.AdnCommand}.
  */
 @NullMarked
 package org.alphadelta.cli;

@@ -6,9 +6,9 @@ import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
@@ -31,7 +31,7 @@ public final class ClusterKey {
   public static KeyPair read(NodeConfig config) throws KeyFileException {
     Path file = file(HomeFiles.layout(config.home()));
     if (!Files.exists(file)) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           file.toString(),
           "no file",
           "a copy of the one that 'adn cluster init' made on the first machine");
@@ -66,7 +66,7 @@ public final class ClusterKey {
   /** Exit code 2 when the others have another key. */
   static void require(Seat seat, HomeLayout home, PublicKey own) {
     if (!seat.clusterKey().equals(own.hex())) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           file(home).toString(),
           "key " + own.hex(),
           "the one of the other machines, " + seat.clusterKey());

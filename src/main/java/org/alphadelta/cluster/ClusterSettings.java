@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.machine.MembershipSettings;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.Settings;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -42,16 +42,16 @@ public record ClusterSettings(
     Settings settings = config.settings();
     String machine = settings.get(ClusterKeys.MACHINE);
     if (machine.isEmpty()) {
-      throw CommandFailure.usage(ClusterKeys.MACHINE.key(), "nothing", "a name for this machine");
+      throw OperatorError.usage(ClusterKeys.MACHINE.key(), "nothing", "a name for this machine");
     }
     if (settings.get(ClusterKeys.DATABASE_SERVERS).isEmpty()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           ClusterKeys.DATABASE_SERVERS.key(), "nothing", "the validator's PostgreSQL");
     }
     Path home = config.home().root();
 
     if (settings.get(ClusterKeys.DATABASE_TLS) && !Files.isReadable(authority)) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           authority.toString(),
           "no readable file",
           "the certificate that signed the database server's, or "
@@ -78,11 +78,11 @@ public record ClusterSettings(
     InetAddress address = resolved(host);
     int management = settings.get(ClusterKeys.MANAGEMENT_PORT);
     if (address.isAnyLocalAddress()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           ClusterKeys.HOST.key(), host, "an address that the other machines can dial");
     }
     if (management != 0 && !isPrivate(address)) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           ClusterKeys.HOST.key(),
           host,
           "a loopback or private address, because the management port has no password");
@@ -94,13 +94,13 @@ public record ClusterSettings(
             .map(name -> new MembershipSettings.Dns(name, settings.get(ClusterKeys.DNS_SERVERS)));
     if (!points.isEmpty()) {
       if (discovery.isPresent()) {
-        throw CommandFailure.usage(
+        throw OperatorError.usage(
             ClusterKeys.DNS_NAME.key(), "a name beside contact points", "one of the two");
       }
       discovery = Optional.of(new MembershipSettings.Configured(points));
     }
     if (discovery.isPresent() && management == 0) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           ClusterKeys.MANAGEMENT_PORT.key(), "0", "a port, for the bootstrap");
     }
     return new MembershipSettings(
@@ -117,7 +117,7 @@ public record ClusterSettings(
     try {
       return InetAddress.getByName(host);
     } catch (UnknownHostException e) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           ClusterKeys.HOST.key(), host + ", an unknown host", "an address of this machine");
     }
   }

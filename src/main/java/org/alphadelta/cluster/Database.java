@@ -9,10 +9,10 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.store.disk.FileDisk;
@@ -65,15 +65,15 @@ public final class Database {
       ClusterKey.require(seen, home, keys.cluster());
       new MachineSession(connection, machine(), "").requireNoTwin(home, keys.node());
     } catch (SQLException e) {
-      CommandFailure failure = failure(e);
-      if (failure.exitCode() == ExitCodes.USAGE) {
+      OperatorError failure = failure(e);
+      if (failure.exitCode() == ExitCode.USAGE) {
         throw failure;
       }
     }
   }
 
   /** Why a command cannot use the database: exit code 2 when it is refused, else 5. */
-  public CommandFailure failure(SQLException e) {
+  public OperatorError failure(SQLException e) {
     return DatabaseFailures.of(settings.database(), e);
   }
 
@@ -185,7 +185,7 @@ public final class Database {
 
   private void requireEmpty(Seat seen) {
     if (!seen.validator().isEmpty()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           "database " + settings.database(), "validator " + seen.validator(), "an empty one");
     }
   }
@@ -225,7 +225,7 @@ public final class Database {
   void requireOwn(Seat seen, String validator) {
     seen.requireNotHalted();
     if (seen.validator().isEmpty()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           "database " + settings.database(),
           "no validator",
           "the one that 'adn cluster migrate' brings there");
@@ -235,7 +235,7 @@ public final class Database {
 
   private void requireNoOther(Seat seen, String validator) {
     if (!seen.validator().isEmpty() && !seen.validator().equals(validator)) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           "database " + settings.database(), "validator " + seen.validator(), validator);
     }
   }

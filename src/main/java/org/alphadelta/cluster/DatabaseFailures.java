@@ -4,8 +4,8 @@ import java.security.GeneralSecurityException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 
 /** Tells an operator's mistake from a database that may answer later. */
 final class DatabaseFailures {
@@ -21,14 +21,14 @@ final class DatabaseFailures {
   private DatabaseFailures() {}
 
   /** One line; exit code 2 when waiting does not help, else 5. */
-  static CommandFailure of(String database, SQLException failure) {
+  static OperatorError of(String database, SQLException failure) {
     String said = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     if (UNSAFE.equals(failure.getSQLState())) {
-      return new CommandFailure(ExitCodes.USAGE, "database " + database + ": " + said);
+      return new OperatorError(ExitCode.USAGE, "database " + database + ": " + said);
     }
     return expected(failure, said)
-        .map(expected -> CommandFailure.usage("database " + database, "'" + said + "'", expected))
-        .orElseGet(() -> new CommandFailure(ExitCodes.UNREACHABLE, "the database: " + said));
+        .map(expected -> OperatorError.usage("database " + database, "'" + said + "'", expected))
+        .orElseGet(() -> new OperatorError(ExitCode.UNREACHABLE, "the database: " + said));
   }
 
   private static Optional<String> expected(SQLException failure, String said) {

@@ -3,10 +3,10 @@ package org.alphadelta.cluster;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
@@ -39,9 +39,8 @@ public final class DatabaseRecords implements SharedRecords {
       }
     }
 
-    private static CommandFailure unreachable(SeatLost ended) {
-      return new CommandFailure(
-          ExitCodes.UNREACHABLE, "database unreachable: " + ended.getMessage());
+    private static OperatorError unreachable(SeatLost ended) {
+      return new OperatorError(ExitCode.UNREACHABLE, "database unreachable: " + ended.getMessage());
     }
   }
 

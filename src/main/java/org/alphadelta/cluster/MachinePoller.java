@@ -11,9 +11,9 @@ import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.actor.machine.MachineView;
 import org.alphadelta.actor.node.SeatStatus;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -226,7 +226,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       return true;
     }
     if (clock.millis() - named > NAME_PATIENCE.toMillis()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           ClusterKeys.MACHINE.key(),
           name + ", which another running machine has",
           "a name of its own for each");
@@ -269,7 +269,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     try {
       database.offer(epoch, machine);
       say.accept("has moved the seat to " + machine + ", which hears far more validators");
-    } catch (SQLException | CommandFailure e) {
+    } catch (SQLException | OperatorError e) {
       say.accept("could not move the seat: " + e.getMessage());
     }
   }
@@ -278,7 +278,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   public boolean lease(String lease, String owner, Duration time) {
     try {
       return database.lease(lease, owner, time);
-    } catch (SQLException | CommandFailure e) {
+    } catch (SQLException | OperatorError e) {
       return false;
     }
   }

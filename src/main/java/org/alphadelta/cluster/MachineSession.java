@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.machine.MachinePort;
-import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.store.disk.HomeLayout;
@@ -114,7 +114,7 @@ public record MachineSession(Connection open, String name, String process) imple
       query.setString(3, process);
       try (ResultSet row = query.executeQuery()) {
         if (row.next()) {
-          throw CommandFailure.usage(
+          throw OperatorError.usage(
               home.nodeKey().toString(),
               "the key of machine " + row.getString(1),
               "one of its own, as 'adn init' makes it");

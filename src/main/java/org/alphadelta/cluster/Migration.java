@@ -3,11 +3,11 @@ package org.alphadelta.cluster;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.home.JournalCopy;
 import org.alphadelta.home.StartCheck;
@@ -42,7 +42,7 @@ public final class Migration {
   /** Refuses a home without signatures: the validator's are elsewhere, or it has no genesis yet. */
   public void requireSignStates() {
     if (disk.list(home.signing()).isEmpty()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           home.signing().toString(),
           "nothing",
           "the sign-states that 'adn genesis import' or a first start makes");
@@ -80,8 +80,8 @@ public final class Migration {
     } catch (SQLException e) {
       throw database.failure(e);
     } catch (SeatLost e) {
-      throw new CommandFailure(
-          ExitCodes.UNREACHABLE,
+      throw new OperatorError(
+          ExitCode.UNREACHABLE,
           "the database has not confirmed it: " + e.getMessage() + "; run it again");
     }
   }
@@ -98,8 +98,8 @@ public final class Migration {
         SeatPoll look = database.look(home);
         Seat.Doubt doubt = look.seat().doubt();
         if (doubt.exists()) {
-          throw new CommandFailure(
-              ExitCodes.SAFETY_STOP,
+          throw new OperatorError(
+              ExitCode.SAFETY_STOP,
               "the database may have forgotten signatures ("
                   + doubt.reason()
                   + "): see 'adn cluster recover'");
@@ -117,7 +117,7 @@ public final class Migration {
     } catch (SQLException e) {
       throw database.failure(e);
     } catch (SeatLost e) {
-      throw new CommandFailure(ExitCodes.UNREACHABLE, e.getMessage() + "; run it again");
+      throw new OperatorError(ExitCode.UNREACHABLE, e.getMessage() + "; run it again");
     }
   }
 
@@ -126,7 +126,7 @@ public final class Migration {
     shared.copyHere();
     if (!shared.hasBlocks(SharedHome::storedHeight, false)) {
       seat.giveUp();
-      throw CommandFailure.no(
+      throw OperatorError.no(
           "blocks of " + home.home(),
           "fewer than the validator has agreed on",
           "all: start this machine until it has followed");
@@ -140,7 +140,7 @@ public final class Migration {
     return switch (StoppedJournal.read(home)) {
       case StoppedJournal.Read(StoppedJournal journal) -> journal.source();
       case StoppedJournal.Missing none -> RecordSource.of(List.of());
-      case StoppedJournal.InUse use -> throw CommandFailure.of(ExitCodes.SAFETY_STOP, use.holder());
+      case StoppedJournal.InUse use -> throw OperatorError.of(ExitCode.SAFETY_STOP, use.holder());
     };
   }
 }

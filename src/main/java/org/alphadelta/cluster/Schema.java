@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
-import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.core.OperatorError;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -52,7 +52,7 @@ public final class Schema {
     } catch (SQLException e) {
       throw new Database(owner).failure(e);
     } catch (FlywayException e) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           "schema of database " + owner.database(),
           "'" + reason(e) + "'",
           "one of version " + VERSION + " or earlier, that " + owner.user() + " may change");

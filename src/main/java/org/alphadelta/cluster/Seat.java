@@ -2,8 +2,8 @@ package org.alphadelta.cluster;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 
 /**
  * The right to sign for a validator, as the database's one row says it.
@@ -56,7 +56,7 @@ public record Seat(
   /** Exit code 10 when the validator has left this database. */
   public void requireNotHalted() {
     if (!halted.isEmpty()) {
-      throw new CommandFailure(ExitCodes.SAFETY_STOP, "the seat is halted: " + halted);
+      throw new OperatorError(ExitCode.SAFETY_STOP, "the seat is halted: " + halted);
     }
   }
 
@@ -64,7 +64,7 @@ public record Seat(
   public void requireMovable() {
     requireNotHalted();
     if (doubt.exists()) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           "database",
           "one that may have forgotten signatures",
           "the end of that; see 'adn cluster recover'");

@@ -12,7 +12,7 @@ import java.util.Properties;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
-import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.wire.ListenAddress;
 import org.postgresql.PGConnection;
 
@@ -99,7 +99,7 @@ record Sessions(ClusterSettings settings) {
     try (var lines = Files.lines(settings.passwordFile())) {
       return lines.findFirst().map(String::strip);
     } catch (IOException e) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           settings.passwordFile().toString(), "no readable file", "a password in its first line");
     }
   }
@@ -111,7 +111,7 @@ record Sessions(ClusterSettings settings) {
         ResultSet row = query.executeQuery("SELECT pg_backend_pid()")) {
       row.next();
       if (row.getInt(1) != own) {
-        throw CommandFailure.usage("database", "a connection pooler", "PostgreSQL itself");
+        throw OperatorError.usage("database", "a connection pooler", "PostgreSQL itself");
       }
     }
   }
@@ -140,20 +140,20 @@ record Sessions(ClusterSettings settings) {
                     + " flyway_schema_history WHERE success")) {
       int found = row.next() ? row.getInt(1) : 0;
       if (found != Schema.VERSION) {
-        throw CommandFailure.usage(
+        throw OperatorError.usage(
             "schema of database " + settings.database(),
             "version " + found,
             "version " + Schema.VERSION);
       }
       if (row.getBoolean(2)) {
-        throw CommandFailure.usage(
+        throw OperatorError.usage(
             "role " + settings.user(),
             "one that may change the schema",
             "one that cannot get around the seat");
       }
     } catch (SQLException e) {
       if ("42P01".equals(e.getSQLState())) {
-        throw CommandFailure.usage(
+        throw OperatorError.usage(
             "database " + settings.database(),
             "no schema 'adn'",
             "the one that 'adn cluster schema' makes");

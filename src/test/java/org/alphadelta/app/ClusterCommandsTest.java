@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.inspect.read.RecordSource;
@@ -71,8 +71,8 @@ class ClusterCommandsTest extends OnPostgres {
   void oneCommandAMachineIsEnoughAndWhatWasSignedIsReadFromTheDatabase() throws IOException {
     Path home = found("one").home();
     Outcome first = init(home, "m1");
-    assertThat(first.exitCode()).as(first.err()).isEqualTo(ExitCodes.DONE);
-    assertThat(init(home, "m1").exitCode()).as("once more").isEqualTo(ExitCodes.DONE);
+    assertThat(first.exitCode()).as(first.err()).isEqualTo(ExitCode.DONE);
+    assertThat(init(home, "m1").exitCode()).as("once more").isEqualTo(ExitCode.DONE);
     // Nothing in the home itself is read.
     try (var copies = Files.list(home.resolve("signing"))) {
       for (Path copy : copies.toList()) {
@@ -85,9 +85,9 @@ class ClusterCommandsTest extends OnPostgres {
     assertThat(signed.path("sign_states")).hasSize(2);
     assertThat(type("journal", "checkpoint", "--home", home.toString()).exitCode()).isZero();
     assertThat(type("journal", "streams", "--home", home.toString()).exitCode())
-        .isEqualTo(ExitCodes.DONE);
+        .isEqualTo(ExitCode.DONE);
     assertThat(type("cluster", "status", "--home", home.toString()).exitCode())
-        .isEqualTo(ExitCodes.NO);
+        .isEqualTo(ExitCode.NO);
     assertThat(type("cluster", "recover", "--home", home.toString()).out())
         .startsWith("the database has every signature");
   }
@@ -106,11 +106,11 @@ class ClusterCommandsTest extends OnPostgres {
     try {
       assertThatThrownBy(open::streams)
           .isInstanceOfSatisfying(
-              CommandFailure.class,
-              failure -> assertThat(failure.exitCode()).isEqualTo(ExitCodes.UNREACHABLE));
+              OperatorError.class,
+              failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.UNREACHABLE));
       Outcome status = type("cluster", "status", "--home", home);
 
-      assertThat(status.exitCode()).as(status.err()).isEqualTo(ExitCodes.UNREACHABLE);
+      assertThat(status.exitCode()).as(status.err()).isEqualTo(ExitCode.UNREACHABLE);
       assertThat(status.err()).hasLineCount(1);
     } finally {
       server().begin();
@@ -122,12 +122,12 @@ class ClusterCommandsTest extends OnPostgres {
     Path home = found("one").home();
     init(home, "m1");
     Outcome back = type("cluster", "migrate", "--back", "--home", home.toString());
-    assertThat(back.exitCode()).as(back.err()).isEqualTo(ExitCodes.DONE);
+    assertThat(back.exitCode()).as(back.err()).isEqualTo(ExitCode.DONE);
     assertThat(home.resolve("follower")).doesNotExist();
     assertThat(Files.readString(home.resolve("config").resolve("adn.conf")))
         .contains("\n#adn.cluster.machine = ");
     Outcome again = init(home, "m2");
-    assertThat(again.exitCode()).isEqualTo(ExitCodes.SAFETY_STOP);
+    assertThat(again.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(again.err()).isEqualTo("adn: the seat is halted: the validator runs on m1 alone\n");
   }
 
@@ -136,13 +136,13 @@ class ClusterCommandsTest extends OnPostgres {
     Path home = found("one").home();
     init(home, "m1");
     server().sql("adn", "-c", "UPDATE adn.seat SET epoch = 98, doubt = 'restored'");
-    assertThat(at(home, "cluster seat release").exitCode()).isEqualTo(ExitCodes.NO);
+    assertThat(at(home, "cluster seat release").exitCode()).isEqualTo(ExitCode.NO);
     server().sql("adn", "-c", "UPDATE adn.seat SET epoch = 99, doubt = '', halted = 'gone'");
 
     for (String command : List.of("seat release", "seat move m1", "recover")) {
       assertThat(at(home, "cluster " + command))
           .as(command)
-          .isEqualTo(new Outcome(ExitCodes.SAFETY_STOP, "", "adn: the seat is halted: gone\n"));
+          .isEqualTo(new Outcome(ExitCode.SAFETY_STOP, "", "adn: the seat is halted: gone\n"));
     }
     assertThat(server().sql("adn", "-c", "SELECT epoch FROM adn.seat")).isEqualTo("99");
   }
@@ -172,7 +172,7 @@ class ClusterCommandsTest extends OnPostgres {
         config,
         Files.readString(config).replace("\nadn.cluster.machine", "\n#adn.cluster.machine"));
     Outcome start = type("start", "--home", home.toString());
-    assertThat(start.exitCode()).isEqualTo(ExitCodes.SAFETY_STOP);
+    assertThat(start.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(start.err()).hasLineCount(1).contains("adn.cluster.machine: found nothing");
   }
 
@@ -199,7 +199,7 @@ class ClusterCommandsTest extends OnPostgres {
               "127.0.0.1:" + pooler.port(),
               "--no-tls");
 
-      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCodes.USAGE);
+      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.USAGE);
       assertThat(refused.err()).hasLineCount(1).contains("connection pooler");
     }
   }
@@ -238,42 +238,42 @@ class ClusterCommandsTest extends OnPostgres {
               Path wrong = Files.writeString(test.directory.resolve("wrong"), "guessed\n");
               return List.of("--database-user", "locked", "--password-file", wrong.toString());
             },
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "password authentication failed"),
         new Mistake(
             "no password",
             (test, home) -> List.of("--database-user", "locked"),
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "expected access for a node"),
         new Mistake(
             "no such database",
             (test, home) -> List.of("--database-name", "other"),
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "database \"other\" does not exist"),
         new Mistake(
             "no schema",
             sql("SET client_min_messages = error", "DROP SCHEMA adn CASCADE"),
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "found no schema 'adn', expected the one that 'adn cluster schema' makes"),
         new Mistake(
             "a newer schema",
             sql("UPDATE adn.flyway_schema_history SET version = 9 WHERE version = '2'"),
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "found version 9, expected version 2"),
         new Mistake(
             "the role of the owner",
             (test, home) -> List.of("--database-user", "adn_owner"),
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "found one that may change the schema"),
         new Mistake(
             "an address without a port",
             (test, home) -> List.of("--listen", "10.0.0.1"),
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "--listen: found '10.0.0.1'"),
         new Mistake(
             "an unknown host",
             (test, home) -> List.of("--listen", "typo.invalid:4133"),
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "found typo.invalid, an unknown host"),
         new Mistake(
             "a role without rights",
@@ -283,7 +283,7 @@ class ClusterCommandsTest extends OnPostgres {
                     "locked",
                     "--password-file",
                     Files.writeString(test.directory.resolve("right"), "known\n").toString()),
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "permission denied"),
         new Mistake(
             "a damaged home",
@@ -296,7 +296,7 @@ class ClusterCommandsTest extends OnPostgres {
               }
               return List.of();
             },
-            ExitCodes.SAFETY_STOP,
+            ExitCode.SAFETY_STOP,
             "found 3 bytes"),
         new Mistake(
             "another validator",
@@ -304,22 +304,22 @@ class ClusterCommandsTest extends OnPostgres {
               init(test.found("two").home(), "m1");
               return List.of();
             },
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             ": found validator "),
         new Mistake(
             "one server of two that is away",
             (test, home) -> List.of("--database", "127.0.0.1:1"),
-            ExitCodes.DONE,
+            ExitCode.DONE,
             ""),
         new Mistake(
             "no certificate of the server",
             (test, home) -> List.of("--authority", "missing.pem"),
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "missing.pem: found no readable file"),
         new Mistake(
             "a machine without a name",
             (test, home) -> List.of("--database-name", ""),
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "adn.cluster.database.name"),
         new Mistake(
             "a home without signatures",
@@ -327,7 +327,7 @@ class ClusterCommandsTest extends OnPostgres {
               Files.move(home.resolve("signing"), test.directory.resolve("lost"));
               return List.of();
             },
-            ExitCodes.USAGE,
+            ExitCode.USAGE,
             "expected the sign-states"));
   }
 
@@ -340,7 +340,7 @@ class ClusterCommandsTest extends OnPostgres {
     String before = Files.readString(config);
     Outcome outcome = init(home, "m1", more.toArray(String[]::new));
     assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(mistake.exitCode());
-    if (mistake.exitCode() != ExitCodes.DONE) {
+    if (mistake.exitCode() != ExitCode.DONE) {
       assertThat(outcome.err()).hasLineCount(1).contains(mistake.line());
       assertThat(config).hasContent(before);
       assertThat(home.resolve("follower")).doesNotExist();
@@ -354,7 +354,7 @@ class ClusterCommandsTest extends OnPostgres {
     set(setting, "off");
     try {
       Outcome outcome = init(home, "m1");
-      assertThat(outcome.exitCode()).isEqualTo(ExitCodes.USAGE);
+      assertThat(outcome.exitCode()).isEqualTo(ExitCode.USAGE);
       assertThat(outcome.err()).hasLineCount(1).contains(setting + ": found off, expected on");
     } finally {
       set(setting, "on");
@@ -390,7 +390,7 @@ class ClusterCommandsTest extends OnPostgres {
     assertThat(at(home, init + "127.0.0.1" + port + authority).exitCode()).isZero();
     for (String wrong : List.of("127.0.0.1" + port + other, "localhost" + port + authority)) {
       Outcome refused = at(home, init + wrong);
-      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCodes.USAGE);
+      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.USAGE);
       assertThat(refused.err()).hasLineCount(1).contains("expected a certificate for this host");
       assertThat(at(home, "cluster status").out()).contains("ssl = 'on'");
     }
@@ -428,7 +428,7 @@ class ClusterCommandsTest extends OnPostgres {
             "signer status",
             "start")) {
       Outcome refused = at(home, command);
-      assertThat(refused.exitCode()).as(command).isEqualTo(ExitCodes.USAGE);
+      assertThat(refused.exitCode()).as(command).isEqualTo(ExitCode.USAGE);
       assertThat(refused.err()).as(command).hasLineCount(1).contains("found validator another");
     }
     assertThat(server().sql("adn", "-c", "SELECT epoch FROM adn.seat")).isEqualTo("99");
@@ -460,7 +460,7 @@ class ClusterCommandsTest extends OnPostgres {
             + " + '1 hour' FROM ";
     String take = "UPDATE adn.seat SET epoch = epoch + 1, holder = 'm1'";
     server().sql("adn", "-c", runs + "generate_series(1, 2) n", "-c", take);
-    assertThat(at(home, "cluster status").exitCode()).as("two of three").isEqualTo(ExitCodes.NO);
+    assertThat(at(home, "cluster status").exitCode()).as("two of three").isEqualTo(ExitCode.NO);
     server().sql("adn", "-c", runs + "generate_series(3, 3) n");
     assertThat(at(home, "cluster status").exitCode()).isZero();
     server()
@@ -468,7 +468,7 @@ class ClusterCommandsTest extends OnPostgres {
             "adn",
             "-c",
             "UPDATE adn.machine SET heights = jsonb_build_object('a', CASE name WHEN 'm3' THEN 1 ELSE 102 END)");
-    assertThat(at(home, "cluster status").exitCode()).as("far behind").isEqualTo(ExitCodes.NO);
+    assertThat(at(home, "cluster status").exitCode()).as("far behind").isEqualTo(ExitCode.NO);
 
     CompletableFuture<Outcome> move =
         CompletableFuture.supplyAsync(() -> at(home, "cluster seat move m2"));
@@ -478,13 +478,13 @@ class ClusterCommandsTest extends OnPostgres {
             () -> server().sql("adn", "-c", "SELECT count(follows) FROM adn.machine").equals("1"));
     server().sql("adn", "-c", take);
 
-    assertThat(move.get().exitCode()).isEqualTo(ExitCodes.NO);
+    assertThat(move.get().exitCode()).isEqualTo(ExitCode.NO);
     assertThat(move.get().err()).contains("found m1, expected m2");
   }
 
   private static void refusesToStart(Path home, String line) {
     Outcome start = type("start", "--home", home.toString());
-    assertThat(start.exitCode()).as(start.err()).isEqualTo(ExitCodes.USAGE);
+    assertThat(start.exitCode()).as(start.err()).isEqualTo(ExitCode.USAGE);
     assertThat(start.err()).hasLineCount(1).contains(line);
   }
 
@@ -497,7 +497,7 @@ class ClusterCommandsTest extends OnPostgres {
     Path key = home.resolve("keys").resolve("cluster.key");
     Files.delete(key);
     refusesToStart(home, "cluster.key: found no file");
-    assertThat(init(home, "m2").exitCode()).as("makes no second key").isEqualTo(ExitCodes.USAGE);
+    assertThat(init(home, "m2").exitCode()).as("makes no second key").isEqualTo(ExitCode.USAGE);
     Files.copy(key.resolveSibling("node.key"), key);
     refusesToStart(home, "expected the one of the other machines");
     Path config = new HomeLayout(home).config();
@@ -534,7 +534,7 @@ class ClusterCommandsTest extends OnPostgres {
             "INSERT INTO adn.flyway_schema_history VALUES (9, '9', 'later', 'SQL', 'V9__later.sql',"
                 + " 0, '', now(), 0, true)");
     Outcome newer = type(command);
-    assertThat(newer.exitCode()).isEqualTo(ExitCodes.USAGE);
+    assertThat(newer.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(newer.err()).hasLineCount(1).contains("version 2 or earlier");
   }
 
@@ -544,7 +544,7 @@ class ClusterCommandsTest extends OnPostgres {
     init(home, "m1");
     server().sql("adn", "-c", "UPDATE adn.seat SET epoch = epoch + 1, doubt = 'restored'");
     assertThat(type("cluster", "migrate", "--back", "--home", home.toString()).exitCode())
-        .isEqualTo(ExitCodes.SAFETY_STOP);
+        .isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(home.resolve("follower")).exists();
   }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Printable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -180,7 +181,7 @@ class HostileTextTest {
   void anArgumentNamesNoFileWithMoreOfThem() throws IOException {
     Path more = Files.writeString(directory.resolve("more"), "--help");
 
-    assertThat(new Cli().run("status", "@" + more).exitCode()).isEqualTo(ExitCodes.USAGE);
+    assertThat(new Cli().run("status", "@" + more).exitCode()).isEqualTo(ExitCode.USAGE);
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Setting;
+import org.alphadelta.core.ExitCode;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -68,7 +69,7 @@ class ReferencePagesTest {
   void exitCodesPageNamesEveryCode() throws Exception {
     String page = Files.readString(DOCS.resolve("exit-codes.md"));
 
-    for (Field field : ExitCodes.class.getDeclaredFields()) {
+    for (Field field : ExitCode.class.getDeclaredFields()) {
       assertThat(page).contains("| " + field.getInt(null) + " |");
     }
   }

@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -57,10 +57,10 @@ final class Machine {
   int mayFill() {
     try {
       database.requireEmpty();
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     } catch (SQLException e) {
       return database.failure(e).exitCode();
-    } catch (CommandFailure e) {
+    } catch (OperatorError e) {
       return e.exitCode();
     }
   }

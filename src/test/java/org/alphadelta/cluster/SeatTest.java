@@ -19,10 +19,10 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -158,7 +158,7 @@ class SeatTest extends OnPostgres {
       first.await();
       try (MachinePoller second = machine("m2").looks("01")) {
         assertThatThrownBy(second::await)
-            .isInstanceOf(CommandFailure.class)
+            .isInstanceOf(OperatorError.class)
             .hasMessageContaining("found the key of machine m1");
         assertThat(first.await()).isInstanceOf(SeatWatch.Free.class);
       }
@@ -169,12 +169,12 @@ class SeatTest extends OnPostgres {
   void aDatabaseThatCannotTakeAValidatorIsAMistakeOfTheOperator() throws Exception {
     Postgres running = server();
     Machine machine = machine("m1");
-    assertThat(machine.mayFill()).as("another validator").isEqualTo(ExitCodes.USAGE);
+    assertThat(machine.mayFill()).as("another validator").isEqualTo(ExitCode.USAGE);
     running.renew();
-    assertThat(machine.mayFill()).isEqualTo(ExitCodes.DONE);
+    assertThat(machine.mayFill()).isEqualTo(ExitCode.DONE);
     running.sql("postgres", "-c", "ALTER ROLE adn NOLOGIN");
     try {
-      assertThat(machine.mayFill()).as("a refused role").isEqualTo(ExitCodes.USAGE);
+      assertThat(machine.mayFill()).as("a refused role").isEqualTo(ExitCode.USAGE);
     } finally {
       running.sql("postgres", "-c", "ALTER ROLE adn LOGIN");
     }

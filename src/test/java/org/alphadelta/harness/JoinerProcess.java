@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.config.PinFile;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.wire.ListenAddress;
 
@@ -94,7 +94,7 @@ public final class JoinerProcess implements AutoCloseable {
   public Optional<JsonNode> ask(String path) {
     try {
       return rest.find(path);
-    } catch (CommandFailure silent) {
+    } catch (OperatorError silent) {
       return Optional.empty();
     }
   }

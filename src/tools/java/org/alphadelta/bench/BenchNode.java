@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.OperatorError;
 
 /** One validator as seen from outside. */
 record BenchNode(Path home, String address, NodeHttpClient client) {
@@ -18,7 +18,7 @@ record BenchNode(Path home, String address, NodeHttpClient client) {
   Optional<JsonNode> ask(String path) {
     try {
       return client.find(path);
-    } catch (CommandFailure silent) {
+    } catch (OperatorError silent) {
       return Optional.empty();
     }
   }

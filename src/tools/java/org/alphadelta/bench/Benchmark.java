@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -30,10 +30,10 @@ abstract class Benchmark implements Callable<Integer> {
     Optional<String> mistake = mistake();
     if (mistake.isPresent()) {
       spec.commandLine().getErr().println(mistake.get());
-      return ExitCodes.USAGE;
+      return ExitCode.USAGE;
     }
     Figures.print(spec, format, measure());
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   /** Why one of an option's numbers is out of its range, both ends of which are allowed. */

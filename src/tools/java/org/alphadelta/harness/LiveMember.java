@@ -7,8 +7,8 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -43,7 +43,7 @@ public record LiveMember(
   public Optional<JsonNode> ask(String path) {
     try {
       return node.find(path);
-    } catch (CommandFailure silent) {
+    } catch (OperatorError silent) {
       return Optional.empty();
     }
   }

@@ -5,9 +5,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -67,8 +67,8 @@ public record Participant(
   public Optional<JsonNode> ask(String path) {
     try {
       return node.find(path);
-    } catch (CommandFailure failure) {
-      if (failure.exitCode() == ExitCodes.UNREACHABLE) {
+    } catch (OperatorError failure) {
+      if (failure.exitCode() == ExitCode.UNREACHABLE) {
         return Optional.empty();
       }
       throw failure;

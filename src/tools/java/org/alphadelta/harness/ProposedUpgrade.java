@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -149,8 +149,8 @@ public record ProposedUpgrade(String id, GenesisPairId target, long activation) 
   private static boolean holds(BooleanSupplier condition) {
     try {
       return condition.getAsBoolean();
-    } catch (CommandFailure failure) {
-      if (failure.exitCode() != ExitCodes.UNREACHABLE) {
+    } catch (OperatorError failure) {
+      if (failure.exitCode() != ExitCode.UNREACHABLE) {
         throw failure;
       }
       return false;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 
 /**
@@ -68,7 +68,7 @@ public final class TransferLoad implements AutoCloseable {
       NodeHttpClient.admin(admin.path("port").asInt(), admin.path("token").asText())
           .post("/v1/admin/transfers", body);
       return true;
-    } catch (IOException | CommandFailure down) {
+    } catch (IOException | OperatorError down) {
       return false;
     }
   }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,7 +47,7 @@ final class CleanCommand extends AdnCommand {
     List<RunDirectory> runs = runs();
     for (RunDirectory run : runs) {
       if (!Preparation.alive(run).isEmpty()) {
-        throw CommandFailure.usage(
+        throw OperatorError.usage(
             run.toString(), "processes that run", "none; 'adn testnet stop' ends them");
       }
     }
@@ -69,7 +69,7 @@ final class CleanCommand extends AdnCommand {
       Files.deleteIfExists(where.base().resolve("latest"));
     }
     print("deleted " + runs.size() + " runs", json);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   private List<RunDirectory> runs() throws IOException {

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Participant;
 import picocli.CommandLine;
@@ -49,7 +49,7 @@ final class InitNetworkCommand extends AdnCommand {
       network = new Bootstrap(run).run();
     } catch (MissionFailed failure) {
       shell().say("adn: " + failure.getMessage());
-      return ExitCodes.FAILURE;
+      return ExitCode.FAILURE;
     }
     List<String> lines = new ArrayList<>();
     ObjectNode json = new JsonMapper().createObjectNode();
@@ -69,6 +69,6 @@ final class InitNetworkCommand extends AdnCommand {
                 lines.stream().map(line -> "  " + line))
             .toList(),
         json);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 }

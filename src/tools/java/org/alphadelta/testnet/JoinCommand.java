@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Generation;
@@ -64,19 +64,19 @@ final class JoinCommand extends AdnCommand {
         RunDirectory.latest(where.base())
             .orElseThrow(
                 () ->
-                    CommandFailure.usage(
+                    OperatorError.usage(
                         where.base().toString(),
                         "no run",
                         "one that 'adn testnet run --keep' left"));
     if (!NAME.matcher(name).matches() || Files.exists(directory.home(name))) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           "--name", "'" + name + "'", "a new name of small letters, digits and hyphens");
     }
     Participant contact = contact(directory, Preparation.alive(directory));
     try {
       return join(directory, contact);
     } catch (MissionFailed failure) {
-      throw new CommandFailure(ExitCodes.FAILURE, String.valueOf(failure.getMessage()));
+      throw new OperatorError(ExitCode.FAILURE, String.valueOf(failure.getMessage()));
     }
   }
 
@@ -138,7 +138,7 @@ final class JoinCommand extends AdnCommand {
             + ": "
             + joiner.rest(),
         json);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   /** A node of the network that answers, preferring the newest generation. */
@@ -165,8 +165,8 @@ final class JoinCommand extends AdnCommand {
         }
       }
     }
-    throw new CommandFailure(
-        ExitCodes.UNREACHABLE,
+    throw new OperatorError(
+        ExitCode.UNREACHABLE,
         directory
             + ": found no running node that answers, expected the network of 'adn testnet run"
             + " --keep'");

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
@@ -77,9 +77,9 @@ final class LateNodes {
         .check(
             Check.of(
                 STEP + ".refused",
-                exitCode == ExitCodes.SAFETY_STOP,
+                exitCode == ExitCode.SAFETY_STOP,
                 restored + " ended with exit code " + exitCode,
-                "exit code " + ExitCodes.SAFETY_STOP));
+                "exit code " + ExitCode.SAFETY_STOP));
     run.begin(STEP, restored + " is started with its newest home");
     run.command(STEP, List.of("mv", home(), backup()));
     run.command(STEP, List.of("mv", newest, home()));

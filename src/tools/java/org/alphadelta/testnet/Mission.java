@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.Postgres;
@@ -49,7 +49,7 @@ final class Mission {
     } catch (MissionFailed failure) {
       run.runLog().check(failure.asCheck());
       lost();
-    } catch (CommandFailure failure) {
+    } catch (OperatorError failure) {
       run.runLog().check(new Check("answer", false, String.join("; ", failure.lines())));
       lost();
     }

@@ -11,8 +11,8 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.Processes;
@@ -42,7 +42,7 @@ record Preparation(CliContext context, Function<CliContext, CommandLine> command
               + "), expected none; 'adn testnet stop' ends it");
     }
     if (!lines.isEmpty()) {
-      throw new CommandFailure(ExitCodes.USAGE, lines);
+      throw new OperatorError(ExitCode.USAGE, lines);
     }
     requireBuild(plan.scenario());
   }
@@ -50,8 +50,8 @@ record Preparation(CliContext context, Function<CliContext, CommandLine> command
   private void requireBuild(Scenario scenario) {
     for (NetworkId network : List.of(scenario.source().network(), scenario.target().network())) {
       if (network != NetworkId.MAINNET && !context.runs(network)) {
-        throw new CommandFailure(
-            ExitCodes.WRONG_BUILD,
+        throw new OperatorError(
+            ExitCode.WRONG_BUILD,
             "refused by this build ("
                 + context.build().kind()
                 + "): found network "

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -103,7 +103,7 @@ final class RunCommand extends AdnCommand {
                   + ". End it: adn testnet stop"
                   + directoryOption());
     }
-    return summary.held() ? ExitCodes.DONE : ExitCodes.NO;
+    return summary.held() ? ExitCode.DONE : ExitCode.NO;
   }
 
   /**

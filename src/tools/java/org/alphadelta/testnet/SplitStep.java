@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.MissionFailed;
@@ -83,8 +83,7 @@ final class SplitStep {
         .check(
             Check.of(
                 "split.once",
-                second.exitCode() == ExitCodes.NO
-                    && second.complaint().contains("upgrade-approved"),
+                second.exitCode() == ExitCode.NO && second.complaint().contains("upgrade-approved"),
                 second.complaint(),
                 "a refusal because an upgrade is approved"));
   }

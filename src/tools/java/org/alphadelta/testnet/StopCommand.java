@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.StartedProcess;
 import picocli.CommandLine.Command;
@@ -32,7 +32,7 @@ final class StopCommand extends AdnCommand {
   protected int run() throws IOException {
     Optional<RunDirectory> latest = RunDirectory.latest(where.base());
     if (latest.isEmpty()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           where.base().toString(), "no run", "one that 'adn testnet run --keep' left");
     }
     List<StartedProcess> alive = Preparation.alive(latest.get());
@@ -49,6 +49,6 @@ final class StopCommand extends AdnCommand {
       lines.add(one.name() + " (process " + one.pid() + ") " + (forced ? "was killed" : "ended"));
     }
     print(lines.isEmpty() ? List.of("nothing was running") : lines, json);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 }

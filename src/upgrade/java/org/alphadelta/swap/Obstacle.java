@@ -199,7 +199,7 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
 
   @Override
   public String sentence() {
-    return kind.label() + " at " + subject + ": found " + found + ", expected " + expected;
+    return kind.label() + " at " + subject + ": " + Rejection.describe(found, expected);
   }
 
   @Override

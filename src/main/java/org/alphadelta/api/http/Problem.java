@@ -27,9 +27,9 @@ public record Problem(
     return new Problem(
         status,
         code,
-        "found " + found + ", expected " + expected,
-        Optional.of(found),
-        Optional.of(expected),
+        Rejection.describe(found, expected),
+        expected.isEmpty() ? Optional.empty() : Optional.of(found),
+        expected.isEmpty() ? Optional.empty() : Optional.of(expected),
         Optional.empty());
   }
 

@@ -8,12 +8,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 
 /**
  * Content of {@code run/admin.json}, written by a running node: admin port, token, process id and
@@ -58,9 +58,9 @@ public record AdminFile(int port, String token, long pid, String rest) {
     return NodeHttpClient.admin(admin.port(), admin.token());
   }
 
-  static CommandFailure notRunning(Home home) {
-    return new CommandFailure(
-        ExitCodes.UNREACHABLE,
+  static OperatorError notRunning(Home home) {
+    return new OperatorError(
+        ExitCode.UNREACHABLE,
         "node unreachable: found no running node in "
             + home
             + ", expected one ('adn start --home "
@@ -70,7 +70,7 @@ public record AdminFile(int port, String token, long pid, String rest) {
 
   private static Optional<AdminFile> read(Path file) throws IOException {
     if (Files.size(file) > MAX_BYTES) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           file.toString(), "more than " + MAX_BYTES + " bytes", "port, token and pid as JSON");
     }
     JsonNode json =
@@ -78,12 +78,12 @@ public record AdminFile(int port, String token, long pid, String rest) {
             .filter(JsonNode::isObject)
             .orElseThrow(
                 () ->
-                    CommandFailure.usage(file.toString(), "malformed JSON", "port, token and pid"));
+                    OperatorError.usage(file.toString(), "malformed JSON", "port, token and pid"));
     int port = json.path("port").asInt(0);
     String token = json.path("token").asText("");
     long pid = json.path("pid").asLong(0);
     if (port < 1 || port > 65535 || token.isEmpty() || pid < 1) {
-      throw CommandFailure.usage(file.toString(), "incomplete JSON", "port, token and pid");
+      throw OperatorError.usage(file.toString(), "incomplete JSON", "port, token and pid");
     }
     return Optional.of(new AdminFile(port, token, pid, json.path("rest").asText("")));
   }

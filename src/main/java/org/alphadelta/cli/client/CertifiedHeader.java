@@ -2,9 +2,9 @@ package org.alphadelta.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
@@ -35,7 +35,7 @@ public final class CertifiedHeader {
         || header.height() != height
         || certificate.height() != height
         || !certificate.value().equals(header.hash())) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           source.toString(),
           "a certificate of block " + certificate.value() + " at height " + certificate.height(),
           "one of block " + header.hash() + " at height " + height + " of " + chain);
@@ -45,7 +45,7 @@ public final class CertifiedHeader {
             certificate, chain, committee, new VerifiedSignatures(Ed25519.verifier()));
     uncertified.ifPresent(
         rejection -> {
-          throw CommandFailure.no(
+          throw OperatorError.no(
               source.toString(), rejection.sentence(), "a block that its committee certified");
         });
     return header;

@@ -1,8 +1,8 @@
 package org.alphadelta.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -99,7 +99,7 @@ public final class CertifiedState {
     return CertifiedHeader.of(block, height, chain, committee, node);
   }
 
-  private CommandFailure no(String found, String expected) {
-    return CommandFailure.no(node.toString(), found, expected);
+  private OperatorError no(String found, String expected) {
+    return OperatorError.no(node.toString(), found, expected);
   }
 }

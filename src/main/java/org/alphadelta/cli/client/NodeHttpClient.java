@@ -12,15 +12,15 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 
 /**
  * Client of one running node, over its public port or, with a token, its admin port. Every other
- * answer than the requested one becomes a {@link CommandFailure}: exit code 3 when the node
- * refuses, 5 when it does not answer.
+ * answer than the requested one becomes a {@link OperatorError}: exit code 3 when the node refuses,
+ * 5 when it does not answer.
  */
 public final class NodeHttpClient {
   /** Larger answers are refused; a genesis of 200 members with its accounts is far smaller. */
@@ -52,7 +52,7 @@ public final class NodeHttpClient {
         url.getHost() != null
             && ("http".equals(url.getScheme()) || "https".equals(url.getScheme()));
     if (!usable) {
-      throw CommandFailure.usage("--node", "'" + url + "'", "a URL like http://127.0.0.1:4180");
+      throw OperatorError.usage("--node", "'" + url + "'", "a URL like http://127.0.0.1:4180");
     }
     return new NodeHttpClient(url, Optional.empty());
   }
@@ -133,9 +133,9 @@ public final class NodeHttpClient {
             .orElse("status " + status);
     throw switch (status) {
       case 401, 403 -> unreachable("a process that refuses the token", "the node that wrote it");
-      case 502, 503, 504 -> new CommandFailure(ExitCodes.UNREACHABLE, "node not ready: " + told);
-      case 500 -> new CommandFailure(ExitCodes.FAILURE, "the node failed: " + told);
-      default -> new CommandFailure(ExitCodes.NO, "refused by the node: " + told);
+      case 502, 503, 504 -> new OperatorError(ExitCode.UNREACHABLE, "node not ready: " + told);
+      case 500 -> new OperatorError(ExitCode.FAILURE, "the node failed: " + told);
+      default -> new OperatorError(ExitCode.NO, "refused by the node: " + told);
     };
   }
 
@@ -154,9 +154,9 @@ public final class NodeHttpClient {
         .orElseThrow(() -> unreachable("an answer that is no JSON", "an adn node"));
   }
 
-  private CommandFailure unreachable(String found, String expected) {
-    return new CommandFailure(
-        ExitCodes.UNREACHABLE,
+  private OperatorError unreachable(String found, String expected) {
+    return new OperatorError(
+        ExitCode.UNREACHABLE,
         "node unreachable at " + base + ": found " + found + ", expected " + expected);
   }
 

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Option;
 
 /** The node to ask: by URL, or the one that runs in a home. A mixin. */
@@ -71,7 +71,7 @@ public final class NodeOption {
   /** Exit code 2 unless exactly one of them is given. */
   public static void requireOne(Optional<?> node, Optional<?> home) {
     if (node.isPresent() == home.isPresent()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           "--node, --home", node.isPresent() ? "both" : "neither", "one of them");
     }
   }

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
@@ -78,7 +78,7 @@ public final class RemoteGenesis {
                   + " needed";
         };
     if (!found.isEmpty()) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           node.toString(),
           found,
           pins.needed() + " attestations of pinned governors for " + pair.id());
@@ -93,7 +93,7 @@ public final class RemoteGenesis {
     return switch (codec.decode(bytes)) {
       case Decoded.Ok<T>(T value) -> value;
       case Decoded.Malformed<T>(var rejection) ->
-          throw CommandFailure.no("the node's answer", rejection.sentence(), "a " + codec.type());
+          throw OperatorError.no("the node's answer", rejection.sentence(), "a " + codec.type());
     };
   }
 
@@ -101,8 +101,7 @@ public final class RemoteGenesis {
     try {
       return Bytes.ofHex(hex.asText(""));
     } catch (IllegalArgumentException e) {
-      throw CommandFailure.no(
-          "the node's answer", "'" + hex.asText("") + "'", "hexadecimal digits");
+      throw OperatorError.no("the node's answer", "'" + hex.asText("") + "'", "hexadecimal digits");
     }
   }
 

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
@@ -48,21 +48,21 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
   static GenesisAccount parse(NetworkId network, String where, String text) {
     int at = text.indexOf('=');
     if (at < 0 || !text.substring(at + 1).matches(CREDITS)) {
-      throw CommandFailure.usage(where, "'" + text + "'", "ADDRESS=CREDITS");
+      throw OperatorError.usage(where, "'" + text + "'", "ADDRESS=CREDITS");
     }
     try {
       return new GenesisAccount(
           Address.parse(network, text.substring(0, at)).key(),
           Digits.toLong(text.substring(at + 1)));
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCodes.USAGE, where + ": " + e.getMessage());
+      throw new OperatorError(ExitCode.USAGE, where + ": " + e.getMessage());
     }
   }
 
   /** Writes the accounts in chunks to a folder, and returns what proves them. */
   AccountsRoot divide(ScratchFolder scratch, ProgressLine progress) throws IOException {
     if (Files.isDirectory(file)) {
-      throw CommandFailure.usage(file.toString(), "a directory", "a file of accounts");
+      throw OperatorError.usage(file.toString(), "a directory", "a file of accounts");
     }
     try (AccountSorter sorter = new AccountSorter(scratch.path())) {
       for (GenesisAccount account : more) {
@@ -73,7 +73,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
       StateOutline outline =
           StatePartitioner.divide(new Leaves(sorter.sorted(), progress), files::write);
       if (outline.entries() == 0) {
-        throw CommandFailure.usage(file.toString(), "no accounts", "at least one");
+        throw OperatorError.usage(file.toString(), "no accounts", "at least one");
       }
       files.write(outline);
       AccountsRoot accounts = new AccountsRoot(outline.root(), outline.entries());
@@ -129,13 +129,13 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
       last.filter(before -> before.path().equals(next.path()))
           .ifPresent(
               before -> {
-                throw CommandFailure.usage(
+                throw OperatorError.usage(
                     where(Math.max(before.line(), next.line())),
                     "the account of " + where(Math.min(before.line(), next.line())) + " again",
                     "each once");
               });
       if (next.balance() > Long.MAX_VALUE - supply) {
-        throw CommandFailure.usage(
+        throw OperatorError.usage(
             file.toString(), "balances of more than 2^63 - 1 together", "less");
       }
       supply += next.balance();

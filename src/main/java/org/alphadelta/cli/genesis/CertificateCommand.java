@@ -10,15 +10,15 @@ import java.util.Locale;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Decoded;
@@ -89,7 +89,7 @@ public final class CertificateCommand extends CommandGroup {
                           Locale.ROOT, "%-18s %s", field.getKey(), field.getValue().asText()))
               .toList();
       print(lines, json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -128,21 +128,21 @@ public final class CertificateCommand extends CommandGroup {
           pinned, Optional.empty(), certificates, new VerifiedSignatures(Ed25519.verifier()))) {
         case Succession.Line line -> follow(pinned, certificates, line);
         case Succession.Contradiction both ->
-            throw new CommandFailure(
-                ExitCodes.SAFETY_STOP,
+            throw new OperatorError(
+                ExitCode.SAFETY_STOP,
                 both.sentence()
                     + ", in "
                     + files.get(certificates.indexOf(both.one()))
                     + " and "
                     + files.get(certificates.indexOf(both.other())));
-        case Succession.Broken broken -> throw CommandFailure.of(ExitCodes.NO, broken.rejection());
+        case Succession.Broken broken -> throw OperatorError.of(ExitCode.NO, broken.rejection());
       };
     }
 
     private int follow(Pins pinned, List<UpgradeCertificate> all, Succession.Line line) {
       for (int i = 0; i < all.size(); i++) {
         if (!line.certificates().contains(all.get(i))) {
-          throw CommandFailure.no(
+          throw OperatorError.no(
               files.get(i).toString(), why(all.get(i), pinned), "a certificate that follows");
         }
       }
@@ -165,7 +165,7 @@ public final class CertificateCommand extends CommandGroup {
             .put("target", target.toString());
       }
       print(lines, json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
 
     private static String why(UpgradeCertificate certificate, Pins pinned) {
@@ -183,7 +183,7 @@ public final class CertificateCommand extends CommandGroup {
     return switch (UpgradeCertificate.CODEC.decode(CertificateStore.content(found).orElse(found))) {
       case Decoded.Ok<UpgradeCertificate>(UpgradeCertificate value) -> value;
       case Decoded.Malformed<UpgradeCertificate>(var rejection) ->
-          throw CommandFailure.no(
+          throw OperatorError.no(
               file.toString(),
               "no upgrade certificate (" + rejection.sentence() + ")",
               "an undamaged one");

@@ -3,10 +3,10 @@ package org.alphadelta.cli.genesis;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsCheck;
@@ -86,7 +86,7 @@ public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, 
     GenesisViews.requireSound(files.directory().toString(), rejection);
   }
 
-  private CommandFailure damaged(String found, String expected) {
-    return CommandFailure.no(files.directory().toString(), found, expected);
+  private OperatorError damaged(String found, String expected) {
+    return OperatorError.no(files.directory().toString(), found, expected);
   }
 }

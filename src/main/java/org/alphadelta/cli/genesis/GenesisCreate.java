@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.NetworkOption;
@@ -18,7 +16,9 @@ import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.PinFile;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -108,7 +108,7 @@ final class GenesisCreate extends AdnCommand {
     HomeFiles.requireFree(out);
     if (accountsFile.isEmpty()) {
       create(Optional.empty(), Optional.empty());
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
     try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(out)) {
       AccountsRoot stored;
@@ -119,7 +119,7 @@ final class GenesisCreate extends AdnCommand {
       }
       create(Optional.of(stored), Optional.of(scratch.path().resolve(AccountsFile.STATE)));
     }
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   /**
@@ -137,7 +137,7 @@ final class GenesisCreate extends AdnCommand {
     GenesisPair tried =
         pair.orElseGet(
             () -> GenesisGenerator.pair(alpha, delta, Optional.of(alpha.committee().hash())));
-    GenesisViews.requireSound("parameters", GenesisGenerator.check(tried), ExitCodes.USAGE);
+    GenesisViews.requireSound("parameters", GenesisGenerator.check(tried), ExitCode.USAGE);
     Pins pins = new Pins(network.id(), generation, new TreeSet<>(committee.keys(Role.GOVERNOR)));
     HomeFiles.directory(out);
     if (chunks.isPresent()) {
@@ -188,7 +188,7 @@ final class GenesisCreate extends AdnCommand {
               stored.isPresent() ? List.of() : accounts());
       return stored.map(parameters::with).orElse(parameters);
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCodes.USAGE, "parameters: " + e.getMessage());
+      throw new OperatorError(ExitCode.USAGE, "parameters: " + e.getMessage());
     }
   }
 
@@ -199,17 +199,17 @@ final class GenesisCreate extends AdnCommand {
     try {
       return Committee.of(members);
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCodes.USAGE, "committee: " + e.getMessage());
+      throw new OperatorError(ExitCode.USAGE, "committee: " + e.getMessage());
     }
   }
 
   private PublicKey key(String option, Address address) {
     if (address.network() != network.id()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           option, "an address of " + address.network(), "one of " + network.id());
     }
     if (!Ed25519.isValid(address.key())) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           option, "an address whose key is no Ed25519 key", "a validator's address");
     }
     return address.key();

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
@@ -79,7 +79,7 @@ final class GenesisImport extends AdnCommand {
     Pins pins = HomeFiles.pins(config);
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
     if (pair.id().network() != config.network()) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           file.toString(), "a genesis of " + pair.id().network(), "one of " + config.network());
     }
     GenesisViews.requireSound(file.toString(), GenesisGenerator.check(pair, pins));
@@ -109,7 +109,7 @@ final class GenesisImport extends AdnCommand {
     } finally {
       lock.close();
     }
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   /** A home has one genesis; it gets another by an upgrade, never by import. */
@@ -134,7 +134,7 @@ final class GenesisImport extends AdnCommand {
     Optional<GenesisPairId> other =
         current.or(() -> cached).filter(found -> !found.equals(pair.id()));
     if (other.isPresent()) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           layout.home().toString(),
           "a home with genesis " + other.get(),
           "one without, or with " + pair.id());
@@ -147,8 +147,8 @@ final class GenesisImport extends AdnCommand {
       FileSignState state =
           new FileSignState(disk, layout, pair.id().chain(kind), validator.publicKey());
       if (!state.exists() && new ChainDirectory(disk, layout, pair.id()).exists()) {
-        throw new CommandFailure(
-            ExitCodes.SAFETY_STOP,
+        throw new OperatorError(
+            ExitCode.SAFETY_STOP,
             "sign-state missing: found "
                 + layout.chain(pair.id(), kind)
                 + " without "
@@ -180,9 +180,9 @@ final class GenesisImport extends AdnCommand {
     };
   }
 
-  private static CommandFailure attestedOther(SignedAttestation earlier, GenesisPair pair) {
-    return new CommandFailure(
-        ExitCodes.SAFETY_STOP,
+  private static OperatorError attestedOther(SignedAttestation earlier, GenesisPair pair) {
+    return new OperatorError(
+        ExitCode.SAFETY_STOP,
         "attestation: found an earlier one for "
             + earlier.attestation().pair()
             + ", expected none or one for "

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.InputFile;
@@ -22,6 +20,8 @@ import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.PinFile;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.AccountsRoot;
@@ -66,13 +66,13 @@ public final class GenesisViews {
 
   /** Exit code 3 with the first defect. */
   public static void requireSound(String what, Optional<Rejection> rejection) {
-    requireSound(what, rejection, ExitCodes.NO);
+    requireSound(what, rejection, ExitCode.NO);
   }
 
   static void requireSound(String what, Optional<Rejection> rejection, int exitCode) {
     rejection.ifPresent(
         r -> {
-          throw new CommandFailure(exitCode, what + ": " + r.sentence());
+          throw new OperatorError(exitCode, what + ": " + r.sentence());
         });
   }
 
@@ -83,7 +83,7 @@ public final class GenesisViews {
     return held(HomeFiles.layout(home), pins)
         .orElseThrow(
             () ->
-                CommandFailure.no(
+                OperatorError.no(
                     home.root().toString(), "no genesis", "an accepted or imported one"));
   }
 
@@ -103,7 +103,7 @@ public final class GenesisViews {
       case GenesisCache.Absent absent -> Optional.empty();
       case GenesisCache.Valid(CachedGenesis genesis) -> Optional.of(genesis.pair());
       case GenesisCache.Damaged damaged ->
-          throw CommandFailure.no(
+          throw OperatorError.no(
               layout.genesisCache().toString(),
               damaged.reason() + " (moved to " + damaged.quarantined() + ")",
               "an undamaged cache");
@@ -126,7 +126,7 @@ public final class GenesisViews {
     protected int run() throws IOException {
       GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
       print(text(pair), json(pair));
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -149,7 +149,7 @@ public final class GenesisViews {
       ObjectNode json = JsonText.object();
       fields.forEach(f -> json.put(f.name(), f.value()));
       print(GenesisFields.lines(fields), json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -185,7 +185,7 @@ public final class GenesisViews {
         lines.addAll(List.of(difference.name(), "  a " + difference.a(), "  b " + difference.b()));
       }
       print(lines.isEmpty() ? List.of("equal") : lines, json);
-      return lines.isEmpty() ? ExitCodes.DONE : ExitCodes.NO;
+      return lines.isEmpty() ? ExitCode.DONE : ExitCode.NO;
     }
   }
 
@@ -213,8 +213,8 @@ public final class GenesisViews {
       List<AccountsRoot> missing =
           GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell()).check(Optional.empty());
       if (!missing.isEmpty()) {
-        throw new CommandFailure(
-            ExitCodes.CANNOT_TELL,
+        throw new OperatorError(
+            ExitCode.CANNOT_TELL,
             file
                 + ": found no folder state beside it, expected one with "
                 + missing.getFirst()
@@ -223,7 +223,7 @@ public final class GenesisViews {
       print(
           "verified: " + pair.id() + ", " + pinned.governors().size() + " pinned governors",
           json(pair).put("verified", true));
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -255,7 +255,7 @@ public final class GenesisViews {
           .check(Optional.of(GenesisAccounts.beside(file)))
           .forEach(one -> shell().say("note: this home no longer has " + one));
       print(text(pair), json(pair).put("file", file.toString()));
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -295,7 +295,7 @@ public final class GenesisViews {
       GenesisPair pair = RemoteGenesis.pair(NodeHttpClient.at(node), pins, shell());
       HomeFiles.write(file, pair.canonical().toArray(), false);
       print(text(pair), json(pair).put("file", file.toString()).put("attested", pins.isPresent()));
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 }

@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.wire.Limits;
@@ -23,8 +23,8 @@ public final class ParameterFiles {
     return find(directory, cid)
         .orElseThrow(
             () ->
-                new CommandFailure(
-                    ExitCodes.CANNOT_TELL,
+                new OperatorError(
+                    ExitCode.CANNOT_TELL,
                     directory + ": found no file with that content, expected parameters " + cid));
   }
 
@@ -33,7 +33,7 @@ public final class ParameterFiles {
     return switch (GenesisParameters.CODEC.decode(content(directory, cid))) {
       case Decoded.Ok<GenesisParameters>(GenesisParameters value) -> value;
       case Decoded.Malformed<GenesisParameters>(var rejection) ->
-          throw CommandFailure.no("parameters " + cid, rejection.sentence(), "genesis parameters");
+          throw OperatorError.no("parameters " + cid, rejection.sentence(), "genesis parameters");
     };
   }
 

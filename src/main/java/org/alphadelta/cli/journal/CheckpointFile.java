@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
@@ -28,9 +28,9 @@ final class CheckpointFile {
       return named
           .map(PublicKey::ofHex)
           .or(() -> of.flatMap(home -> KeyFile.publicKey(home.nodeKey())))
-          .orElseThrow(() -> CommandFailure.usage("--node-key", "none", "the key that signed"));
+          .orElseThrow(() -> OperatorError.usage("--node-key", "none", "the key that signed"));
     } catch (IllegalArgumentException e) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           "--node-key", "'" + named.orElse("") + "'", "64 hexadecimal digits");
     }
   }
@@ -46,7 +46,7 @@ final class CheckpointFile {
         .findFirst()
         .orElseThrow(
             () ->
-                CommandFailure.no(
+                OperatorError.no(
                     file.toString(),
                     "no checkpoint of stream " + stream + " that is signed by " + key,
                     "what 'adn journal checkpoint' printed"));
@@ -74,7 +74,7 @@ final class CheckpointFile {
     try {
       return Checkpoint.parse(note.text());
     } catch (IllegalArgumentException e) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           file.toString(), "other text", "what 'adn journal checkpoint' printed");
     }
   }

@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.journal.EventCodecs;
 import picocli.CommandLine.Option;
@@ -50,8 +50,7 @@ final class EventFilterOptions {
     List<String> wanted = types.stream().map(EventFilterOptions::kind).toList();
     for (String type : wanted) {
       if (!kinds.contains(type)) {
-        throw CommandFailure.usage(
-            "--type", "'" + type + "'", "one of " + String.join(", ", kinds));
+        throw OperatorError.usage("--type", "'" + type + "'", "one of " + String.join(", ", kinds));
       }
     }
     streams.forEach(stream -> require(journal, stream));
@@ -72,7 +71,7 @@ final class EventFilterOptions {
   static void require(Journal journal, String stream) {
     List<String> known = journal.source().streams();
     if (!known.contains(stream) && !journal.isDamaged()) {
-      throw CommandFailure.no("stream", "'" + stream + "'", "one of " + String.join(", ", known));
+      throw OperatorError.no("stream", "'" + stream + "'", "one of " + String.join(", ", known));
     }
   }
 
@@ -82,7 +81,7 @@ final class EventFilterOptions {
           ? OffsetDateTime.parse(text).toInstant()
           : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
     } catch (DateTimeException e) {
-      throw CommandFailure.usage(option, "'" + text + "'", TIME);
+      throw OperatorError.usage(option, "'" + text + "'", TIME);
     }
   }
 }

@@ -2,8 +2,8 @@ package org.alphadelta.cli.journal;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.core.OperatorError;
 
 /** A journal that is read again and again; a node or a database over one connection. */
 final class FollowedJournal {
@@ -25,7 +25,7 @@ final class FollowedJournal {
         return known.source() instanceof RemoteRecords remote
             ? known.through(remote.renewed())
             : known;
-      } catch (CommandFailure gone) {
+      } catch (OperatorError gone) {
         // After a restart it has another port and token.
       }
     }

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.SharedRecords;
@@ -18,6 +16,8 @@ import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.AnchorFindings;
 import org.alphadelta.inspect.read.ExportFile;
 import org.alphadelta.inspect.read.Finding;
@@ -136,7 +136,7 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
     Journal journal =
         new Journal(nothing, AnchorFindings.begin(layout).with(nothing), Optional.of(home), false);
     if (!journal.isDamaged()) {
-      throw CommandFailure.of(ExitCodes.CANNOT_TELL, missing);
+      throw OperatorError.of(ExitCode.CANNOT_TELL, missing);
     }
     return journal;
   }

@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.inspect.verify.Checkpoint;
@@ -41,9 +41,9 @@ final class JournalCheckpoint extends JournalVerb {
   @Override
   protected int show(Journal journal) throws IOException {
     Home home =
-        home().orElseThrow(() -> CommandFailure.usage("--home", "none", "the home with the key"));
+        home().orElseThrow(() -> OperatorError.usage("--home", "none", "the home with the key"));
     if (journal.isDamaged()) {
-      return ExitCodes.NO; // nobody should keep a promise about it
+      return ExitCode.NO; // nobody should keep a promise about it
     }
     KeyPair key = key(home);
     List<String> lines = new ArrayList<>();
@@ -61,16 +61,16 @@ final class JournalCheckpoint extends JournalVerb {
           .put("note", note.toString());
     }
     print(lines, json);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   private KeyPair key(Home home) {
     try {
       return HomeFiles.nodeKey(HomeFiles.config(home, context));
     } catch (ConfigException e) {
-      throw new CommandFailure(ExitCodes.USAGE, e.lines());
+      throw new OperatorError(ExitCode.USAGE, e.lines());
     } catch (KeyFileException e) {
-      throw new CommandFailure(ExitCodes.USAGE, String.valueOf(e.getMessage()));
+      throw new OperatorError(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
   }
 }

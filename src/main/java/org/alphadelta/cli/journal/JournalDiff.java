@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.JsonText;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.verify.DecidedFacts;
 import org.alphadelta.inspect.verify.DecidedFacts.Fact;
@@ -56,7 +56,7 @@ final class JournalDiff extends AdnCommand {
     int exitCode = compare(facts.first(), facts.second());
     boolean isAWrong = a.report(ofA, a.deletions(codecs), line -> shell().say(one + ": " + line));
     boolean isBWrong = b.report(ofB, b.deletions(codecs), line -> shell().say(other + ": " + line));
-    return isAWrong || isBWrong ? ExitCodes.NO : exitCode;
+    return isAWrong || isBWrong ? ExitCode.NO : exitCode;
   }
 
   private int compare(Map<String, Fact> first, Map<String, Fact> second) {
@@ -84,9 +84,9 @@ final class JournalDiff extends AdnCommand {
     lines.add(common + " facts in both, " + differences.size() + " of them differ");
     print(lines, json);
     if (!differences.isEmpty()) {
-      return ExitCodes.NO;
+      return ExitCode.NO;
     }
-    return common == 0 ? ExitCodes.CANNOT_TELL : ExitCodes.DONE;
+    return common == 0 ? ExitCode.CANNOT_TELL : ExitCode.DONE;
   }
 
   private static ArrayNode only(

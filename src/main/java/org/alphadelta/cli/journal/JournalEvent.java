@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.core.Digits;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.EventLocator;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.StoredEntry;
@@ -55,7 +55,7 @@ final class JournalEvent extends JournalVerb {
   @Override
   protected int show(Journal journal) throws IOException {
     if (place.isPresent() == !id.isEmpty()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           "event", place.isPresent() ? "an id and --at-byte" : "neither", "an id or --at-byte");
     }
     return place.isPresent() ? atByte(journal, place.get()) : event(journal);
@@ -67,12 +67,12 @@ final class JournalEvent extends JournalVerb {
     List<StoredEntry> found = new ArrayList<>();
     journal.source().read(wanted.stream(), wanted.sequence(), entry -> !found.add(entry));
     if (found.isEmpty() || found.get(0).sequence() != wanted.sequence()) {
-      throw CommandFailure.no(wanted.toString(), "no such event", "one of the stream");
+      throw OperatorError.no(wanted.toString(), "no such event", "one of the stream");
     }
     return switch (found.get(0)) {
       case StoredEntry.Recorded(long sequence, JournalRecord record) -> show(record);
       case StoredEntry.Unreadable(long sequence, String why) ->
-          throw CommandFailure.no(wanted.toString(), why, "a record");
+          throw OperatorError.no(wanted.toString(), why, "a record");
     };
   }
 
@@ -89,7 +89,7 @@ final class JournalEvent extends JournalVerb {
     lines.add("after " + record.previous());
     json.path("event").toPrettyString().lines().forEach(lines::add);
     print(lines, json);
-    return linked ? ExitCodes.DONE : ExitCodes.NO;
+    return linked ? ExitCode.DONE : ExitCode.NO;
   }
 
   private int atByte(Journal journal, String text) throws IOException {
@@ -100,14 +100,14 @@ final class JournalEvent extends JournalVerb {
             .map(home -> HomeFiles.layout(home).journal())
             .orElseThrow(
                 () ->
-                    CommandFailure.usage(
+                    OperatorError.usage(
                         "--at-byte", "no stopped node", "--home of a node that does not run"));
     int colon = text.lastIndexOf(':');
     // A start and 'verify -o json' name the file with its folders.
     String file = text.substring(0, Math.max(0, colon)).replaceFirst("^(.*/)?journal/", "");
     Path path = folder.resolve(file);
     if (file.contains("/") || !Files.isRegularFile(path)) {
-      throw CommandFailure.usage("--at-byte", "'" + text + "'", "a file in " + folder + ":BYTE");
+      throw OperatorError.usage("--at-byte", "'" + text + "'", "a file in " + folder + ":BYTE");
     }
     long offset = offset(text.substring(colon + 1), Files.size(path));
     EventLocator.Answer answer = EventLocator.of(folder, file, offset);
@@ -117,7 +117,7 @@ final class JournalEvent extends JournalVerb {
     json.set("after", ids(answer.after()));
     json.put("damage", answer.damage().map(damage -> damage.what()).orElse(""));
     print(lines(answer), json);
-    return answer.damage().isPresent() ? ExitCodes.NO : ExitCodes.DONE;
+    return answer.damage().isPresent() ? ExitCode.NO : ExitCode.DONE;
   }
 
   private static long offset(String text, long size) {
@@ -128,7 +128,7 @@ final class JournalEvent extends JournalVerb {
       offset = -1;
     }
     if (offset < 0 || offset >= size) {
-      throw CommandFailure.usage("--at-byte", "byte '" + text + "'", "0 to " + (size - 1));
+      throw OperatorError.usage("--at-byte", "byte '" + text + "'", "0 to " + (size - 1));
     }
     return offset;
   }

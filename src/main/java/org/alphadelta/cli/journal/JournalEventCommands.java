@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
@@ -115,7 +115,7 @@ final class JournalEventCommands {
       if (isJson) {
         printLine("]}");
       }
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -153,7 +153,7 @@ final class JournalEventCommands {
             found[0] += matches ? 1 : 0;
             return !matches || printLine(lines().of(item));
           });
-      return found[0] > 0 ? ExitCodes.DONE : ExitCodes.NO;
+      return found[0] > 0 ? ExitCode.DONE : ExitCode.NO;
     }
   }
 
@@ -197,7 +197,7 @@ final class JournalEventCommands {
     @Override
     protected int show(Journal journal) throws IOException {
       if (follow && !journal.running() && journal.home().isEmpty()) {
-        throw CommandFailure.usage("-f", "a file that does not grow", "--home or --node");
+        throw OperatorError.usage("-f", "a file that does not grow", "--home or --node");
       }
       EventFilter filter = filter(journal);
       if (filter.equals(EventFilter.ALL)) {
@@ -219,7 +219,7 @@ final class JournalEventCommands {
       while (read && follow && pause()) {
         read = goOn(filter);
       }
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
 
     /** No stream has more of the newest events than were asked for. */
@@ -240,7 +240,7 @@ final class JournalEventCommands {
                 || read(followed.current(), filter, item -> printLine(lines().of(item)));
         trouble = Optional.empty();
         return read;
-      } catch (CommandFailure failure) {
+      } catch (OperatorError failure) {
         say(String.join("; ", failure.lines()));
       } catch (IOException | DiskFailure | StoreDamage changing) {
         say(String.valueOf(changing.getMessage()));

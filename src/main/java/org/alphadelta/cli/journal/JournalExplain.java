@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.core.Digits;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.NodeStories;
 import org.alphadelta.inspect.explain.ProposalStory;
@@ -70,7 +70,7 @@ final class JournalExplain extends JournalVerb {
   protected int show(Journal journal) {
     Story story = story(journal.source());
     if (story.sentences().isEmpty()) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           subject.toString().toLowerCase(Locale.ROOT),
           id().map(text -> "no event of " + text).orElse("none"),
           "one that this journal tells of; 'adn journal explain join' says where it begins");
@@ -82,7 +82,7 @@ final class JournalExplain extends JournalVerb {
       one.set("events", JsonText.array(sentence.events().stream().map(EventId::toString).toList()));
     }
     print(story.sentences().stream().map(Story.Sentence::toString).toList(), json);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   private Story story(RecordSource source) {
@@ -120,11 +120,11 @@ final class JournalExplain extends JournalVerb {
   }
 
   private long height() {
-    String text = id().orElseThrow(() -> CommandFailure.usage("ID", "none", "a height"));
+    String text = id().orElseThrow(() -> OperatorError.usage("ID", "none", "a height"));
     try {
       return Digits.toLong(text);
     } catch (IllegalArgumentException e) {
-      throw CommandFailure.usage("ID", "'" + text + "'", "a whole number");
+      throw OperatorError.usage("ID", "'" + text + "'", "a whole number");
     }
   }
 }

@@ -2,7 +2,7 @@ package org.alphadelta.cli.journal;
 
 import java.util.List;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.read.CanonicalJson;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.Timeline;
@@ -42,6 +42,6 @@ final class JournalExport extends JournalVerb {
                 case Timeline.Skipped skipped -> true; // named at the end
               });
     }
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 }

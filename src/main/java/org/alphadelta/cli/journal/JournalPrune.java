@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.home.JournalPruning;
@@ -72,18 +72,18 @@ final class JournalPrune extends AdnCommand {
             checkpoint,
             key.orElseThrow(
                 () ->
-                    CommandFailure.usage(
+                    OperatorError.usage(
                         existing.nodeKey().toString(), "no key", "the key of this node")),
             Streams.GOVERNOR);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       JournalPruning pruning = new JournalPruning(new FileDisk(), layout, context.codecs());
       return switch (pruning.plan(known)) {
         case JournalPruning.Refused(var reason) ->
-            throw CommandFailure.no(checkpoint.toString(), reason.found(), reason.expected());
+            throw OperatorError.no(checkpoint.toString(), reason.found(), reason.expected());
         case JournalPruning.Plan plan -> prune(pruning, plan);
       };
     } catch (StoreDamage damage) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           "journal",
           String.valueOf(damage.getMessage()),
           "an undamaged one; see 'adn journal verify'");
@@ -106,6 +106,6 @@ final class JournalPrune extends AdnCommand {
     print(
         List.of("deleted " + plan.deleted() + " records of stream governor, kept " + plan.kept()),
         json);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 }

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Option;
 
 /** Which journal to look at: a home's, a running node's or an exported one. A mixin. */
@@ -32,7 +32,7 @@ final class JournalReader {
   Journal read(CliContext context) throws IOException {
     long named = Stream.of(home, node, file).filter(Optional::isPresent).count();
     if (named != 1) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           "--home, --node, --file", named == 0 ? "none" : "several", "one of them");
     }
     if (node.isPresent()) {

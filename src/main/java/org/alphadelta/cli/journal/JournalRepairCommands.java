@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.home.JournalRepair;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
@@ -75,14 +75,14 @@ final class JournalRepairCommands {
       ObjectNode json = JsonText.object();
       json(json.putArray("streams"), anchor.newest());
       print(anchor.newest().isEmpty() ? List.of("no links") : lines(anchor.newest()), json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
 
     private JournalAnchor accepted(HomeLayout layout) {
       try (HomeLock lock = HomeFiles.lock(home.existing())) {
         return new JournalRepair(new FileDisk(), layout).accept();
       } catch (StoreDamage damage) {
-        throw CommandFailure.no(
+        throw OperatorError.no(
             "journal",
             String.valueOf(damage.getMessage()),
             "an undamaged one; 'adn journal retire' begins a new one");
@@ -93,8 +93,8 @@ final class JournalRepairCommands {
       return JournalRepair.anchor(layout)
           .orElseThrow(
               () ->
-                  new CommandFailure(
-                      ExitCodes.CANNOT_TELL,
+                  new OperatorError(
+                      ExitCode.CANNOT_TELL,
                       layout.journalAnchor() + ": found no file, expected the journal's anchor"));
     }
   }
@@ -135,7 +135,7 @@ final class JournalRepairCommands {
         json.put("kept", retired.kept().map(Object::toString).orElse(""));
         json(json.putArray("streams"), retired.links());
         print(lines, json);
-        return ExitCodes.DONE;
+        return ExitCode.DONE;
       }
     }
   }

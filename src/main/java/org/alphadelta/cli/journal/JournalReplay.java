@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.StateJson;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
@@ -80,7 +80,7 @@ final class JournalReplay extends JournalVerb {
             return true;
           }
           if (!(item instanceof Timeline.Told(JournalRecord record))) {
-            throw CommandFailure.no("journal", item.at() + " that cannot be read", "all events");
+            throw OperatorError.no("journal", item.at() + " that cannot be read", "all events");
           }
           if (time.filter(Instant.ofEpochMilli(record.timeMillis())::isAfter).isPresent()) {
             past.add(record.stream());
@@ -91,7 +91,7 @@ final class JournalReplay extends JournalVerb {
           return event.isEmpty() || !reached[0];
         });
     if (!reached[0]) {
-      throw CommandFailure.no("--to", "no event " + event.orElseThrow(), "one of this journal");
+      throw OperatorError.no("--to", "no event " + event.orElseThrow(), "one of this journal");
     }
     return print();
   }
@@ -102,13 +102,12 @@ final class JournalReplay extends JournalVerb {
       return;
     }
     if (!(codecs().read(record) instanceof EventReading.Known known)) {
-      throw new CommandFailure(
-          ExitCodes.CANNOT_TELL, record.id() + ": " + codecs().sentence(record));
+      throw new OperatorError(ExitCode.CANNOT_TELL, record.id() + ": " + codecs().sentence(record));
     }
     try {
       states.put(record.stream(), state.replay(record, known.event()));
     } catch (IllegalStateException | ClassCastException e) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           record.id().toString(),
           "a record that does not follow",
           "the next one; see 'adn journal verify'");
@@ -136,7 +135,7 @@ final class JournalReplay extends JournalVerb {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   private JsonGenerator generator() throws IOException {

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.JsonText;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.read.StreamSummary;
 
 /** A verb that says something of each stream. */
@@ -33,6 +33,6 @@ abstract class JournalSummaryVerb extends JournalVerb {
       streams.add(json(stream));
     }
     print(lines.isEmpty() ? List.of(none) : lines, json);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 }

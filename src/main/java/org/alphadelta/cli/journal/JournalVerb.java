@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.journal.EventCodecs;
 import picocli.CommandLine.Mixin;
@@ -59,6 +59,6 @@ abstract class JournalVerb extends AdnCommand {
       progress().erase();
       isWrong = journal.report(read, deletions, shell()::say);
     }
-    return isWrong ? ExitCodes.NO : exitCode;
+    return isWrong ? ExitCode.NO : exitCode;
   }
 }

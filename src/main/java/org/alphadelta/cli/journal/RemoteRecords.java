@@ -3,9 +3,9 @@ package org.alphadelta.cli.journal;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.journal.JournalRecord;
@@ -77,8 +77,7 @@ record RemoteRecords(NodeHttpClient node, String path, Page page, List<String> s
       try {
         records.add(RecordForm.parse(stream, event));
       } catch (IllegalArgumentException e) {
-        throw CommandFailure.no(
-            node.toString(), String.valueOf(e.getMessage()), "a journal record");
+        throw OperatorError.no(node.toString(), String.valueOf(e.getMessage()), "a journal record");
       }
     }
     return records;

@@ -3,8 +3,8 @@ package org.alphadelta.cli.journal;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.Correlation;
@@ -31,13 +31,13 @@ final class TypedIds {
     } catch (IllegalArgumentException e) {
       // Refused below.
     }
-    throw CommandFailure.usage(option, "'" + text + "'", "a stream and a number: governor 7");
+    throw OperatorError.usage(option, "'" + text + "'", "a stream and a number: governor 7");
   }
 
   /** The id of a proposal or of a genesis by its first digits, of which sentences have eight. */
   static Hash subject(String option, String text, RecordSource source, EventCodecs codecs) {
     if (!text.matches("[0-9a-fA-F]{4,64}")) {
-      throw CommandFailure.usage(option, "'" + text + "'", "4 to 64 hexadecimal digits");
+      throw OperatorError.usage(option, "'" + text + "'", "4 to 64 hexadecimal digits");
     }
     if (text.length() == 2 * Hash.LENGTH) {
       return Hash.ofHex(text);
@@ -53,10 +53,10 @@ final class TypedIds {
                 .filter(id -> id.hex().startsWith(digits))
                 .ifPresent(found::add));
     if (found.isEmpty()) {
-      throw CommandFailure.no(option, "no event of " + text, "one that this journal tells of");
+      throw OperatorError.no(option, "no event of " + text, "one that this journal tells of");
     }
     if (found.size() > 1) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           option, found.first() + " and " + found.last(), "enough digits for one");
     }
     return found.first();

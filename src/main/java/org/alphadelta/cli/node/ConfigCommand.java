@@ -7,13 +7,13 @@ import java.util.List;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.Settings;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.genesis.Pins;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -68,7 +68,7 @@ public final class ConfigCommand extends CommandGroup {
             .put("origin", entry.origin());
       }
       print(lines, json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -104,7 +104,7 @@ public final class ConfigCommand extends CommandGroup {
               + pins.governors().size()
               + " pinned governors",
           json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 }

@@ -12,8 +12,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.NetworkOption;
@@ -27,6 +25,8 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.config.ReferenceConf;
 import org.alphadelta.config.Setting;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.crypto.KeyFile;
@@ -156,7 +156,7 @@ public final class InitCommand extends AdnCommand {
     // Last, because this file is what makes a directory a home.
     HomeFiles.write(made.configFile(), text, false);
     tell(config, nodeKey, validator, pinned);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   private List<Setting<?>> settings() {
@@ -192,7 +192,7 @@ public final class InitCommand extends AdnCommand {
         (key, value) -> {
           List<String> known = settings().stream().map(Setting::key).toList();
           if (!known.contains(key)) {
-            throw CommandFailure.usage(
+            throw OperatorError.usage(
                 "--set " + key,
                 "an unknown key",
                 "a known one like " + NearestKey.of(key, known).orElse("none"));
@@ -208,7 +208,7 @@ public final class InitCommand extends AdnCommand {
     }
     Pins read = PinFile.read(pins.get());
     if (read.network() != network.id()) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           pins.get().toString(), "pins of " + read.network(), "pins of " + network.id());
     }
     return Optional.of(read);

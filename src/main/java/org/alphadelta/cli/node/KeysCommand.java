@@ -13,13 +13,13 @@ import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
@@ -112,7 +112,7 @@ public final class KeysCommand extends CommandGroup {
       KeyPair pair = KeyPair.generate(shell().random());
       KeyFile.write(file, pair, Passphrase.read(passphraseFile), shell().random());
       print(addresses.text(pair.publicKey()), addresses.json(pair.publicKey()));
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -145,7 +145,7 @@ public final class KeysCommand extends CommandGroup {
     protected int run() throws KeyFileException {
       PublicKey key = KeyFile.read(file, Passphrase.read(passphraseFile)).publicKey();
       print(addresses.text(key), addresses.json(key));
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -190,7 +190,7 @@ public final class KeysCommand extends CommandGroup {
             .put("address", address.toString());
       }
       print(lines, json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 }

@@ -14,9 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
@@ -24,7 +22,9 @@ import org.alphadelta.cli.client.CertifiedHeader;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -103,7 +103,7 @@ public final class ProofCommand extends CommandGroup {
         throw no(other.get().found(), other.get().expected());
       }
       tell(proof, at);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
 
     /** A certified block, or the genesis. */
@@ -132,8 +132,8 @@ public final class ProofCommand extends CommandGroup {
         return certified(blocks.getLast(), chain, pair.committee());
       }
       if (blocks.size() == 1) {
-        throw new CommandFailure(
-            ExitCodes.CANNOT_TELL,
+        throw new OperatorError(
+            ExitCode.CANNOT_TELL,
             file
                 + ": found block "
                 + claimed.height()
@@ -183,8 +183,8 @@ public final class ProofCommand extends CommandGroup {
           .orElseThrow(() -> no(answers.size() + " answers without one", expected));
     }
 
-    private CommandFailure no(String found, String expected) {
-      return CommandFailure.no(file.toString(), found, expected);
+    private OperatorError no(String found, String expected) {
+      return OperatorError.no(file.toString(), found, expected);
     }
 
     private void tell(StateProof proof, Trusted at) {

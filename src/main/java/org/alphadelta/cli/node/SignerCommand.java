@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
@@ -19,7 +17,9 @@ import org.alphadelta.config.Home;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.store.chain.ChainPointer;
@@ -86,7 +86,7 @@ public final class SignerCommand extends CommandGroup {
       SigningReport report =
           new SigningReport(SharedRecords.look(home.existing(), context, SignerCommand::seen));
       print(report.text(), report.json());
-      return report.anyDamage() ? ExitCodes.SAFETY_STOP : ExitCodes.DONE;
+      return report.anyDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }
   }
 
@@ -145,7 +145,7 @@ public final class SignerCommand extends CommandGroup {
       }
       SigningReport report = new SigningReport(entries);
       print(lines.isEmpty() ? List.of("no watermark") : lines, report.json());
-      return report.anyDamage() ? ExitCodes.SAFETY_STOP : ExitCodes.DONE;
+      return report.anyDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }
 
     private boolean wanted(SigningFolder.Entry entry) {
@@ -223,7 +223,7 @@ public final class SignerCommand extends CommandGroup {
       try (HomeLock lock = HomeFiles.lock(existing)) {
         SignRecord before = record(layout);
         if (raised.compareTo(before.watermark()) <= 0) {
-          throw CommandFailure.no(
+          throw OperatorError.no(
               "watermark of " + before.chain(),
               SigningReport.position(raised),
               "above " + SigningReport.position(before.watermark()));
@@ -250,26 +250,26 @@ public final class SignerCommand extends CommandGroup {
           state.close();
         }
       }
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
 
     private Position position() {
       if (height < 1) {
-        throw CommandFailure.usage("--height", String.valueOf(height), "1 or more");
+        throw OperatorError.usage("--height", String.valueOf(height), "1 or more");
       }
       if (step.isPresent() && round.isEmpty()) {
-        throw CommandFailure.usage("--step", step.get() + " without --round", "a round too");
+        throw OperatorError.usage("--step", step.get() + " without --round", "a round too");
       }
       int inRound = round.orElse(Integer.MAX_VALUE);
       if (inRound < 0) {
-        throw CommandFailure.usage("--round", String.valueOf(inRound), "0 or more");
+        throw OperatorError.usage("--round", String.valueOf(inRound), "0 or more");
       }
       String named = step.orElse("precommit");
       SigningStep signed =
           SigningStep.ofLabel(named.toLowerCase(Locale.ROOT))
               .filter(s -> s != SigningStep.NONE)
               .orElseThrow(
-                  () -> CommandFailure.usage("--step", named, "proposal, prevote or precommit"));
+                  () -> OperatorError.usage("--step", named, "proposal, prevote or precommit"));
       return new Position(height, inRound, signed);
     }
 
@@ -290,7 +290,7 @@ public final class SignerCommand extends CommandGroup {
                           wanted.filter(hash -> !hash.equals(record.chain().genesis())).isEmpty())
                   .toList();
       if (found.size() != 1) {
-        throw CommandFailure.no(
+        throw OperatorError.no(
             layout.signing().toString(),
             found.size()
                 + " sign-states of "

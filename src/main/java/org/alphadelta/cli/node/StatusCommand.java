@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.OutputFormat;
@@ -19,6 +18,7 @@ import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.chain.ChainPointer;
@@ -82,7 +82,7 @@ public final class StatusCommand extends AdnCommand {
       }
       status = next;
     }
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   private static boolean isRunning(Path home) throws IOException {
@@ -107,6 +107,6 @@ public final class StatusCommand extends AdnCommand {
             "phase    " + phase,
             "chains   " + pair.map(GenesisPairId::toString).orElse("none yet")),
         json);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 }

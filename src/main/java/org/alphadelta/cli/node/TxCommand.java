@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.SigningNodeOption;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -91,7 +91,7 @@ public final class TxCommand extends CommandGroup {
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {
       if (amount < 1) {
-        throw CommandFailure.usage("--amount", String.valueOf(amount), "at least 1 credit");
+        throw OperatorError.usage("--amount", String.valueOf(amount), "at least 1 credit");
       }
       NodeHttpClient admin = signer.admin();
       ObjectNode body = JsonText.object();
@@ -108,7 +108,7 @@ public final class TxCommand extends CommandGroup {
       } else {
         print("transaction " + id, json);
       }
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
 
     private String included(String id) throws ConfigException, IOException, InterruptedException {
@@ -121,8 +121,8 @@ public final class TxCommand extends CommandGroup {
         }
         Thread.sleep(PAUSE);
       }
-      throw new CommandFailure(
-          ExitCodes.CANNOT_TELL,
+      throw new OperatorError(
+          ExitCode.CANNOT_TELL,
           "transaction " + id + ": found in no block after " + timeout + " s, expected one");
     }
   }

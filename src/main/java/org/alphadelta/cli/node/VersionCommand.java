@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -51,6 +51,6 @@ public final class VersionCommand extends AdnCommand {
       }
     }
     print(lines, json);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 }

@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -22,7 +20,9 @@ import org.alphadelta.cli.genesis.GenesisAccounts;
 import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.Ballot;
@@ -67,7 +67,7 @@ final class ProposalAdminCommands {
       print(
           "transaction " + accepted.path("id").asText(),
           JsonText.object().put("transaction", accepted.path("id").asText()));
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -122,7 +122,7 @@ final class ProposalAdminCommands {
           new GenesisAccounts(chains, new StateFiles(new FileDisk(), folder), shell())
               .check(Optional.of(state()))) {
         if (!state().has(chains.getFirst().network(), missing)) {
-          throw CommandFailure.usage(folder.toString(), "no such accounts", missing.toString());
+          throw OperatorError.usage(folder.toString(), "no such accounts", missing.toString());
         }
       }
     }

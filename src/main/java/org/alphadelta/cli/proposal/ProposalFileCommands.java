@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -80,7 +80,7 @@ final class ProposalFileCommands {
     }
     rejection.ifPresent(
         r -> {
-          throw new CommandFailure(ExitCodes.NO, what + ": " + r.sentence());
+          throw new OperatorError(ExitCode.NO, what + ": " + r.sentence());
         });
   }
 
@@ -158,12 +158,12 @@ final class ProposalFileCommands {
       HomeFiles.write(
           file.resolveSibling(file.getFileName() + ".json"), json.toPrettyString() + "\n", false);
       print(ProposalText.fields(json, json.path("successor")), json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
 
     private void requireKind(GenesisParameters parameters, ChainKind kind) {
       if (parameters.kind() != kind) {
-        throw CommandFailure.no(
+        throw OperatorError.no(
             params.resolve(kind + ".params").toString(),
             "parameters of " + parameters.kind(),
             "those of " + kind);
@@ -189,7 +189,7 @@ final class ProposalFileCommands {
             next.delta().header(),
             next.committee());
       } catch (IllegalArgumentException e) {
-        throw new CommandFailure(ExitCodes.USAGE, "terms: " + e.getMessage());
+        throw new OperatorError(ExitCode.USAGE, "terms: " + e.getMessage());
       }
     }
   }
@@ -221,7 +221,7 @@ final class ProposalFileCommands {
       }
       ObjectNode json = json(terms);
       print(ProposalText.fields(json, json.path("successor")), json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 }

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.WatchOption;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.governance.ProposalStatus;
 import picocli.CommandLine.Command;
@@ -74,7 +74,7 @@ final class ProposalQueryCommands {
               ? List.of("no proposals at height " + json.path("height").asText())
               : lines,
           json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -96,7 +96,7 @@ final class ProposalQueryCommands {
     protected int run() throws IOException, ConfigException {
       JsonNode json = node().get(path());
       print(ProposalText.proposal(json), json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -118,7 +118,7 @@ final class ProposalQueryCommands {
     protected int run() throws IOException, ConfigException {
       JsonNode json = node().get(path() + "/votes");
       print(ProposalText.votes(json), json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -141,7 +141,7 @@ final class ProposalQueryCommands {
     protected int run() throws IOException, ConfigException {
       JsonNode json = node().get(path() + "/tally");
       print(ProposalText.tally(json), json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -169,7 +169,7 @@ final class ProposalQueryCommands {
           () -> node.get(path() + "/tally"),
           ProposalText::tally,
           this::print);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 }

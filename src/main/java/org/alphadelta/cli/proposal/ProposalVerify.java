@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.client.CertifiedState;
@@ -21,7 +19,9 @@ import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -96,7 +96,7 @@ final class ProposalVerify extends AdnCommand {
             .or(() -> home.map(h -> HomeFiles.layout(HomeFiles.existing(h)).parameters()))
             .orElseThrow(
                 () ->
-                    CommandFailure.usage(
+                    OperatorError.usage(
                         "--params", "nothing", "a directory with the parameter files"));
     GenesisPair source = source(asked);
     ProposalTerms terms = proposal(asked, source).terms();
@@ -113,7 +113,7 @@ final class ProposalVerify extends AdnCommand {
     requireHash("delta", rebuilt.delta().hash(), terms.deltaExpectedHash());
     GenesisViews.requireSound("proposal " + id.brief(), GenesisGenerator.check(rebuilt));
     tell(terms);
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   /** The chain whose committee has to have certified the proposal. */
@@ -128,7 +128,7 @@ final class ProposalVerify extends AdnCommand {
     try {
       return GenesisGenerator.pair(alpha, delta, Optional.of(source.id().alpha()));
     } catch (IllegalArgumentException e) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           "proposal " + id.brief(),
           String.valueOf(e.getMessage()),
           "parameters of alpha and of delta");
@@ -137,7 +137,7 @@ final class ProposalVerify extends AdnCommand {
 
   private void requireHash(String chain, Hash rebuilt, Hash expected) {
     if (!rebuilt.equals(expected)) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           "proposal " + id.brief(),
           chain + " genesis " + rebuilt + " rebuilt here",
           expected.hex());
@@ -167,7 +167,7 @@ final class ProposalVerify extends AdnCommand {
             .terms()
             .id(source.id().chain(ChainKind.ALPHA), proposal.proposer(), proposal.sequence());
     if (!demanded.equals(id)) {
-      throw CommandFailure.no(
+      throw OperatorError.no(
           asked.toString(), "a proposal whose content has id " + demanded, id.hex());
     }
     return proposal;

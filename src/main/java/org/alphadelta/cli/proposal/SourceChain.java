@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import picocli.CommandLine.Option;
@@ -45,7 +45,7 @@ final class SourceChain {
   Source source(CliContext context) throws IOException, ConfigException {
     long named = Stream.of(file, node, home).filter(Optional::isPresent).count();
     if (named != 1) {
-      throw CommandFailure.usage("--source, --node, --home", named + " of them", "one");
+      throw OperatorError.usage("--source, --node, --home", named + " of them", "one");
     }
     if (file.isPresent()) {
       GenesisPair pair = InputFile.read(file.get(), GenesisPair.CODEC);

@@ -12,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.ClusterKey;
@@ -26,6 +24,8 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.store.disk.AtomicFile;
@@ -156,7 +156,7 @@ final class ClusterInitCommand extends AdnCommand {
             .put("machine", machine)
             .put("validator", validator.hex())
             .put("first", first));
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   private static boolean isFirst(Database database, PublicKey validator) {
@@ -199,7 +199,7 @@ final class ClusterInitCommand extends AdnCommand {
           try {
             return Bytes.of(Files.readAllBytes(file));
           } catch (IOException e) {
-            throw CommandFailure.usage(file.toString(), "no readable file", "a certificate in PEM");
+            throw OperatorError.usage(file.toString(), "no readable file", "a certificate in PEM");
           }
         });
   }

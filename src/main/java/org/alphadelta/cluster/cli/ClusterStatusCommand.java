@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Overview;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 
 /** Shows who signs, and which machines run, as the database sees them. */
@@ -34,7 +34,7 @@ final class ClusterStatusCommand extends DatabaseCommand {
     int unseen =
         Math.max(0, config.settings().get(ClusterKeys.MACHINES) - overview.machines().size());
     print(lines(overview, unseen), json(overview).put("never_seen", unseen));
-    return overview.complete() && unseen == 0 ? ExitCodes.DONE : ExitCodes.NO;
+    return overview.complete() && unseen == 0 ? ExitCode.DONE : ExitCode.NO;
   }
 
   private static ObjectNode json(Overview overview) {

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.List;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.ClusterKey;
@@ -15,6 +14,7 @@ import org.alphadelta.cluster.Migration;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyFileException;
 import picocli.CommandLine.Command;
@@ -71,6 +71,6 @@ final class MigrateCommand extends AdnCommand {
                 + (back ? existing : "the database")
                 + " now"),
         JsonNodeFactory.instance.objectNode().put("validator", validator.hex()).put("back", back));
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 }

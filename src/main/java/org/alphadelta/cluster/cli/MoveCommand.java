@@ -6,13 +6,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.MachineSession;
 import org.alphadelta.cluster.Overview;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -39,14 +39,14 @@ final class MoveCommand extends DatabaseCommand {
     Overview now = database.overview();
     now.seat().requireMovable();
     if (now.machines().stream().noneMatch(m -> m.name().equals(machine) && m.runs())) {
-      throw CommandFailure.no("machine", machine + ", which does not run", "one that runs");
+      throw OperatorError.no("machine", machine + ", which does not run", "one that runs");
     }
     if (!now.seat().holder().equals(machine)) {
       move(database, now.seat().epoch());
     }
     print(
         machine + " holds the seat", JsonNodeFactory.instance.objectNode().put("machine", machine));
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   private void move(Database database, long epoch) throws SQLException {
@@ -59,7 +59,7 @@ final class MoveCommand extends DatabaseCommand {
       }
       String holder = await(session, seat -> !seat.holder().isEmpty()).holder();
       if (!holder.equals(machine)) {
-        throw CommandFailure.no(
+        throw OperatorError.no(
             "holder of the seat",
             holder.isEmpty() ? "none" : holder,
             machine + ", whose log says why it did not take it");

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.PositionText;
@@ -15,6 +14,7 @@ import org.alphadelta.cluster.RollbackDetector;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.cluster.SigningRecovery;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.store.disk.FileDisk;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -52,7 +52,7 @@ final class RecoverCommand extends DatabaseCommand {
     json.put("doubt", doubt.exists() ? doubt.reason() : null);
     if (!doubt.exists()) {
       print(List.of("the database has every signature"), json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
     List<String> lines = new ArrayList<>(List.of("doubt    " + doubt.reason()));
     machines(found, lines, json);
@@ -77,7 +77,7 @@ final class RecoverCommand extends DatabaseCommand {
                   + " than two thirds of the weight, or --complete");
     }
     print(lines, json);
-    return complete ? ExitCodes.DONE : ExitCodes.NO;
+    return complete ? ExitCode.DONE : ExitCode.NO;
   }
 
   private static void machines(SigningRecovery found, List<String> lines, ObjectNode json) {

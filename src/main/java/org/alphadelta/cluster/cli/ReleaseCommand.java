@@ -3,10 +3,10 @@ package org.alphadelta.cluster.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.sql.SQLException;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 
 /** Takes the right to sign from its holder, for whichever machine asks first. */
@@ -29,6 +29,6 @@ final class ReleaseCommand extends DatabaseCommand {
     print(
         "the seat is free after epoch " + seat.epoch(),
         JsonNodeFactory.instance.objectNode().put("epoch", seat.epoch()));
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 }

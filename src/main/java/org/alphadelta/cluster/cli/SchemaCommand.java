@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Schema;
 import org.alphadelta.config.PeerAddress;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.wire.ListenAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -75,13 +75,13 @@ final class SchemaCommand extends AdnCommand {
   @Override
   protected int run() {
     if (!plain && !Files.isRegularFile(authority)) {
-      throw CommandFailure.usage("--authority", "no file", "a certificate in PEM, or --no-tls");
+      throw OperatorError.usage("--authority", "no file", "a certificate in PEM, or --no-tls");
     }
     if (!Files.isReadable(password)) {
-      throw CommandFailure.usage("--password-file", "no readable file at " + password, "one");
+      throw OperatorError.usage("--password-file", "no readable file at " + password, "one");
     }
     if (node.equals(owner) || node.contains("\"")) {
-      throw CommandFailure.usage(
+      throw OperatorError.usage(
           "--database-user", node, "the name of a role that is not the owner");
     }
     int applied =
@@ -102,12 +102,12 @@ final class SchemaCommand extends AdnCommand {
             .objectNode()
             .put("version", Schema.VERSION)
             .put("applied", applied));
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 
   static ListenAddress address(String option, String text) {
     return PeerAddress.parse(text)
         .map(PeerAddress::address)
-        .orElseThrow(() -> CommandFailure.usage(option, "'" + text + "'", "host:port"));
+        .orElseThrow(() -> OperatorError.usage(option, "'" + text + "'", "host:port"));
   }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
@@ -22,6 +21,7 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SigningVerdict;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
@@ -196,7 +196,7 @@ class SignerCommandTest {
     Map<String, Bytes> before = signing();
     Cli.Outcome refused =
         raise("--chain", "alpha", "--height", height, "--round", round, "--step", step, "--yes");
-    assertThat(refused.exitCode()).isEqualTo(ExitCodes.NO);
+    assertThat(refused.exitCode()).isEqualTo(ExitCode.NO);
     assertThat(refused.errLines())
         .containsExactly(
             "adn: watermark of "
@@ -215,10 +215,10 @@ class SignerCommandTest {
   void asksFirst() throws Exception {
     Map<String, Bytes> before = signing();
     assertThat(raise("--chain", "alpha", "--height", 20).exitCode())
-        .isEqualTo(ExitCodes.NOT_CONFIRMED);
+        .isEqualTo(ExitCode.NOT_CONFIRMED);
     cli.answering("n");
     assertThat(raise("--chain", "alpha", "--height", 20).exitCode())
-        .isEqualTo(ExitCodes.NOT_CONFIRMED);
+        .isEqualTo(ExitCode.NOT_CONFIRMED);
     assertThat(signing()).isEqualTo(before);
     cli.answering("y");
     Cli.Outcome agreed = raise("--chain", "alpha", "--height", 20);
@@ -231,7 +231,7 @@ class SignerCommandTest {
     Map<String, Bytes> before = signing();
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
       Cli.Outcome refused = raise("--chain", "alpha", "--height", 20, "--yes");
-      assertThat(refused.exitCode()).isEqualTo(ExitCodes.SAFETY_STOP);
+      assertThat(refused.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
       assertThat(refused.err()).contains("locked by process");
     }
     assertThat(signing()).isEqualTo(before);
@@ -243,10 +243,10 @@ class SignerCommandTest {
     Cli.Outcome several = raise("--chain", "alpha", "--height", 20, "--yes");
     Cli.Outcome none =
         raise("--chain", "alpha", "--genesis", DELTA.genesis().hex(), "--height", 20, "--yes");
-    assertThat(several.exitCode()).isEqualTo(ExitCodes.NO);
+    assertThat(several.exitCode()).isEqualTo(ExitCode.NO);
     assertThat(several.err())
         .contains("found 2 sign-states of alpha, expected exactly one; --genesis");
-    assertThat(none.exitCode()).isEqualTo(ExitCodes.NO);
+    assertThat(none.exitCode()).isEqualTo(ExitCode.NO);
     assertThat(none.err()).contains("found 0 sign-states of alpha " + DELTA.genesis().brief());
   }
 
@@ -261,7 +261,7 @@ class SignerCommandTest {
   void namesAMistake(String arguments, String complaint) {
     Object[] more = (arguments + " --chain alpha --yes").split(" ", -1);
     Cli.Outcome refused = raise(more);
-    assertThat(refused.exitCode()).isEqualTo(ExitCodes.USAGE);
+    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(refused.err()).contains(complaint);
   }
 
@@ -273,11 +273,11 @@ class SignerCommandTest {
     content[20] ^= 1;
     Files.write(file, content);
     Cli.Outcome status = cli.run("signer", "status", "--home", home);
-    assertThat(status.exitCode()).isEqualTo(ExitCodes.SAFETY_STOP);
+    assertThat(status.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(status.out())
         .contains("damaged     ", file.getFileName().toString(), "chain       " + DELTA);
     Cli.Outcome raised = raise("--chain", "alpha", "--height", 20, "--yes");
-    assertThat(raised.exitCode()).isEqualTo(ExitCodes.SAFETY_STOP);
+    assertThat(raised.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(Bytes.of(Files.readAllBytes(file))).isEqualTo(Bytes.of(content));
   }
 
@@ -290,7 +290,7 @@ class SignerCommandTest {
     Files.delete(delta);
     Files.createDirectory(delta);
     Cli.Outcome status = cli.run("signer", "status", "--home", home);
-    assertThat(status.exitCode()).isEqualTo(ExitCodes.SAFETY_STOP);
+    assertThat(status.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(status.err()).isEmpty();
     assertThat(status.out().lines())
         .containsExactlyInAnyOrder(
@@ -317,7 +317,7 @@ class SignerCommandTest {
               Stream.of("signer", command, "--home", home.toString())
                   .flatMap(words -> Stream.of(words.split(" ", -1)))
                   .toArray());
-      assertThat(shown.exitCode()).isEqualTo(ExitCodes.SAFETY_STOP);
+      assertThat(shown.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
       assertThat(shown.out())
           .contains("found no sign-state of " + DELTA + ", which this home runs, expected")
           .contains(ALPHA.toString());

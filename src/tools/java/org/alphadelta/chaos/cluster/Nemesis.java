@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.harness.Ports;
@@ -255,7 +255,7 @@ final class Nemesis {
       holder.toDatabase().redirect(pooler.port());
       return now(
           () -> {
-            awaitEnd(holder.member(), ExitCodes.USAGE);
+            awaitEnd(holder.member(), ExitCode.USAGE);
             holder.toDatabase().redirect(cluster.database().port());
             pooler.close();
             cluster.start(holder);
@@ -280,7 +280,7 @@ final class Nemesis {
     disk.fill();
     return now(
         () -> {
-          awaitEnd(holder.member(), ExitCodes.NO_ROOM);
+          awaitEnd(holder.member(), ExitCode.NO_ROOM);
           disk.free();
           cluster.start(holder);
         });
@@ -300,7 +300,7 @@ final class Nemesis {
     LiveCluster.set(again, "adn.cluster.port", "0");
     LiveCluster.set(again, "adn.cluster.advertised-port", "0");
     cluster.network().start(again);
-    return now(() -> awaitEnd(again, ExitCodes.USAGE));
+    return now(() -> awaitEnd(again, ExitCode.USAGE));
   }
 
   private void awaitEnd(LiveMember member, int exitCode) {

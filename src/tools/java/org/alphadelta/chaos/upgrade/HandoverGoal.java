@@ -2,7 +2,7 @@ package org.alphadelta.chaos.upgrade;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -25,7 +25,7 @@ final class HandoverGoal extends TrialGoal {
 
   @Override
   boolean isReached() {
-    return network.exitCode(member).equals(Optional.of(ExitCodes.OTHER_BUILD));
+    return network.exitCode(member).equals(Optional.of(ExitCode.OTHER_BUILD));
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.LiveMember;
@@ -80,7 +80,7 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
           ProposedUpgrade.await(
               "readiness and activation",
               () ->
-                  network.exitCode(voter).equals(Optional.of(ExitCodes.OTHER_BUILD))
+                  network.exitCode(voter).equals(Optional.of(ExitCode.OTHER_BUILD))
                       || (voter.has("governor", "readiness-recorded")
                           && voter.height(ChainKind.ALPHA) >= last));
           return () -> {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.alphadelta.cli.ExitCodes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -224,8 +224,8 @@ final class UpgradeTrial {
     int expected =
         switch (fault) {
           case KILLED_BEFORE, KILLED_AFTER -> FaultInjector.KILLED;
-          case DISK_FULL -> ExitCodes.NO_ROOM;
-          case PERMISSION_DENIED, SYNC_FAILED -> ExitCodes.SAFETY_STOP;
+          case DISK_FULL -> ExitCode.NO_ROOM;
+          case PERMISSION_DENIED, SYNC_FAILED -> ExitCode.SAFETY_STOP;
           case PARAMETERS_GONE, PARAMETERS_DAMAGED ->
               throw new IllegalStateException(
                   "found exit code " + code + ", expected a node that runs");
@@ -260,7 +260,7 @@ final class UpgradeTrial {
 
   /** Before its goal; that of a handover is an end. */
   private boolean ended() {
-    return network.exitCode(node).filter(code -> code != ExitCodes.OTHER_BUILD).isPresent();
+    return network.exitCode(node).filter(code -> code != ExitCode.OTHER_BUILD).isPresent();
   }
 
   private boolean blocked() {

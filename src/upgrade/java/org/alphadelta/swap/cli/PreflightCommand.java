@@ -17,14 +17,14 @@ import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.Ed25519;
@@ -127,7 +127,7 @@ final class PreflightCommand extends AdnCommand {
             .read()
             .orElseThrow(
                 () ->
-                    CommandFailure.no(
+                    OperatorError.no(
                         home.toString(), "no chain", "a home that runs the source chain"));
     Hash demanded =
         proposal
@@ -187,8 +187,8 @@ final class PreflightCommand extends AdnCommand {
     }
     print(lines, json);
     if (fails) {
-      return ExitCodes.PREFLIGHT_FAILS;
+      return ExitCode.PREFLIGHT_FAILS;
     }
-    return waits ? ExitCodes.PREFLIGHT_NOT_YET : ExitCodes.DONE;
+    return waits ? ExitCode.PREFLIGHT_NOT_YET : ExitCode.DONE;
   }
 }

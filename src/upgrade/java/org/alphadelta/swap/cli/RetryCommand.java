@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -42,6 +42,6 @@ final class RetryCommand extends AdnCommand {
             + proposal
             + " is tried again; 'adn upgrade status' shows the result",
         new JsonMapper().createObjectNode().put("proposal_id", proposal));
-    return ExitCodes.DONE;
+    return ExitCode.DONE;
   }
 }

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.journal.RecordForm;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.StoredEntry;
@@ -57,7 +57,7 @@ sealed interface SwapJournal {
       try {
         return RecordForm.parse(stream, event);
       } catch (IllegalArgumentException e) {
-        throw CommandFailure.no("the node's journal", String.valueOf(e.getMessage()), "a record");
+        throw OperatorError.no("the node's journal", String.valueOf(e.getMessage()), "a record");
       }
     }
   }
@@ -73,8 +73,8 @@ sealed interface SwapJournal {
         switch (entry) {
           case StoredEntry.Recorded(long sequence, JournalRecord record) -> records.add(record);
           case StoredEntry.Unreadable(long sequence, String why) ->
-              throw new CommandFailure(
-                  ExitCodes.CANNOT_TELL,
+              throw new OperatorError(
+                  ExitCode.CANNOT_TELL,
                   "journal " + stream + " " + sequence + ": found " + why + ", expected a record");
         }
       }
@@ -88,11 +88,10 @@ sealed interface SwapJournal {
       case StoppedJournal.Read(StoppedJournal journal) ->
           new OfFiles(journal.source(), Optional.empty());
       case StoppedJournal.InUse inUse ->
-          throw new CommandFailure(
-              ExitCodes.CANNOT_TELL,
+          throw new OperatorError(
+              ExitCode.CANNOT_TELL,
               home + ": found a node that has just started, expected to be asked again");
-      case StoppedJournal.Missing missing ->
-          throw CommandFailure.of(ExitCodes.CANNOT_TELL, missing);
+      case StoppedJournal.Missing missing -> throw OperatorError.of(ExitCode.CANNOT_TELL, missing);
     };
   }
 }

@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.CommandFailure;
-import org.alphadelta.cli.ExitCodes;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.WatchOption;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
@@ -60,7 +60,7 @@ final class UpgradeQueryCommands {
     protected int run() throws IOException, ConfigException {
       JsonNode json = upgrades(where.journal(context), context.codecs());
       print(text(json), json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 
@@ -84,16 +84,15 @@ final class UpgradeQueryCommands {
     protected int run() throws IOException, ConfigException, InterruptedException {
       SwapJournal journal = where.journal(context);
       if (journal.node().isEmpty()) {
-        throw new CommandFailure(
-            ExitCodes.UNREACHABLE,
-            "node unreachable: found a stopped node, expected a running one");
+        throw new OperatorError(
+            ExitCode.UNREACHABLE, "node unreachable: found a stopped node, expected a running one");
       }
       watch.until(
           Watch::isDone,
           () -> upgrades(journal, context.codecs()),
           UpgradeQueryCommands::text,
           this::print);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
 
     private static boolean isDone(JsonNode json) {
@@ -140,7 +139,7 @@ final class UpgradeQueryCommands {
             .put("sentence", sentence);
       }
       print(lines.isEmpty() ? List.of("no upgrade so far") : lines, json);
-      return ExitCodes.DONE;
+      return ExitCode.DONE;
     }
   }
 

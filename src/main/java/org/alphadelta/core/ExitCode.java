@@ -1,7 +1,7 @@
-package org.alphadelta.cli;
+package org.alphadelta.core;
 
 /** Exit codes of the process, for scripts and systemd. Part of the public interface. */
-public final class ExitCodes {
+public final class ExitCode {
   /** Success, or the check passes. */
   public static final int DONE = 0;
 
@@ -41,5 +41,5 @@ public final class ExitCodes {
   /** Preflight is not possible yet. */
   public static final int PREFLIGHT_NOT_YET = 31;
 
-  private ExitCodes() {}
+  private ExitCode() {}
 }

@@ -1,0 +1,57 @@
+package org.alphadelta.core;
+
+import java.util.List;
+
+/** Ends a command unsuccessfully: an exit code and one line per problem. */
+public final class OperatorError extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final int exitCode;
+  private final transient List<String> lines;
+
+  public OperatorError(int exitCode, String line) {
+    this(exitCode, List.of(line));
+  }
+
+  public OperatorError(int exitCode, List<String> lines) {
+    super(String.join("\n", lines));
+    this.exitCode = exitCode;
+    this.lines = List.copyOf(lines);
+  }
+
+  /** Returns a usage or configuration error (exit code 2) that says what to do next. */
+  public static OperatorError usage(String message) {
+    return new OperatorError(ExitCode.USAGE, message);
+  }
+
+  /** Returns the error for a failed check (exit code 3). */
+  public static OperatorError no(String message) {
+    return new OperatorError(ExitCode.NO, message);
+  }
+
+  /** A mistake of the operator: {@code what: found ..., expected ...}, exit code 2. */
+  public static OperatorError usage(String what, String found, String expected) {
+    return new OperatorError(ExitCode.USAGE, sentence(what, found, expected));
+  }
+
+  /** A check that failed: {@code what: found ..., expected ...}, exit code 3. */
+  public static OperatorError no(String what, String found, String expected) {
+    return new OperatorError(ExitCode.NO, sentence(what, found, expected));
+  }
+
+  public static OperatorError of(int exitCode, Rejection rejection) {
+    return new OperatorError(exitCode, rejection.sentence());
+  }
+
+  public int exitCode() {
+    return exitCode;
+  }
+
+  public List<String> lines() {
+    return lines;
+  }
+
+  private static String sentence(String what, String found, String expected) {
+    return what + ": " + Rejection.describe(found, expected);
+  }
+}
