@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.chaos.kill.KillRun;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedProposal;
@@ -106,7 +105,7 @@ class EvidenceIT {
   }
 
   private static void says(WireClient line, LiveNetwork network, KeyPair key, long height) {
-    Committee committee = KillRun.committee(network);
+    Committee committee = network.committee();
     int round = 0;
     while (!Proposers.ROTATING.proposer(height, round, committee).equals(key.publicKey())) {
       round++;

@@ -24,8 +24,6 @@ import picocli.CommandLine.Command;
       UpgradeMatrixCommand.class
     })
 public final class ChaosMain {
-  /** Exit code of a run that found something. */
-  public static final int FOUND = 3;
 
   private ChaosMain() {}
 

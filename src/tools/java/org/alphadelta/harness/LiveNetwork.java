@@ -18,8 +18,11 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 
 /**
@@ -187,6 +190,11 @@ public final class LiveNetwork implements AutoCloseable {
 
   public List<LiveMember> members() {
     return members;
+  }
+
+  /** Returns the committee of the genesis, in which every member is a governor. */
+  public Committee committee() {
+    return Committee.of(members.stream().map(m -> new Member(m.key(), Role.GOVERNOR)).toList());
   }
 
   public GenesisPairId pair() {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.alphadelta.chaos.ChaosMain;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
 import org.alphadelta.harness.Postgres;
@@ -90,7 +90,7 @@ public final class ClusterFaultsCommand implements Callable<Integer> {
     verdict.problems().forEach(this::say);
     say("repeat: " + plan.repeat());
     spec.commandLine().getOut().println(output.json() ? verdict.json() : text(verdict));
-    return verdict.ok() ? 0 : ChaosMain.FOUND;
+    return verdict.ok() ? ExitCode.DONE : ExitCode.NO;
   }
 
   private List<MachineFault> possible() {

@@ -10,7 +10,6 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
-import org.alphadelta.chaos.kill.KillRun;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.Ed25519;
@@ -57,7 +56,7 @@ final class ClusterRun {
   private ClusterVerdict run(LiveCluster cluster) {
     LiveNetwork network = cluster.network();
     SignatureRegistry signatures =
-        new SignatureRegistry(network.pair(), KillRun.committee(network), Ed25519.verifier());
+        new SignatureRegistry(network.pair(), network.committee(), Ed25519.verifier());
     PublicKey validator = network.members().getFirst().key();
     boolean resumed;
     try (Recorder recorder = new Recorder(network.pair(), signatures, reported);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.ChaosMain;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Command;
@@ -116,7 +116,7 @@ public final class FloodCommand implements Callable<Integer> {
     }
     boolean ok =
         verdicts.size() == plan.kinds().size() && verdicts.stream().allMatch(FloodVerdict::ok);
-    return ok ? 0 : ChaosMain.FOUND;
+    return ok ? ExitCode.DONE : ExitCode.NO;
   }
 
   private static String text(FloodVerdict v) {

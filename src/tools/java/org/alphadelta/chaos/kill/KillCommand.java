@@ -3,7 +3,7 @@ package org.alphadelta.chaos.kill;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.alphadelta.chaos.ChaosMain;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Command;
@@ -65,7 +65,7 @@ public final class KillCommand implements Callable<Integer> {
     verdict.problems().forEach(this::say);
     say("repeat: " + plan.repeat());
     spec.commandLine().getOut().println(output.json() ? verdict.json() : text(verdict));
-    return verdict.ok() ? 0 : ChaosMain.FOUND;
+    return verdict.ok() ? ExitCode.DONE : ExitCode.NO;
   }
 
   private static String text(KillVerdict v) {

@@ -15,9 +15,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Member;
-import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.harness.HomeAudit;
 import org.alphadelta.harness.LiveMember;
@@ -80,7 +77,7 @@ public final class KillRun {
 
   private KillVerdict run(LiveNetwork network, long begin) {
     SignatureRegistry signatures =
-        new SignatureRegistry(network.pair(), committee(network), Ed25519.verifier());
+        new SignatureRegistry(network.pair(), network.committee(), Ed25519.verifier());
     boolean resumed = false;
     long transfers;
     try (Recorder recorder = new Recorder(network.pair(), signatures, reported);
@@ -119,11 +116,6 @@ public final class KillRun {
         resumed,
         (System.nanoTime() - begin) / 1e9,
         problems);
-  }
-
-  public static Committee committee(LiveNetwork network) {
-    return Committee.of(
-        network.members().stream().map(m -> new Member(m.key(), Role.GOVERNOR)).toList());
   }
 
   private void begin(LiveNetwork network, Recorder recorder) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.alphadelta.chaos.ChaosMain;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -108,7 +108,7 @@ public final class SimulateCommand implements Callable<Integer> {
       report(bad);
     }
     spec.commandLine().getOut().println(output.json() ? json(result) : text(result));
-    return result.bad().isEmpty() ? 0 : ChaosMain.FOUND;
+    return result.bad().isEmpty() ? ExitCode.DONE : ExitCode.NO;
   }
 
   private void report(Simulation.Outcome bad) {

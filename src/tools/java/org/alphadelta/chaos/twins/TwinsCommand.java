@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.alphadelta.chaos.ChaosMain;
 import org.alphadelta.chaos.sim.Engines;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +38,7 @@ public final class TwinsCommand implements Callable<Integer> {
       report(bad.schedule(), bad.violations());
     }
     spec.commandLine().getOut().println(output.json() ? json(result) : text(result));
-    return result.violations() == 0 && result.undecided() == 0 ? 0 : ChaosMain.FOUND;
+    return result.violations() == 0 && result.undecided() == 0 ? ExitCode.DONE : ExitCode.NO;
   }
 
   private void report(int number, List<String> violations) {

@@ -3,7 +3,7 @@ package org.alphadelta.chaos.upgrade;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.alphadelta.chaos.ChaosMain;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Command;
@@ -64,7 +64,7 @@ public final class UpgradeMatrixCommand implements Callable<Integer> {
             + matching
             + "\"");
     spec.commandLine().getOut().println(output.json() ? verdict.json() : verdict);
-    return verdict.ok() ? 0 : ChaosMain.FOUND;
+    return verdict.ok() ? ExitCode.DONE : ExitCode.NO;
   }
 
   private void say(String line) {
