@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.alphadelta.core.TimeDebt;
 import org.alphadelta.wire.PeerClass;
 
 /**
@@ -31,12 +32,10 @@ public final class FairQueue<T> {
 
   private static final class Line<T> {
     private final Map<String, Deque<T>> peers = new LinkedHashMap<>();
-
-    /** The time up to which the work of this class is paid for. */
-    private long paidNanos;
+    private final TimeDebt debt;
 
     Line(long nowNanos) {
-      this.paidNanos = nowNanos - BURST_NANOS;
+      this.debt = new TimeDebt(BURST_NANOS, nowNanos);
     }
   }
 
@@ -76,7 +75,7 @@ public final class FairQueue<T> {
   public Optional<Turn<T>> next(long nowNanos) {
     for (PeerClass from : ORDER) {
       Line<T> line = line(from);
-      if (!line.peers.isEmpty() && line.paidNanos - nowNanos <= 0) {
+      if (!line.peers.isEmpty() && line.debt.owedNanos(nowNanos) <= 0) {
         return Optional.of(take(from, line));
       }
     }
@@ -95,18 +94,14 @@ public final class FairQueue<T> {
 
   /** Charges a class for work that took so long. */
   public void spent(PeerClass from, long nanos, long nowNanos) {
-    Line<T> line = line(from);
-    if (line.paidNanos - (nowNanos - BURST_NANOS) < 0) {
-      line.paidNanos = nowNanos - BURST_NANOS;
-    }
-    line.paidNanos += nanos * 100 / percent(from);
+    line(from).debt.charge(nanos * 100 / percent(from), nowNanos);
   }
 
   /** How long until {@link #next} has something; empty when nothing waits. */
   public Optional<Long> pauseNanos(long nowNanos) {
     return lines.values().stream()
         .filter(line -> !line.peers.isEmpty())
-        .map(line -> Math.max(0, line.paidNanos - nowNanos))
+        .map(line -> Math.max(0, line.debt.owedNanos(nowNanos)))
         .min(Long::compare);
   }
 

@@ -5,9 +5,8 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.core.TimeDebt;
 import org.alphadelta.wire.PeerClass;
 
 /**
@@ -25,12 +24,6 @@ final class WorkBudget {
 
   private final Map<PeerClass, Spending> classes = new EnumMap<>(PeerClass.class);
 
-  WorkBudget() {
-    for (PeerClass peerClass : PeerClass.values()) {
-      classes.put(peerClass, new Spending());
-    }
-  }
-
   /**
    * Thousandths of one processor: for all strangers, for all pinned peers, and for each member, of
    * which there are as many as a committee has.
@@ -46,47 +39,45 @@ final class WorkBudget {
   /** Charges work; returns how long its holder has to wait before it may cause more. */
   synchronized Duration spend(
       PeerClass peerClass, CostAccount holder, long workNanos, long nowNanos) {
-    Spending spending = Objects.requireNonNull(classes.get(peerClass));
+    Spending spending = classes.computeIfAbsent(peerClass, first -> new Spending(nowNanos));
     long slice = workNanos * WHOLE / share(peerClass);
-    long until =
+    long owed =
         switch (peerClass) {
           case STRANGER, PINNED -> spending.shared(holder, slice, nowNanos);
-          case MEMBER -> spending.of(holder, slice, nowNanos);
+          case MEMBER -> spending.of(holder, nowNanos).charge(slice, nowNanos);
         };
-    return Duration.ofNanos(Math.max(0, until - nowNanos));
+    return Duration.ofNanos(Math.max(0, owed));
   }
 
-  /** The times up to which a class and its holders have paid. */
+  /** The debt of one peer class as a whole, and of each account in it. */
   private static final class Spending {
-    private final Map<CostAccount, Long> paid = new HashMap<>();
-    private Optional<Long> all = Optional.empty();
+    private final Map<CostAccount, TimeDebt> accounts = new HashMap<>();
+    private final TimeDebt all;
 
-    /** A holder that waits for its class wants more too, so its time counts as paid up to then. */
+    Spending(long now) {
+      all = new TimeDebt(BURST_NANOS, now);
+    }
+
+    /** Charges the account and its class. The account stays in debt as long as its class does. */
     long shared(CostAccount holder, long slice, long now) {
-      long until = Math.max(all(slice, now), of(holder, slice * sharers(holder, now), now));
-      paid.put(holder, until);
-      return until;
+      TimeDebt own = of(holder, now);
+      long owed = own.charge(slice * sharers(holder, now), now);
+      return own.charge(Math.max(0, all.charge(slice, now) - owed), now);
     }
 
-    private long all(long slice, long now) {
-      long until = Math.max(all.orElse(now - BURST_NANOS), now - BURST_NANOS) + slice;
-      all = Optional.of(until);
-      return until;
-    }
-
-    long of(CostAccount holder, long slice, long now) {
-      // A holder that has saved all that can be saved is as good as unknown.
-      paid.values().removeIf(until -> until <= now - BURST_NANOS);
-      return paid.merge(holder, now - BURST_NANOS + slice, (until, fresh) -> until + slice);
+    TimeDebt of(CostAccount holder, long now) {
+      // An account with full credit is the same as a new account, so it can be dropped.
+      accounts.values().removeIf(debt -> debt.owedNanos(now) == -BURST_NANOS);
+      return accounts.computeIfAbsent(holder, unknown -> new TimeDebt(BURST_NANOS, now));
     }
 
     /** Groups in debt and this one's, times holders of its group in debt and itself. */
     private long sharers(CostAccount holder, long now) {
       Set<Object> groups = new HashSet<>(Set.of(holder.group()));
       long ofItsGroup = 1;
-      for (Map.Entry<CostAccount, Long> entry : paid.entrySet()) {
+      for (Map.Entry<CostAccount, TimeDebt> entry : accounts.entrySet()) {
         CostAccount other = entry.getKey();
-        if (entry.getValue() > now && !other.equals(holder)) {
+        if (entry.getValue().owedNanos(now) > 0 && !other.equals(holder)) {
           groups.add(other.group());
           ofItsGroup += other.group().equals(holder.group()) ? 1 : 0;
         }

@@ -10,6 +10,7 @@ import org.alphadelta.actor.peer.AddressRange;
 import org.alphadelta.actor.peer.CostAccount;
 import org.alphadelta.actor.peer.GroupedQueue;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.TimeDebt;
 
 /**
  * A share of time for all clients from other hosts together: one has its turn, and a rest follows
@@ -38,15 +39,15 @@ final class ClientTimeShare {
   private final MonotonicClock clock;
   private final ReentrantLock lock = new ReentrantLock();
   private final GroupedQueue<Condition> waiting = new GroupedQueue<>();
-  private long paidNanos;
+  private final TimeDebt debt;
   private long nextNanos;
 
   /** Turns take one in {@code part} of the time. */
   ClientTimeShare(int part, MonotonicClock clock) {
     this.part = part;
     this.clock = clock;
-    this.paidNanos = clock.nanos() - BURST_NANOS;
-    this.nextNanos = paidNanos;
+    this.nextNanos = clock.nanos();
+    this.debt = new TimeDebt(BURST_NANOS, nextNanos);
   }
 
   /** Waits for a turn of this client, or until its connection is dismissed. */
@@ -83,9 +84,7 @@ final class ClientTimeShare {
     try {
       long now = clock.nanos();
       long price = part * Math.max(LEAST_NANOS, now - begunNanos);
-      long owed = Math.max(paidNanos - now, -BURST_NANOS) + price;
-      paidNanos = now + Math.min(owed, LONGEST_NANOS);
-      nextNanos = paidNanos;
+      nextNanos = now + debt.charge(Math.min(price, LONGEST_NANOS - debt.owedNanos(now)), now);
     } finally {
       wakeFirstAndUnlock();
     }
