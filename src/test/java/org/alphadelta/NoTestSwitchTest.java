@@ -27,15 +27,9 @@ class NoTestSwitchTest {
   private static final Path PRODUCT = Path.of(property("adn.classes"));
   private static final JavaClasses CLASSES = new ClassFileImporter().importPath(PRODUCT);
 
-  /** Made by Akka and Logback from their configuration, and by picocli from an annotation. */
+  /** Akka and Logback instantiate these classes from their configuration. */
   private static final List<String> MADE_BY_REFLECTION =
-      List.of(
-          "ClusterTls",
-          "Configurator",
-          "DatabaseLease",
-          "GovernorSnapshotStore",
-          "LogLine",
-          "Overrides");
+      List.of("ClusterTls", "Configurator", "DatabaseLease", "GovernorSnapshotStore", "LogLine");
 
   /** Abstract: what every command, and every journaled actor, shares. Those of a tool do, too. */
   private static final List<String> MADE_TO_BE_EXTENDED =

@@ -8,10 +8,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
@@ -89,6 +91,13 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   /** Another process holds the home's lock; exit code 10. */
   public static OperatorError inUse(HomeLock.InUse use) {
     return OperatorError.of(ExitCode.SAFETY_STOP, use);
+  }
+
+  /** Fails with exit code 3 if there is a rejection. {@code subject} names the input checked. */
+  public static void requireValid(Object subject, Optional<Rejection> rejection) {
+    if (rejection.isPresent()) {
+      throw OperatorError.no(subject + ": " + rejection.get().sentence());
+    }
   }
 
   private static OperatorError told(Throwable cause, Throwable shown) {

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
@@ -38,7 +38,7 @@ public final class RemoteGenesis {
         new GenesisPair(
             decoded(json.path("alpha").path("canonical"), Genesis.CODEC),
             decoded(json.path("delta").path("canonical"), Genesis.CODEC));
-    GenesisViews.requireSound(node.toString(), GenesisGenerator.check(pair));
+    Failures.requireValid(node, GenesisGenerator.check(pair));
     return pair;
   }
 
@@ -48,7 +48,7 @@ public final class RemoteGenesis {
     GenesisPair pair = pair(node);
     if (pins.isPresent()) {
       Pins pinned = PinFile.read(pins.get());
-      GenesisViews.requireSound(node.toString(), GenesisGenerator.check(pair, pinned));
+      Failures.requireValid(node, GenesisGenerator.check(pair, pinned));
       requireAttested(node, pair, pinned);
     } else {
       shell.say(

@@ -20,6 +20,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -137,7 +138,10 @@ final class GenesisCreate extends AdnCommand {
     GenesisPair tried =
         pair.orElseGet(
             () -> GenesisGenerator.pair(alpha, delta, Optional.of(alpha.committee().hash())));
-    GenesisViews.requireSound("parameters", GenesisGenerator.check(tried), ExitCode.USAGE);
+    Optional<Rejection> invalid = GenesisGenerator.check(tried);
+    if (invalid.isPresent()) {
+      throw OperatorError.usage("parameters: " + invalid.get().sentence());
+    }
     Pins pins = new Pins(network.id(), generation, new TreeSet<>(committee.keys(Role.GOVERNOR)));
     HomeFiles.directory(out);
     if (chunks.isPresent()) {

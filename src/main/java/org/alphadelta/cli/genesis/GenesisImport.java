@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.JsonText;
@@ -82,7 +83,7 @@ final class GenesisImport extends AdnCommand {
       throw OperatorError.no(
           file.toString(), "a genesis of " + pair.id().network(), "one of " + config.network());
     }
-    GenesisViews.requireSound(file.toString(), GenesisGenerator.check(pair, pins));
+    Failures.requireValid(file, GenesisGenerator.check(pair, pins));
     Optional<KeyPair> validator =
         config.role() == NodeConfig.NodeRole.OBSERVER
             ? Optional.empty()

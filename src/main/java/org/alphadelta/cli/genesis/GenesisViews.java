@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.InputFile;
@@ -22,7 +23,6 @@ import org.alphadelta.config.Home;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -62,18 +62,6 @@ public final class GenesisViews {
         id.network() + " g" + id.generation(),
         "alpha " + id.alpha().hex(),
         "delta " + id.delta().hex());
-  }
-
-  /** Exit code 3 with the first defect. */
-  public static void requireSound(String what, Optional<Rejection> rejection) {
-    requireSound(what, rejection, ExitCode.NO);
-  }
-
-  static void requireSound(String what, Optional<Rejection> rejection, int exitCode) {
-    rejection.ifPresent(
-        r -> {
-          throw new OperatorError(exitCode, what + ": " + r.sentence());
-        });
   }
 
   /** The pair a home has; exit code 3 when it has none. */
@@ -209,7 +197,7 @@ public final class GenesisViews {
     protected int run() throws IOException, ConfigException {
       Pins pinned = PinFile.read(pins);
       GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
-      requireSound(file.toString(), GenesisGenerator.check(pair, pinned));
+      Failures.requireValid(file, GenesisGenerator.check(pair, pinned));
       List<AccountsRoot> missing =
           GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell()).check(Optional.empty());
       if (!missing.isEmpty()) {

@@ -15,12 +15,12 @@ import java.util.function.Predicate;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.client.CertifiedHeader;
 import org.alphadelta.cli.client.RemoteGenesis;
-import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -80,7 +80,7 @@ public final class ProofCommand extends CommandGroup {
     @Override
     protected int run() throws IOException {
       GenesisPair pair = InputFile.read(genesis, GenesisPair.CODEC);
-      GenesisViews.requireSound(genesis.toString(), GenesisGenerator.check(pair));
+      Failures.requireValid(genesis, GenesisGenerator.check(pair));
       List<JsonNode> answers = answers();
       JsonNode proven = one(answers, answer -> answer.has("proof"), "an answer with a proof");
 

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.JsonText;
-import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -78,10 +78,7 @@ final class ProposalFileCommands {
               pair.alpha().parameters().chain(),
               committee.size());
     }
-    rejection.ifPresent(
-        r -> {
-          throw new OperatorError(ExitCode.NO, what + ": " + r.sentence());
-        });
+    Failures.requireValid(what, rejection);
   }
 
   @Command(
@@ -150,7 +147,7 @@ final class ProposalFileCommands {
       requireKind(delta, ChainKind.DELTA);
       SourceChain.Source from = source.source(context);
       GenesisPair next = GenesisGenerator.pair(alpha, delta, Optional.of(from.pair().id().alpha()));
-      GenesisViews.requireSound(params.toString(), GenesisGenerator.check(next));
+      Failures.requireValid(params, GenesisGenerator.check(next));
       ProposalTerms terms = terms(from.pair(), next);
       requirePossible(params.toString(), terms, from);
       ObjectNode json = json(terms);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.client.CertifiedState;
@@ -108,10 +109,10 @@ final class ProposalVerify extends AdnCommand {
         .ifPresent(differences::add);
     GenesisGenerator.firstDifference(rebuilt.delta().header(), terms.deltaHeader())
         .ifPresent(differences::add);
-    GenesisViews.requireSound("proposal " + id.brief(), differences.stream().findFirst());
+    Failures.requireValid("proposal " + id.brief(), differences.stream().findFirst());
     requireHash("alpha", rebuilt.alpha().hash(), terms.alphaExpectedHash());
     requireHash("delta", rebuilt.delta().hash(), terms.deltaExpectedHash());
-    GenesisViews.requireSound("proposal " + id.brief(), GenesisGenerator.check(rebuilt));
+    Failures.requireValid("proposal " + id.brief(), GenesisGenerator.check(rebuilt));
     tell(terms);
     return ExitCode.DONE;
   }

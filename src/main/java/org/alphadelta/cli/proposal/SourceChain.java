@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
-import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -49,7 +49,7 @@ final class SourceChain {
     }
     if (file.isPresent()) {
       GenesisPair pair = InputFile.read(file.get(), GenesisPair.CODEC);
-      GenesisViews.requireSound(file.get().toString(), GenesisGenerator.check(pair));
+      Failures.requireValid(file.get(), GenesisGenerator.check(pair));
       return new Source(pair, OptionalLong.empty());
     }
     NodeHttpClient asked =
