@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Strangers and a member of the committee flood the others. {@code -Dflood.seconds=N} chooses for
- * how long with each kind.
+ * Runs every flood kind against real nodes. {@code -Dflood.seconds=N} sets the duration of each
+ * kind.
  */
 @NotInMainnetBuild
 @Isolated
@@ -25,18 +25,18 @@ class FloodIT {
   @TempDir private Path directory;
 
   @Test
-  void floodedValidatorsKeepTheirPaceTheirMemoryAndTheirDoorsOpen() throws Exception {
+  void floodedValidatorsKeepTheirBlockRateAndMemoryBudgetAndServeClients() throws Exception {
     FloodPlan plan =
         new FloodPlan(List.of(FloodKind.values()), SECONDS, 1, 200, directory.resolve("homes"));
 
-    List<FloodVerdict> verdicts = new FloodRun(plan, 1, System.err::println).run();
+    List<FloodVerdict> verdicts = new FloodRun(plan, false, System.err::println).run();
 
     assertThat(verdicts).hasSameSizeAs(plan.kinds());
     assertThat(verdicts)
         .allSatisfy(
-            verdict ->
-                assertThat(verdict.problems())
-                    .describedAs("%s: %s", verdict.kind(), verdict.json())
-                    .isEmpty());
+            verdict -> {
+              assertThat(verdict.problems()).describedAs("%s", verdict).isEmpty();
+              assertThat(verdict.pace().misses()).describedAs("%s", verdict).isEmpty();
+            });
   }
 }

@@ -10,10 +10,15 @@ import org.alphadelta.cli.root.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code adn chaos}: fault injection. It touches no node that it did not start itself. */
+/**
+ * The {@code adn chaos} command, which runs fault-injection tests. It only affects nodes that it
+ * started itself.
+ */
 @Command(
     name = "chaos",
-    description = "Proves agreement by trouble, simulated and real.",
+    description =
+        "Tests a network against Byzantine peers and faults, in simulation and with "
+            + "real processes.",
     mixinStandardHelpOptions = true,
     subcommands = {
       SimulateCommand.class,

@@ -1,10 +1,10 @@
 /**
- * Fault injection: disks, networks and peers that fail on purpose, and the simulator that drives
- * the real components through them.
+ * The {@code adn chaos} command, which tests adn against Byzantine peers and faults.
  *
- * <p>Never on the class path of a running node. Read first: {@link
- * org.alphadelta.chaos.sim.Simulation}, {@link org.alphadelta.chaos.twins.Twins}, {@link
- * org.alphadelta.chaos.sim.FaultyDisk}.
+ * <p>Each subpackage holds one kind of test. {@code sim} and {@code twins} simulate a network in
+ * one thread. {@code kill}, {@code flood}, {@code cluster} and {@code upgrade} start real node
+ * processes. This code is not part of the node's jar. Read {@link org.alphadelta.chaos.ChaosMain}
+ * first.
  */
 @NullMarked
 package org.alphadelta.chaos;

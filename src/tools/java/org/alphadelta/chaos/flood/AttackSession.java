@@ -23,11 +23,16 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.WireMessage;
 
 /**
- * One attacker at one victim: its address, its keys and its open sockets. It counts what the victim
- * has handled, as the victim itself shows: an answer, a pong to a ping sent behind, or a refusal.
+ * One attacker's connections to one victim node, with the attacker's address and keys.
+ *
+ * <p>The session counts how much of the attack the victim has handled. It only counts proof that
+ * comes from the victim: a response, a pong for a ping that followed a batch of messages, or a
+ * closed connection.
  */
 final class AttackSession {
-  /** Pace of one connection, so that attackers leave the processors to the network. */
+  /**
+   * Rate limit per connection, so that the attackers leave CPU time for the nodes on this machine.
+   */
   private static final long MOST_BYTES_PER_SECOND = 4 << 20;
 
   private static final int CONNECT_MILLIS = 5_000;
@@ -41,7 +46,7 @@ final class AttackSession {
   private final AtomicLong handled;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
-  /** The address from which an attacker dials, and the keys that it proves. */
+  /** An attacker's source address and the keys that it presents in the handshake. */
   record Attacker(InetAddress from, KeyPair nodeKey, Optional<Signer> validator) {}
 
   AttackSession(
@@ -63,41 +68,43 @@ final class AttackSession {
     return victim;
   }
 
-  boolean goesOn() {
+  boolean isActive() {
     return over.getCount() > 0;
   }
 
-  /** Returns after this time, or when the burst ends. */
+  /**
+   * Waits for the given time. If the burst ends first, closes all connections and returns early.
+   */
   void pause(long millis) throws InterruptedException {
     boolean ended = over.await(millis, TimeUnit.MILLISECONDS);
     if (ended) {
-      hangUp();
+      disconnect();
     }
   }
 
-  /** Waits as long as the stated pace asks after so many bytes. */
+  /** Waits long enough after sending {@code bytes} to stay within the rate limit. */
   void pace(long bytes) throws InterruptedException {
     pause(bytes * 1000 / MOST_BYTES_PER_SECOND);
   }
 
-  /** The victim has handled so many messages, bytes or connections. */
+  /** Records that the victim has handled {@code count} more messages or connections. */
   void handled(long count) {
     handled.addAndGet(count);
   }
 
-  /** A new socket, bound to this attacker's address; it is closed with the visit. */
+  /** Creates a socket that is bound to the attacker's address. {@link #disconnect} closes it. */
   private Socket socket() throws IOException {
     Socket socket = new Socket();
     sockets.add(socket);
-    if (!goesOn()) {
-      hangUp();
-      throw new IOException("the burst is over");
+    if (!isActive()) {
+      disconnect();
+      throw new IOException("the burst has ended");
     }
     socket.bind(new InetSocketAddress(from, 0));
     return socket;
   }
 
-  /** A TCP connection to a port of the victim. */
+  /** Opens a plain TCP connection to a port of the victim. */
   Socket connect(int port) throws IOException {
     Socket socket = socket();
     socket.setTcpNoDelay(true);
@@ -105,26 +112,30 @@ final class AttackSession {
     return socket;
   }
 
-  /** A connection to the victim after the whole handshake. */
-  WireClient shake() throws IOException {
+  /** Connects to the victim's peer port and completes the handshake. */
+  WireClient handshake() throws IOException {
     return WireClient.dial(socket(), victim.p2pPort(), pair, nodeKey, validator);
   }
 
   /**
-   * Reads what the victim sends, with a pause after each frame, and answers its pings. Frames of
-   * the awaited kind count as one handled message, pongs as the number in them.
+   * Starts a thread that reads the victim's frames, waits {@code pauseMillis} after each, and
+   * responds to pings.
+   *
+   * <p>A frame of the {@code awaited} kind counts as one handled message. A pong counts as many
+   * messages as its nonce says, because attacks put the size of a batch into the ping that follows
+   * it.
    */
-  Thread listen(WireClient line, FrameKind awaited, long pauseMillis) {
+  Thread listen(WireClient connection, FrameKind awaited, long pauseMillis) {
     Thread reader =
         new Thread(
             () -> {
               try {
                 while (true) {
-                  heard(line, awaited, line.frame());
+                  received(connection, awaited, connection.frame());
                   pause(pauseMillis);
                 }
-              } catch (IOException hungUp) {
-                line.close();
+              } catch (IOException disconnected) {
+                connection.close();
               } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
               }
@@ -135,7 +146,8 @@ final class AttackSession {
     return reader;
   }
 
-  private void heard(WireClient line, FrameKind awaited, FrameRead.Whole frame) throws IOException {
+  private void received(WireClient connection, FrameKind awaited, FrameRead.Whole frame)
+      throws IOException {
     if (frame.kind() == awaited && awaited != FrameKind.PONG) {
       handled(1);
     }
@@ -144,15 +156,15 @@ final class AttackSession {
     }
     if (Envelope.decode(frame.kind(), frame.content()) instanceof Decoded.Ok<WireMessage> ok) {
       if (ok.value() instanceof PeerMessage.Ping ping) {
-        line.send(new PeerMessage.Pong(ping.nonce()));
+        connection.send(new PeerMessage.Pong(ping.nonce()));
       } else if (ok.value() instanceof PeerMessage.Pong pong) {
         handled(pong.nonce());
       }
     }
   }
 
-  /** Closes all connections; whoever reads or writes on one fails. */
-  void hangUp() {
+  /** Closes all connections. Threads that are reading or writing get an exception. */
+  void disconnect() {
     for (Socket socket : sockets) {
       try {
         socket.close();

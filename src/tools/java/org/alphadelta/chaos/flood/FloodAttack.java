@@ -2,14 +2,13 @@ package org.alphadelta.chaos.flood;
 
 import java.io.IOException;
 
-/**
- * What an attacker does at a victim, from its first connection until it is refused or called off.
- */
+/** The behaviour of one attacker against one victim node. */
 interface FloodAttack {
   /**
-   * Attacks once. It is repeated until the burst ends.
+   * Runs the attack until the victim disconnects or the burst ends. The caller repeats the call
+   * while the burst lasts.
    *
-   * @throws IOException when the victim refuses or hangs up
+   * @throws IOException if the victim refuses or closes the connection
    */
-  void at(AttackSession visit) throws IOException, InterruptedException;
+  void at(AttackSession session) throws IOException, InterruptedException;
 }

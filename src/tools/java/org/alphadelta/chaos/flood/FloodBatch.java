@@ -10,20 +10,28 @@ import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Ready-made frames. {@code forged} are the positions of signatures that differ in every copy, so
- * that a victim cannot know its verdict from the last one: altering one costs the attacker nothing,
- * checking it costs the victim as much as a good one.
+ * Encoded frames that an attacker sends repeatedly.
+ *
+ * @param messages the number of messages or items in {@code bytes}
+ * @param forged the offsets of signatures that are randomized in every copy. The victim then cannot
+ *     reuse a cached result, and must pay for a full verification each time.
  */
 record FloodBatch(byte[] bytes, int messages, int[] forged) {
-  /** Of a signature's first half, the point R, all values are possible. */
+  /**
+   * The number of bytes to randomize. They belong to the signature's point R, which a verifier
+   * cannot reject cheaply.
+   */
   private static final int ALTERED_BYTES = 8;
 
-  /** Frames to be sent as they are. */
+  /** Returns a batch that is sent unchanged every time. */
   static FloodBatch of(List<? extends PeerMessage> messages) {
     return new FloodBatch(encoded(messages), messages.size(), new int[0]);
   }
 
-  /** One frame with {@code items} in it, whose signatures are forged. */
+  /**
+   * Returns a batch of one message with {@code items} entries. The given signatures are randomized
+   * in every copy.
+   */
   static FloodBatch forging(PeerMessage message, int items, List<Signature> signatures) {
     byte[] bytes = encoded(List.of(message));
     int[] forged = new int[signatures.size()];
@@ -47,10 +55,11 @@ record FloodBatch(byte[] bytes, int messages, int[] forged) {
         return at;
       }
     }
-    throw new IllegalStateException("found no such signature in the frame, expected all");
+    throw new IllegalStateException(
+        "the encoded frame does not contain the signature to be forged");
   }
 
-  /** The bytes to send now. */
+  /** Returns the bytes to send next, with newly forged signatures. */
   byte[] next() {
     if (forged.length == 0) {
       return bytes;
@@ -65,7 +74,7 @@ record FloodBatch(byte[] bytes, int messages, int[] forged) {
     return copy;
   }
 
-  /** As many lists as needed, each of {@code size} elements or fewer. */
+  /** Splits a list into consecutive parts of at most {@code size} elements. */
   static <T> List<List<T>> split(List<T> all, int size) {
     List<List<T>> parts = new ArrayList<>();
     for (int at = 0; at < all.size(); at += size) {

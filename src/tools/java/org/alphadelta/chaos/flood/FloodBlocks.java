@@ -10,26 +10,27 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Follows Alpha at each victim, and proposes a full block whenever it is the member's turn.
- * Handled: the transfers in it, once the victim's agreement has taken it.
+ * An attack in which a committee member follows Alpha and proposes a full block whenever it is the
+ * proposer. The block's transfers count as handled once the victim has responded to the ping that
+ * follows the proposal.
  */
 record FloodBlocks(FullBlocks chain) implements FloodAttack {
   private static final int MOST_BLOCKS = 50;
 
   @Override
-  public void at(AttackSession visit) throws IOException, InterruptedException {
-    try (WireClient line = visit.shake()) {
+  public void at(AttackSession session) throws IOException, InterruptedException {
+    try (WireClient connection = session.handshake()) {
       long proposed = 0;
-      while (visit.goesOn()) {
-        switch (line.next()) {
+      while (session.isActive()) {
+        switch (connection.next()) {
           case PeerMessage.ChainStatus status
               when status.chain() == ChainKind.ALPHA && status.height() >= chain.nextHeight() ->
-              line.send(
+              connection.send(
                   new PeerMessage.BlocksRequest(ChainKind.ALPHA, chain.nextHeight(), MOST_BLOCKS));
           case PeerMessage.BlocksResponse answer
               when answer.decode() instanceof Decoded.Ok<List<CertifiedBlock>>(var blocks) ->
               blocks.forEach(chain::follow);
-          case PeerMessage.Pong pong -> visit.handled(pong.nonce());
+          case PeerMessage.Pong pong -> session.handled(pong.nonce());
           default -> {}
         }
         long next = chain.nextHeight();
@@ -37,8 +38,8 @@ record FloodBlocks(FullBlocks chain) implements FloodAttack {
           proposed = next;
           Optional<PeerMessage> due = chain.proposal();
           if (due.isPresent()) {
-            line.send(due.get());
-            line.send(new PeerMessage.Ping(FullBlocks.TRANSFERS));
+            connection.send(due.get());
+            connection.send(new PeerMessage.Ping(FullBlocks.TRANSFERS));
           }
         }
       }

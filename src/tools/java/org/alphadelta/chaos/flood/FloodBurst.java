@@ -13,60 +13,62 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 
 /**
- * The attackers of one kind at work, from construction until it is closed. Strangers dial from
- * 127.0.1.0/24, the member from 127.0.2.4; honest nodes have other addresses.
+ * Runs all attackers of one flood kind, from construction until {@link #close}.
+ *
+ * <p>Untrusted peers connect from 127.0.1.0/24 and the Byzantine committee member from 127.0.2.4.
+ * Honest nodes use other addresses.
  */
 final class FloodBurst implements AutoCloseable {
-  private static final long AGAIN_MILLIS = 20;
-  private static final int STRANGER_ADDRESSES = 254;
+  private static final long RECONNECT_MILLIS = 20;
+  private static final int UNTRUSTED_ADDRESSES = 254;
   private static final long STACK_BYTES = 256 * 1024;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final CountDownLatch over = new CountDownLatch(1);
   private final AtomicLong handled = new AtomicLong();
-  private final List<AttackSession> visits = new ArrayList<>();
+  private final List<AttackSession> sessions = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
 
-  FloodBurst(FloodResources arena, FloodKind kind, FloodAttack attack) throws IOException {
-    for (LiveMember victim : arena.victims()) {
-      for (int i = 0; i < kind.strangers(); i++) {
-        byte last = (byte) (1 + visits.size() % STRANGER_ADDRESSES);
-        visits.add(visit(arena, victim, new byte[] {127, 0, 1, last}, Optional.empty()));
+  FloodBurst(FloodResources resources, FloodKind kind, FloodAttack attack) throws IOException {
+    for (LiveMember victim : resources.victims()) {
+      for (int i = 0; i < kind.untrustedPeers(); i++) {
+        byte last = (byte) (1 + sessions.size() % UNTRUSTED_ADDRESSES);
+        sessions.add(session(resources, victim, new byte[] {127, 0, 1, last}, Optional.empty()));
       }
       for (int i = 0; i < kind.members(); i++) {
-        Optional<Signer> member = Optional.of(arena.fourth().validatorKeys());
-        visits.add(visit(arena, victim, new byte[] {127, 0, 2, 4}, member));
+        Optional<Signer> member = Optional.of(resources.fourth().validatorKeys());
+        sessions.add(session(resources, victim, new byte[] {127, 0, 2, 4}, member));
       }
     }
-    for (AttackSession visit : visits) {
-      Thread thread = new Thread(null, () -> attack(attack, visit), "flood", STACK_BYTES);
+    for (AttackSession session : sessions) {
+      Thread thread = new Thread(null, () -> attack(attack, session), "flood", STACK_BYTES);
       thread.setDaemon(true);
       threads.add(thread);
     }
     threads.forEach(Thread::start);
   }
 
-  private AttackSession visit(
-      FloodResources arena, LiveMember victim, byte[] from, Optional<Signer> validator)
+  private AttackSession session(
+      FloodResources resources, LiveMember victim, byte[] from, Optional<Signer> validator)
       throws IOException {
     return new AttackSession(
         victim,
-        arena.pair(),
+        resources.pair(),
         new AttackSession.Attacker(
             InetAddress.getByAddress(from), KeyPair.generate(RANDOM), validator),
         over,
         handled);
   }
 
-  private static void attack(FloodAttack attack, AttackSession visit) {
+  private static void attack(FloodAttack attack, AttackSession session) {
     try {
-      while (visit.goesOn()) {
+      while (session.isActive()) {
         try {
-          attack.at(visit);
+          attack.at(session);
         } catch (IOException refused) {
-          visit.pause(AGAIN_MILLIS);
+          session.pause(RECONNECT_MILLIS);
         } finally {
-          visit.hangUp();
+          session.disconnect();
         }
       }
     } catch (InterruptedException e) {
@@ -74,15 +76,15 @@ final class FloodBurst implements AutoCloseable {
     }
   }
 
-  /** What the victims have handled so far. */
+  /** Returns the number of messages or connections that the victims have handled so far. */
   long handled() {
     return handled.get();
   }
 
-  /** Hangs up everywhere; bytes that no victim has read are lost. */
+  /** Closes all connections. Bytes that the victims have not read yet are discarded. */
   @Override
   public void close() {
     over.countDown();
-    visits.forEach(AttackSession::hangUp);
+    sessions.forEach(AttackSession::disconnect);
   }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
@@ -18,15 +17,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code adn chaos flood}: a committee member floods the others. */
+/**
+ * The {@code adn chaos flood} command, which runs denial-of-service attacks against a local
+ * network.
+ */
 @Command(
     name = "flood",
     description =
-        "Floods three honest validators from the fourth place, and measures their memory and block"
-            + " rate.",
+        "Floods three of four local validators, as untrusted peers and as a Byzantine "
+            + "committee member. Checks that they stay up, stay within their memory budget, "
+            + "serve clients and keep deciding blocks.",
     mixinStandardHelpOptions = true)
 public final class FloodCommand implements Callable<Integer> {
-  /** One kind, or each in turn. */
+  /** The flood kinds selected with {@code --kind}. */
   record Choice(List<FloodKind> kinds) {}
 
   static final class Kinds implements Iterable<String>, ITypeConverter<Choice> {
@@ -41,7 +44,7 @@ public final class FloodCommand implements Callable<Integer> {
       List<String> known = labels().toList();
       if (!known.containsAll(asked)) {
         throw new TypeConversionException(
-            "found '" + text + "', expected some of " + String.join(", ", known));
+            "unknown flood kind in '" + text + "'; choose from " + String.join(", ", known));
       }
       return new Choice(
           Arrays.stream(FloodKind.values())
@@ -55,42 +58,58 @@ public final class FloodCommand implements Callable<Integer> {
     }
   }
 
+  private enum PaceMode {
+    report,
+    require
+  }
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--seconds",
       description =
-          "How long to flood with each kind, in bursts after as long silences, after a joiner has"
-              + " come (default ${DEFAULT-VALUE}).",
+          "Seconds for which the block rate is measured under each flood. The rate "
+              + "without the flood is measured for the same time (default ${DEFAULT-VALUE}).",
       defaultValue = "30")
   private int seconds;
 
   @Option(
       names = "--kind",
       description =
-          "Some of ${COMPLETION-CANDIDATES}, separated by commas (default ${DEFAULT-VALUE}).",
+          "Flood kinds, separated by commas: ${COMPLETION-CANDIDATES}. 'each' runs "
+              + "every kind; 'all' is a mix of the vote floods (default ${DEFAULT-VALUE}).",
       defaultValue = "all",
       completionCandidates = Kinds.class,
       converter = Kinds.class)
   private Choice kind = new Choice(List.of(FloodKind.ALL));
 
   @Option(
+      names = "--pace",
+      description =
+          "'require' fails a flood that halves the block rate, or after which the rate does not recover. 'report' only prints the rates, for machines that are too noisy to judge speed. All other checks always apply (default ${DEFAULT-VALUE}).",
+      defaultValue = "require")
+  private PaceMode pace = PaceMode.require;
+
+  @Option(
       names = "--measurements",
       description =
-          "How often to measure a kind at most, on a new network each time, until it holds (default"
-              + " ${DEFAULT-VALUE}).",
+          "1 or 2. With 2, a flood that missed only the required block rate is measured "
+              + "again on a new network, and both results are reported. Other failures are "
+              + "never measured again (default ${DEFAULT-VALUE}).",
       defaultValue = "1")
   private int measurements;
 
   @Option(
       names = "--block-interval-ms",
-      description = "Pause before an empty block (default ${DEFAULT-VALUE}).",
+      description =
+          "Milliseconds that a proposer waits before it proposes an empty block "
+              + "(default ${DEFAULT-VALUE}).",
       defaultValue = "200")
   private long blockInterval;
 
   @Option(
       names = "--seed",
-      description = "Chooses what the flood is made of (default ${DEFAULT-VALUE}).",
+      description = "Random seed for the contents of the flood (default ${DEFAULT-VALUE}).",
       defaultValue = "1")
   private long seed;
 
@@ -100,42 +119,28 @@ public final class FloodCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (seconds < 1 || blockInterval < 1 || measurements < 1) {
-      say("--seconds, --block-interval-ms and --measurements: expected 1 or more");
-      return 2;
+    if (seconds < 1 || blockInterval < 1 || measurements < 1 || measurements > 2) {
+      log(
+          "--seconds and --block-interval-ms must be at least 1, and --measurements "
+              + "must be 1 or 2.");
+      return ExitCode.USAGE;
     }
     FloodPlan plan =
         new FloodPlan(kind.kinds(), seconds, seed, blockInterval, homes.directory("adn-flood"));
-    say("homes and logs: " + plan.directory());
-    List<FloodVerdict> verdicts = new FloodRun(plan, measurements, this::say).run();
-    say("repeat: " + plan.repeat());
+    log("homes and logs: " + plan.directory());
+    boolean paceRequired = pace == PaceMode.require;
+    List<FloodVerdict> verdicts =
+        new FloodRun(plan, paceRequired && measurements == 2, this::log).run();
+    log("repeat: " + plan.repeat() + " --pace " + pace);
     if (output.json()) {
-      spec.commandLine().getOut().println(FloodVerdict.json(verdicts));
+      spec.commandLine().getOut().println(FloodVerdict.json(verdicts, paceRequired));
     } else {
-      verdicts.forEach(verdict -> spec.commandLine().getOut().println(text(verdict)));
+      verdicts.forEach(verdict -> spec.commandLine().getOut().println(verdict.text()));
     }
-    boolean ok =
-        verdicts.size() == plan.kinds().size() && verdicts.stream().allMatch(FloodVerdict::ok);
-    return ok ? ExitCode.DONE : ExitCode.NO;
+    return FloodVerdict.passed(plan.kinds(), verdicts, paceRequired) ? ExitCode.DONE : ExitCode.NO;
   }
 
-  private static String text(FloodVerdict v) {
-    return String.format(
-        Locale.ROOT,
-        "%-26s %-6s %8d handled; blocks/s %5.1f before, %5.1f during, %5.1f after; %3d MiB;"
-            + " joined in %4.1f s; answers in %d ms",
-        v.kind(),
-        v.ok() ? "holds" : "FAILS",
-        v.handled(),
-        v.before(),
-        v.during(),
-        v.after(),
-        v.residentMib(),
-        v.joinerSeconds(),
-        v.statusMillis());
-  }
-
-  private void say(String line) {
+  private void log(String line) {
     spec.commandLine().getErr().println(line);
   }
 }

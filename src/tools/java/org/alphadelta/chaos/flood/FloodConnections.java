@@ -21,10 +21,13 @@ import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
 
-/** Attacks on places, handshakes and time-outs: little is sent, much is held. */
+/**
+ * Attacks on connection slots, handshakes and timeouts. Most of them send little data but tie up
+ * the victim's resources.
+ */
 final class FloodConnections {
   private static final int PIECE = 64 * 1024;
-  private static final int ANSWER_MILLIS = 10_000;
+  private static final int RESPONSE_MILLIS = 10_000;
   private static final long DRIP_MILLIS = 50;
   private static final int PIPELINED = 100;
   private static final List<String> ROUTES =
@@ -39,34 +42,37 @@ final class FloodConnections {
   private FloodConnections() {}
 
   /**
-   * All of a frame but its last byte, which never comes; the kinds take turns. Handled: frames that
-   * the victim holds, or refused.
+   * Returns an attack that sends a frame of maximum size except for its last byte, cycling through
+   * the given kinds. It counts frames that the victim buffered or refused.
    */
   static FloodAttack unfinishedFrames(FrameKind... kinds) {
-    AtomicInteger turn = new AtomicInteger();
-    return visit -> {
-      FrameKind kind = kinds[Math.floorMod(turn.getAndIncrement(), kinds.length)];
-      try (WireClient line = visit.shake()) {
-        Thread reader = visit.listen(line, FrameKind.PONG, 0);
-        line.write(head(kind));
+    AtomicInteger cursor = new AtomicInteger();
+    return session -> {
+      FrameKind kind = kinds[Math.floorMod(cursor.getAndIncrement(), kinds.length)];
+      try (WireClient connection = session.handshake()) {
+        Thread reader = session.listen(connection, FrameKind.PONG, 0);
+        connection.write(head(kind));
         byte[] piece = new byte[PIECE];
         try {
-          for (int left = kind.cap() - 3; left > 0 && visit.goesOn(); left -= PIECE) {
-            line.write(left < PIECE ? new byte[left] : piece);
+          for (int left = kind.cap() - 3; left > 0 && session.isActive(); left -= PIECE) {
+            connection.write(left < PIECE ? new byte[left] : piece);
           }
-          visit.handled(1);
-          while (visit.goesOn() && reader.isAlive()) {
-            visit.pause(DRIP_MILLIS);
+          session.handled(1);
+          while (session.isActive() && reader.isAlive()) {
+            session.pause(DRIP_MILLIS);
           }
         } catch (IOException refused) {
-          visit.handled(visit.goesOn() ? 1 : 0);
+          session.handled(session.isActive() ? 1 : 0);
           throw refused;
         }
       }
     };
   }
 
-  /** The longest length that the kind allows, and its tag. */
+  /**
+   * Returns the start of a frame: the maximum length for this kind, followed by the kind's protobuf
+   * tag.
+   */
   private static byte[] head(FrameKind kind) {
     int tag = kind.number() << 3 | 2;
     ByteBuffer head = ByteBuffer.allocate(6).putInt(kind.cap());
@@ -75,40 +81,45 @@ final class FloodConnections {
         : head.put((byte) (tag | 0x80)).put((byte) (tag >> 7)).array();
   }
 
-  /** Holds a place, and is never silent. Handled: connections with a place. */
-  static FloodAttack idlePlaces() {
-    return visit -> {
-      try (WireClient line = visit.shake()) {
-        visit.handled(1);
-        while (visit.goesOn()) {
-          line.next(); // answers pings, and fails once the victim has hung up
+  /**
+   * Returns an attack that occupies a connection slot and only responds to pings. It counts
+   * accepted connections.
+   */
+  static FloodAttack idleConnections() {
+    return session -> {
+      try (WireClient connection = session.handshake()) {
+        session.handled(1);
+        while (session.isActive()) {
+          connection.next(); // responds to pings; throws once the victim disconnects
         }
       }
     };
   }
 
-  /** Connects, greets, leaves, and comes again. Handled: handshakes. */
+  /**
+   * Returns an attack that completes a handshake and disconnects, repeatedly. It counts handshakes.
+   */
   static FloodAttack reconnecting() {
-    return visit -> {
-      try (WireClient line = visit.shake()) {
-        line.send(new PeerMessage.Ping(1));
-        visit.handled(1);
+    return session -> {
+      try (WireClient connection = session.handshake()) {
+        connection.send(new PeerMessage.Ping(1));
+        session.handled(1);
       }
     };
   }
 
   /**
-   * The same first message of TLS again and again: the victim makes a key and a signature, the
-   * attacker nothing. Handled: answers.
+   * Returns an attack that replays one TLS ClientHello. Each copy costs the victim a key generation
+   * and a signature, and costs the attacker nothing. It counts responses.
    */
   static FloodAttack handshakes(KeyPair key) {
     byte[] hello = clientHello(key);
-    return visit -> {
-      try (Socket socket = visit.connect(visit.victim().p2pPort())) {
-        socket.setSoTimeout(ANSWER_MILLIS);
+    return session -> {
+      try (Socket socket = session.connect(session.victim().p2pPort())) {
+        socket.setSoTimeout(RESPONSE_MILLIS);
         socket.getOutputStream().write(hello);
         if (socket.getInputStream().read() >= 0) {
-          visit.handled(1);
+          session.handled(1);
         }
       }
     };
@@ -120,32 +131,35 @@ final class FloodConnections {
     try {
       engine.wrap(ByteBuffer.allocate(0), out);
     } catch (SSLException e) {
-      throw new IllegalStateException("a client can always greet", e);
+      throw new IllegalStateException("cannot create a TLS ClientHello", e);
     }
     byte[] hello = new byte[out.flip().remaining()];
     out.get(hello);
     return hello;
   }
 
-  /** A frame of which a byte comes now and then. Handled: bytes, while the connection lives. */
+  /** Returns an attack that sends ping frames slowly, one byte at a time. It counts pongs. */
   static FloodAttack byteAtATime() {
     return singleBytes(1);
   }
 
-  /** The same, several times as fast as all strangers together may. Handled: frames. */
+  /**
+   * Returns an attack that sends one byte per TLS record, several times faster than the budget of
+   * all untrusted peers allows. It counts pongs.
+   */
   static FloodAttack tinyRecords() {
     return singleBytes(50);
   }
 
   private static FloodAttack singleBytes(int betweenPauses) {
     byte[] frame = FloodBatch.of(List.of(new PeerMessage.Ping(1))).next();
-    return visit -> {
-      try (WireClient line = visit.shake()) {
-        visit.listen(line, FrameKind.PONG, 0);
-        for (int i = 0; visit.goesOn(); i++) {
-          line.write(new byte[] {frame[i % frame.length]});
+    return session -> {
+      try (WireClient connection = session.handshake()) {
+        session.listen(connection, FrameKind.PONG, 0);
+        for (int i = 0; session.isActive(); i++) {
+          connection.write(new byte[] {frame[i % frame.length]});
           if (i % betweenPauses == 0) {
-            visit.pause(DRIP_MILLIS);
+            session.pause(DRIP_MILLIS);
           }
         }
       }
@@ -153,42 +167,45 @@ final class FloodConnections {
   }
 
   /**
-   * Asks once, to show that it has a place, then writes a head that never ends. Handled: first
-   * answers.
+   * Returns a Slowloris attack. It sends one complete request to prove that it has a connection
+   * slot, and then a request header that never ends. It counts responses to the first request.
    */
   static FloodAttack slowRequests(ToIntFunction<LiveMember> port) {
-    return visit -> {
-      try (Socket socket = visit.connect(port.applyAsInt(visit.victim()))) {
-        socket.setSoTimeout(ANSWER_MILLIS);
+    return session -> {
+      try (Socket socket = session.connect(port.applyAsInt(session.victim()))) {
+        socket.setSoTimeout(RESPONSE_MILLIS);
         OutputStream out = socket.getOutputStream();
         InputStream in = socket.getInputStream();
         out.write(ascii("GET /livez HTTP/1.1\r\nHost: node\r\n\r\n"));
         if (in.read() < 0) {
-          throw new IOException("no place");
+          throw new IOException("the victim closed the connection without a response");
         }
-        visit.handled(1);
+        session.handled(1);
         out.write(ascii("GET /livez HTTP/1.1\r\nHost: node\r\nX-Slow: "));
-        while (visit.goesOn()) {
+        while (session.isActive()) {
           out.write('x');
-          visit.pause(DRIP_MILLIS);
+          session.pause(DRIP_MILLIS);
         }
       }
     };
   }
 
-  /** Many requests at once, of one route after the other. Handled: answers. */
+  /**
+   * Returns an attack that pipelines many HTTP requests, with a different route for each
+   * connection. It counts responses.
+   */
   static FloodAttack requests() {
-    AtomicInteger turn = new AtomicInteger();
-    return visit -> {
-      String get = "GET " + ROUTES.get(Math.floorMod(turn.getAndIncrement(), ROUTES.size()));
-      try (Socket socket = visit.connect(visit.victim().restPort())) {
+    AtomicInteger cursor = new AtomicInteger();
+    return session -> {
+      String get = "GET " + ROUTES.get(Math.floorMod(cursor.getAndIncrement(), ROUTES.size()));
+      try (Socket socket = session.connect(session.victim().restPort())) {
         String kept = get + " HTTP/1.1\r\nHost: node\r\n\r\n";
         socket.getOutputStream().write(ascii(kept.repeat(PIPELINED) + get + " HTTP/1.0\r\n\r\n"));
         BufferedReader in =
             new BufferedReader(
                 new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
-        for (String line = in.readLine(); line != null; line = in.readLine()) {
-          visit.handled(line.startsWith("Content-Length:") ? 1 : 0);
+        for (String connection = in.readLine(); connection != null; connection = in.readLine()) {
+          session.handled(connection.startsWith("Content-Length:") ? 1 : 0);
         }
       }
     };

@@ -5,8 +5,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The processor time that attackers take, and the same amount spent without an attack: so a network
- * on the attackers' machine is compared with itself under the same load.
+ * Measures the attackers' CPU use and burns the same amount between bursts.
+ *
+ * <p>Attackers and nodes share one machine. Without this, the attackers' own CPU use would be
+ * mistaken for an effect of the flood.
  */
 final class FloodEffort {
   private static final long SLICE_MILLIS = 5;
@@ -18,7 +20,7 @@ final class FloodEffort {
     return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
   }
 
-  /** Measures one burst, from now until {@link Measured#close}. */
+  /** Measures this process's CPU use from now until {@link Measured#close}. */
   Measured burst() {
     long begin = System.nanoTime();
     long cpu = cpuNanos();
@@ -28,12 +30,12 @@ final class FloodEffort {
     };
   }
 
-  /** Part of one processor that the bursts took on average. */
+  /** Returns the average number of cores that the bursts used. */
   double share() {
     return burstNanos == 0 ? 0 : (double) burstCpuNanos / burstNanos;
   }
 
-  /** Takes the same share in vain until it is closed. */
+  /** Burns as much CPU as the bursts did, until the result is closed. */
   Measured idle() {
     CountDownLatch over = new CountDownLatch(1);
     Thread thread = new Thread(() -> spend(over), "flood-idle");
@@ -59,7 +61,7 @@ final class FloodEffort {
     }
   }
 
-  /** A period of time. */
+  /** A period that ends when it is closed. */
   interface Measured extends AutoCloseable {
     @Override
     void close();

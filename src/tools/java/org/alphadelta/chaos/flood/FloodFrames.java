@@ -8,45 +8,51 @@ import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Sends ready-made frames in turn, as fast as the victim reads and the pace allows. {@code awaited}
- * are the answers that count; when they are pongs, a ping follows each batch, and its answer shows
- * that the batch was read. Answers are read with a pause after each.
+ * An attack that cycles through prepared batches, as fast as the victim reads and the rate limit
+ * allows.
+ *
+ * @param awaited the kind of response that counts as handled. If it is PONG, a ping follows each
+ *     batch, and the pong proves that the victim has read the batch.
+ * @param readPauseMillis the time to wait after reading each frame
  */
 record FloodFrames(
-    List<FloodBatch> batches, FrameKind awaited, long readPauseMillis, AtomicInteger turn)
+    List<FloodBatch> batches, FrameKind awaited, long readPauseMillis, AtomicInteger cursor)
     implements FloodAttack {
   FloodFrames {
     batches = List.copyOf(batches);
   }
 
-  /** Messages without an answer. */
-  static FloodFrames told(List<FloodBatch> batches) {
+  /** Returns an attack with messages that the victim does not respond to. */
+  static FloodFrames unsolicited(List<FloodBatch> batches) {
     return new FloodFrames(batches, FrameKind.PONG, 0, new AtomicInteger());
   }
 
-  /** Requests, whose answers are read. */
-  static FloodFrames asked(List<? extends PeerMessage> requests, FrameKind answer, long pause) {
+  /**
+   * Returns an attack that sends requests and reads the responses, waiting {@code pause}
+   * milliseconds after each.
+   */
+  static FloodFrames requests(List<? extends PeerMessage> requests, FrameKind answer, long pause) {
     return new FloodFrames(List.of(FloodBatch.of(requests)), answer, pause, new AtomicInteger());
   }
 
   @Override
-  public void at(AttackSession visit) throws IOException, InterruptedException {
-    try (WireClient line = visit.shake()) {
-      visit.listen(line, awaited, readPauseMillis);
+  public void at(AttackSession session) throws IOException, InterruptedException {
+    try (WireClient connection = session.handshake()) {
+      session.listen(connection, awaited, readPauseMillis);
       boolean written = false;
       try {
-        while (visit.goesOn()) {
-          FloodBatch batch = batches.get(Math.floorMod(turn.getAndIncrement(), batches.size()));
+        while (session.isActive()) {
+          FloodBatch batch = batches.get(Math.floorMod(cursor.getAndIncrement(), batches.size()));
           byte[] bytes = batch.next();
-          line.write(bytes);
+          connection.write(bytes);
           if (awaited == FrameKind.PONG) {
-            line.send(new PeerMessage.Ping(batch.messages()));
+            connection.send(new PeerMessage.Ping(batch.messages()));
           }
           written = true;
-          visit.pace(bytes.length);
+          session.pace(bytes.length);
         }
       } catch (IOException refused) {
-        visit.handled(written && visit.goesOn() ? 1 : 0);
+        session.handled(written && session.isActive() ? 1 : 0);
         throw refused;
       }
     }

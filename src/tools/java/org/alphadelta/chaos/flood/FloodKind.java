@@ -3,83 +3,108 @@ package org.alphadelta.chaos.flood;
 import java.util.Locale;
 
 /**
- * Kinds of floods, one row each: who attacks, and the least that the victims must have handled in a
- * second for the load to count as arrived. Strangers have keys of their own; a member is the fourth
- * validator's key in other hands.
+ * The kinds of flood. Each kind defines who attacks, and how much the victims must handle per
+ * second to prove that the flood reached them.
+ *
+ * <p>Attackers are either untrusted peers with fresh keys, or a Byzantine committee member that
+ * holds the fourth validator's key.
  */
 public enum FloodKind {
-  /** Frames of megabytes without their last byte. Counts frames held or refused. */
+  /** Frames of several megabytes that lack their last byte. Counts frames buffered or refused. */
   UNFINISHED_FRAMES(Network.WHOLE, 16, 1, 1),
-  /** Counts answers with blocks. */
+  /** Requests for blocks. Counts responses. */
   BLOCKS_REQUESTS(Network.WHOLE, 2, 1, 20),
-  /** Counts chunks. */
+  /** Requests for genesis chunks. Counts chunks received. */
   GENESIS_REQUESTS(Network.WHOLE, 2, 1, 20),
-  /** For a file of a megabyte. Counts answers. */
+  /** Requests for a parameter file of 1 MiB. Counts responses. */
   PARAMETERS_REQUESTS(Network.WHOLE, 2, 1, 2),
-  /** Transfers with forged signatures, never the same. Counts transfers. */
+  /** Transfers with forged signatures that never repeat. Counts transfers. */
   BAD_TRANSACTIONS(Network.WHOLE, 2, 1, 100),
-  /** Valid transfers of one account. Counts transfers. */
+  /** Valid transfers from one account. Counts transfers. */
   ONE_ACCOUNT_QUEUE(Network.WHOLE, 1, 0, 100),
-  /** Valid transfers of many accounts. Counts transfers. */
+  /** Valid transfers from many accounts. Counts transfers. */
   MANY_ACCOUNTS(Network.WHOLE, 1, 0, 100),
-  /** Valid transfers with sequence numbers whose turn never comes. Counts transfers. */
+  /** Correctly signed transfers with sequence numbers far in the future. Counts transfers. */
   FUTURE_SEQUENCES(Network.WHOLE, 1, 0, 100),
-  /** Addresses of nodes that are not there, true and forged. Counts addresses. */
+  /**
+   * Announcements of nodes that do not exist, with valid and forged signatures. Counts
+   * announcements.
+   */
   ENDPOINTS(Network.WHOLE, 2, 1, 100),
-  /** Counts attestations. */
+  /** Genesis attestations that no pinned governor signed. Counts attestations. */
   ATTESTATIONS_OF_STRANGERS(Network.WHOLE, 2, 0, 100),
-  /** More connections than there are places, never silent. Counts places taken. */
+  /** More idle connections than the victim has connection slots. Counts accepted connections. */
   IDLE_PLACES(Network.WHOLE, 80, 0, 1),
-  /** First messages of TLS. Counts answers. */
+  /** Replayed TLS ClientHello messages. Counts responses. */
   HANDSHAKE_STORM(Network.WHOLE, 4, 0, 20),
-  /** A frame of which a byte comes now and then. Counts frames. */
+  /** Frames that are sent slowly, one byte at a time. Counts frames. */
   BYTE_AT_A_TIME(Network.WHOLE, 32, 0, 1),
-  /** Whole handshakes, again and again. Counts them. */
+  /** Complete handshakes, each followed by a disconnect. Counts handshakes. */
   RECONNECT_STORM(Network.WHOLE, 4, 0, 5),
-  /** Asks for blocks and reads an answer now and then. Counts answers. */
+  /** Requests for blocks whose responses are read slowly. Counts responses. */
   SLOW_READER(Network.WHOLE, 8, 1, 5),
-  /** Requests to the public port whose head never ends. Counts connections that were served. */
+  /**
+   * Requests to the public HTTP port whose headers never end. Counts connections that were served.
+   */
   SLOW_REST(Network.WHOLE, 80, 0, 1),
-  /** The same at the admin port, without its token. */
+  /**
+   * Requests to the admin port, without a token, whose headers never end. Counts connections that
+   * were served.
+   */
   SLOW_ADMIN(Network.WHOLE, 32, 0, 1),
-  /** Whole requests to the public port, as fast as they are answered. Counts answers. */
+  /** Complete requests to the public HTTP port, as fast as it responds. Counts responses. */
   REST_REQUESTS(Network.WHOLE, 16, 0, 20),
-  /** Frames in records of TLS with one byte each. Counts frames. */
+  /** Frames that are split into TLS records of one byte each. Counts frames. */
   TINY_RECORDS(Network.WHOLE, 4, 0, 20),
-  /** Frames with altered bytes. Counts frames. */
+  /** Valid frames with a few random bytes changed. Counts frames. */
   MUTATED_FRAMES(Network.WHOLE, 8, 0, 50),
-  /** Blocks of a megabyte, of strangers and of a member. Counts proposals. */
+  /** Proposals of 1 MiB from untrusted peers and from a committee member. Counts proposals. */
   PROPOSALS(Network.WITHOUT_FOURTH, 2, 1, 1),
-  /** The largest valid blocks, whenever it is the member's turn. Counts their transfers. */
+  /**
+   * Valid blocks of maximum size, whenever the Byzantine member is the proposer. Counts their
+   * transfers.
+   */
   FULL_BLOCKS(Network.WITHOUT_FOURTH, 0, 1, 500),
   /** Correctly signed votes at heights up to 2^63 - 1. */
   FUTURE_HEIGHT(Network.WITHOUT_FOURTH, 0, 1, 100),
   /** Correctly signed votes at the current height in rounds up to 10^9. */
   FUTURE_ROUND(Network.WITHOUT_FOURTH, 0, 1, 100),
-  /** Votes with wrong signatures and malformed frames; the victim hangs up. */
+  /** Votes with invalid signatures, and malformed frames. The victim disconnects the sender. */
   GARBAGE(Network.WITHOUT_FOURTH, 0, 1, 1),
-  /** Two correctly signed votes for every step. */
+  /** Conflicting, correctly signed votes for the current height. */
   EVIDENCE(Network.WITHOUT_FOURTH, 0, 1, 100),
-  /** A mix of the kinds of votes. Its network is new: known evidence would make it cheaper. */
+  /**
+   * A mix of the four vote floods. It needs a new network, because evidence that the victims
+   * already hold would make it cheaper to handle.
+   */
   ALL(Network.NEW_WITHOUT_FOURTH, 0, 1, 100);
 
-  /** Networks of four. Floods of one network follow each other on it. */
+  /**
+   * The network of four validators that a flood needs. Floods that need the same network run on it
+   * one after another.
+   */
   enum Network {
     WHOLE,
-    /** The attacker signs in its place; its own node would stop at a foreign signature. */
+    /**
+     * The fourth validator's node is not started, because it would stop when it saw the attacker
+     * sign with its key.
+     */
     WITHOUT_FOURTH,
     NEW_WITHOUT_FOURTH
   }
 
   private final Network network;
-  private final int strangers;
+  private final int untrustedPeers;
   private final int members;
   private final int leastPerSecond;
 
-  /** Strangers and members: connections to each victim. */
-  FloodKind(Network network, int strangers, int members, int leastPerSecond) {
+  /**
+   * @param untrustedPeers the number of connections that untrusted peers open to each victim
+   * @param members the number of connections that the Byzantine member opens to each victim
+   */
+  FloodKind(Network network, int untrustedPeers, int members, int leastPerSecond) {
     this.network = network;
-    this.strangers = strangers;
+    this.untrustedPeers = untrustedPeers;
     this.members = members;
     this.leastPerSecond = leastPerSecond;
   }
@@ -88,20 +113,20 @@ public enum FloodKind {
     return network;
   }
 
-  int strangers() {
-    return strangers;
+  int untrustedPeers() {
+    return untrustedPeers;
   }
 
   int members() {
     return members;
   }
 
-  /** Messages, bytes or connections, whatever the kind counts, by all victims together. */
+  /** Returns how many messages or connections the victims must handle per second, in total. */
   int leastPerSecond() {
     return leastPerSecond;
   }
 
-  /** "future-height". */
+  /** Returns the name used on the command line, such as "future-height". */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

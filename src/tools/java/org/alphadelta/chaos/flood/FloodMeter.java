@@ -2,7 +2,6 @@ package org.alphadelta.chaos.flood;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -18,26 +17,32 @@ import org.alphadelta.harness.Memory;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Waiting;
 
-/** What a flood costs, seen from outside: blocks, memory, and how long honest people wait. */
+/**
+ * Measures the effect of a flood from outside the nodes: block rate, memory use and response times
+ * for honest clients.
+ */
 final class FloodMeter implements ToLongFunction<ChainKind> {
-  /** Nobody waits longer for a joiner or an answer; the limits are {@link FloodVerdict}'s. */
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  /** How long to wait for a joiner or a response. {@link FloodVerdict} applies stricter limits. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration CATCH_UP = Duration.ofSeconds(20);
   private static final long FRESH_NANOS = Duration.ofMillis(100).toNanos();
 
-  private final FloodResources arena;
+  private final FloodResources resources;
   private final LiveMember observer;
   private Optional<JsonNode> seen = Optional.empty();
   private long seenNanos;
 
-  /** {@code observer}: a node that is not attacked, or the first. */
-  FloodMeter(FloodResources arena, LiveMember observer) {
-    this.arena = arena;
+  /**
+   * @param observer the node whose heights are read: the fourth validator if it runs, otherwise the
+   *     first victim
+   */
+  FloodMeter(FloodResources resources, LiveMember observer) {
+    this.resources = resources;
     this.observer = observer;
   }
 
-  /** The height being agreed on, at most a tenth of a second old. */
+  /** Returns the height that consensus is working on. The value is cached for up to 100 ms. */
   @Override
   public synchronized long applyAsLong(ChainKind kind) {
     long now = System.nanoTime();
@@ -52,86 +57,95 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     return LiveMember.chain(status, kind).map(c -> c.path("height").asLong()).orElse(0L);
   }
 
-  /** Blocks of both chains together. */
-  long blocks() {
-    return observer.status().map(FloodMeter::blocks).orElse(0L);
+  /** Returns the sum of both chains' heights at the observer, or NaN if it does not respond. */
+  double blocks() {
+    return observer
+        .status()
+        .map(s -> (double) height(s, ChainKind.ALPHA) + height(s, ChainKind.DELTA))
+        .orElse(Double.NaN);
   }
 
-  private static long blocks(JsonNode status) {
-    long sum = 0;
-    for (ChainKind kind : ChainKind.values()) {
-      sum += height(status, kind);
-    }
-    return sum;
-  }
-
-  /** Blocks per second while that time passes. */
+  /**
+   * Waits for the given time and returns the blocks decided per second on both chains together.
+   * Returns NaN if the observer does not respond, which fails every check of the rate.
+   */
   double pace(Duration time) {
-    long from = blocks();
+    double from = blocks();
     long begin = System.nanoTime();
     Waiting.until(time.plusSeconds(1), () -> System.nanoTime() - begin >= time.toNanos());
-    long to = blocks();
+    double to = blocks();
     return (to - from) * 1e9 / (System.nanoTime() - begin);
   }
 
-  /** Whether all victims soon reach the observer's height of now. */
-  boolean caughtUp() {
-    long goal = blocks();
-    return Waiting.until(
-        CATCH_UP,
-        () ->
-            arena.victims().stream()
-                .allMatch(v -> v.status().map(FloodMeter::blocks).orElse(0L) >= goal));
+  /** Returns whether every victim soon passes the observer's current height on both chains. */
+  boolean bothChainsAdvance() {
+    long alpha = observer.height(ChainKind.ALPHA);
+    long delta = observer.height(ChainKind.DELTA);
+    return Math.min(alpha, delta) >= 0
+        && Waiting.until(
+            CATCH_UP,
+            () ->
+                resources.victims().stream()
+                    .allMatch(
+                        v ->
+                            v.height(ChainKind.ALPHA) > alpha
+                                && v.height(ChainKind.DELTA) > delta));
   }
 
-  /** The largest peak of a victim's resident memory since {@link #forgetPeaks}, in MiB. */
+  /** Returns the highest peak of any victim's resident memory since {@link #resetPeaks}, in MiB. */
   long resident() throws IOException {
     long most = 0;
-    for (LiveMember victim : arena.victims()) {
-      most = Math.max(most, Memory.of(arena.network().pid(victim)).mostMib());
+    for (LiveMember victim : resources.victims()) {
+      most = Math.max(most, Memory.of(resources.network().pid(victim)).mostMib());
     }
     return most;
   }
 
-  /** Lets the kernel begin anew with the peaks of resident memory (proc(5), clear_refs). */
-  void forgetPeaks() throws IOException {
-    for (LiveMember victim : arena.victims()) {
-      Path file = Path.of("/proc", String.valueOf(arena.network().pid(victim)), "clear_refs");
+  /**
+   * Resets the kernel's record of each victim's peak resident memory (see clear_refs in proc(5)).
+   */
+  void resetPeaks() throws IOException {
+    for (LiveMember victim : resources.victims()) {
+      Path file = Path.of("/proc", String.valueOf(resources.network().pid(victim)), "clear_refs");
       if (Files.isWritable(file)) {
         Files.writeString(file, "5");
       }
     }
   }
 
-  /** The most pieces of evidence that a victim keeps. */
+  /** Returns the largest number of evidence items that any victim holds. */
   long evidence() {
-    return arena.victims().stream()
+    return resources.victims().stream()
         .mapToLong(v -> v.status().map(s -> s.path("evidence").asLong()).orElse(0L))
         .max()
         .orElse(0);
   }
 
-  /** Names of nodes that have ended. */
-  List<String> ended() {
-    return arena.network().members().stream()
-        .filter(member -> arena.network().exitCode(member).isPresent())
-        .map(member -> member.name() + " with " + arena.network().exitCode(member).orElseThrow())
+  /** Returns the name and exit code of each node that has exited. */
+  List<String> exited() {
+    return resources.network().members().stream()
+        .filter(member -> resources.network().exitCode(member).isPresent())
+        .map(
+            member ->
+                member.name()
+                    + " with exit code "
+                    + resources.network().exitCode(member).orElseThrow())
         .toList();
   }
 
   /**
-   * The longest time that a victim takes for {@code /readyz} or {@code adn status}, in ms; refusals
-   * are named in {@code problems}.
+   * Calls {@code /readyz} and {@code adn status} on every victim and returns the slowest call's
+   * duration in milliseconds. Adds failed calls to {@code problems}.
    */
   long status(List<String> problems) {
     long slowest = 0;
-    for (LiveMember victim : arena.victims()) {
+    for (LiveMember victim : resources.victims()) {
       long begin = System.nanoTime();
-      if (!isAnswered(victim.restPort())) {
-        problems.add("/readyz of " + victim.name() + " did not answer");
+      if (!isReady(victim.restPort())) {
+        problems.add("/readyz of " + victim.name() + " did not respond with status 200");
       }
       long half = System.nanoTime();
-      if (!isShown(victim)) {
+      if (!statusSucceeds(victim)) {
         problems.add("adn status of " + victim.name() + " failed");
       }
       slowest = Math.max(slowest, Math.max(half - begin, System.nanoTime() - half));
@@ -139,20 +153,21 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     return Duration.ofNanos(slowest).toMillis();
   }
 
-  private static boolean isAnswered(int port) {
+  private static boolean isReady(int port) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout((int) PATIENCE.toMillis());
+      socket.setSoTimeout((int) TIMEOUT.toMillis());
       socket
           .getOutputStream()
           .write("GET /readyz HTTP/1.1\r\nHost: node\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-      InputStream in = socket.getInputStream();
-      return new String(in.readNBytes(5), StandardCharsets.US_ASCII).equals("HTTP/");
+      String ok = "HTTP/1.1 200";
+      return ok.equals(
+          new String(socket.getInputStream().readNBytes(ok.length()), StandardCharsets.US_ASCII));
     } catch (IOException refused) {
       return false;
     }
   }
 
-  private static boolean isShown(LiveMember victim) {
+  private static boolean statusSucceeds(LiveMember victim) {
     try {
       OperatorCommands.run(List.of("status", "--home", victim.home().toString(), "-o", "json"));
       return true;
@@ -161,20 +176,23 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     }
   }
 
-  /** Seconds from the start of a new node until it has verified the genesis. */
+  /**
+   * Starts a new node without a genesis and returns the seconds until it has downloaded and
+   * verified the genesis.
+   */
   double joiner(String name) throws IOException {
-    LiveMember joiner = arena.network().newcomer(name);
+    LiveMember joiner = resources.network().newcomer(name);
     long begin = System.nanoTime();
-    arena.network().start(joiner);
+    resources.network().start(joiner);
     Waiting.until(
-        PATIENCE,
+        TIMEOUT,
         () ->
             joiner
                 .status()
                 .filter(status -> status.path("genesis").path("verified").asBoolean())
                 .isPresent());
     double seconds = (System.nanoTime() - begin) / 1e9;
-    arena.network().kill(joiner);
+    resources.network().kill(joiner);
     return seconds;
   }
 }

@@ -12,14 +12,17 @@ import org.alphadelta.wire.FrameReader;
 import org.alphadelta.wire.Phase;
 
 /**
- * Frames with altered bytes. A victim hangs up on the first that is malformed, so most still have a
- * meaning, if a wrong one, and one that has none comes now and then.
+ * Creates frames with randomly changed bytes. A victim disconnects at the first malformed frame, so
+ * most of the frames still decode, and only a few are malformed.
  */
 final class FloodMutations {
   private static final int BATCHES = 64;
   private static final int PER_BATCH = 256;
 
-  /** A refusal costs a handshake, which floods of their own are about. */
+  /**
+   * Malformed frames are rare because each forces a new handshake, and other floods already test
+   * handshakes.
+   */
   private static final int BATCHES_PER_MALFORMED = 16;
 
   private FloodMutations() {}
@@ -32,7 +35,7 @@ final class FloodMutations {
       byte[] malformed = {0, 0, 0, 0};
       for (int count = 0; count < PER_BATCH; ) {
         byte[] mutated = mutated(frames.get(random.nextInt(frames.size())), random);
-        if (isTaken(mutated)) {
+        if (decodes(mutated)) {
           meaningful.writeBytes(mutated);
           count++;
         } else {
@@ -47,7 +50,10 @@ final class FloodMutations {
     return batches;
   }
 
-  /** The length stays, so that the next frame begins where the victim looks for it. */
+  /**
+   * Changes up to three bytes. The length prefix is left intact, so that the victim finds the next
+   * frame.
+   */
   private static byte[] mutated(byte[] frame, Random random) {
     byte[] mutated = frame.clone();
     for (int i = 0; i <= random.nextInt(3); i++) {
@@ -56,7 +62,7 @@ final class FloodMutations {
     return mutated;
   }
 
-  private static boolean isTaken(byte[] frame) {
+  private static boolean decodes(byte[] frame) {
     FrameReader reader = new FrameReader();
     reader.feed(Bytes.of(frame));
     return reader.next(Phase.FULL) instanceof FrameRead.Whole whole

@@ -5,19 +5,22 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Parameters of a flood: its kinds in turn, the duration of each burst and of the silence between,
- * and the directory of the homes.
+ * The parameters of a flood run.
+ *
+ * @param seconds how long the block rate is measured under each kind, and again without the flood
+ * @param directory where the nodes' homes and logs are created
  */
 public record FloodPlan(
     List<FloodKind> kinds, int seconds, long seed, long blockIntervalMillis, Path directory) {
-  /** Names all kinds in turn. */
+  /** The value of {@code --kind} that selects every kind. */
   static final String EACH = "each";
 
   public FloodPlan {
     kinds = List.copyOf(kinds);
     if (kinds.isEmpty() || seconds < 1 || blockIntervalMillis < 1) {
       throw new IllegalArgumentException(
-          "expected at least 1 kind, 1 second and 1 millisecond, found "
+          "a flood needs at least one kind, one second and a block interval of 1 ms, "
+              + "but got "
               + kinds
               + ", "
               + seconds
@@ -26,7 +29,7 @@ public record FloodPlan(
     }
   }
 
-  /** The command line that repeats it. */
+  /** Returns the command line that repeats this run. */
   String repeat() {
     return "./adn chaos flood --kind "
         + kinds.stream().map(FloodKind::toString).collect(Collectors.joining(","))

@@ -24,7 +24,10 @@ import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
 
-/** What the attackers of one network know and own, and the attack of each kind. */
+/**
+ * One test network, with the keys and funded accounts that its attackers use. Creates the attack
+ * for each flood kind.
+ */
 final class FloodResources {
   private static final int PARAMETERS_BYTES = 1 << 20;
   private static final int REQUESTS = 64;
@@ -38,7 +41,7 @@ final class FloodResources {
   private final FloodTransactions transactions;
   private final FloodStatements statements;
 
-  /** It follows the chain from one burst to the next. */
+  /** Shared by all bursts, so that it does not have to download the chain again. */
   private final FullBlocks fullBlocks;
 
   private FloodResources(LiveNetwork network, List<KeyPair> accounts, Cid parameters, long seed)
@@ -52,8 +55,10 @@ final class FloodResources {
     this.fullBlocks = new FullBlocks(network.genesis().alpha(), fourth().validatorKeys());
   }
 
-  /** A new network of four, whose nodes hold a large parameter file; none is started. */
-  static FloodResources found(FloodPlan plan, Path directory) throws IOException {
+  /**
+   * Creates the homes of four validators, each with a large parameter file. Does not start them.
+   */
+  static FloodResources create(FloodPlan plan, Path directory) throws IOException {
     List<KeyPair> accounts = FloodTransactions.accounts(plan.seed());
     LiveNetwork network =
         LiveNetwork.found(
@@ -73,12 +78,12 @@ final class FloodResources {
     return network;
   }
 
-  /** The validator whose key the attacker has. */
+  /** Returns the validator whose key the attacker holds. */
   LiveMember fourth() {
     return network.members().getLast();
   }
 
-  /** The other three. */
+  /** Returns the three validators that are attacked. */
   List<LiveMember> victims() {
     return network.members().subList(0, 3);
   }
@@ -87,30 +92,31 @@ final class FloodResources {
     return network.pair();
   }
 
-  /** The attack, with everything made that can be made before it begins. */
+  /** Returns the attack for a flood kind. Messages are signed in advance where possible. */
   FloodAttack attack(FloodKind kind, ToLongFunction<ChainKind> working) {
     return switch (kind) {
       case UNFINISHED_FRAMES ->
           FloodConnections.unfinishedFrames(
               FrameKind.CERTIFICATES, FrameKind.ENDPOINTS, FrameKind.PROPOSAL);
-      case BLOCKS_REQUESTS -> FloodFrames.asked(blocks(), FrameKind.BLOCKS_RESPONSE, 0);
-      case SLOW_READER -> FloodFrames.asked(blocks(), FrameKind.BLOCKS_RESPONSE, SLOWLY_MILLIS);
-      case GENESIS_REQUESTS -> FloodFrames.asked(chunks(), FrameKind.GENESIS_CHUNK, 0);
+      case BLOCKS_REQUESTS -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, 0);
+      case SLOW_READER -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, SLOWLY_MILLIS);
+      case GENESIS_REQUESTS -> FloodFrames.requests(chunks(), FrameKind.GENESIS_CHUNK, 0);
       case PARAMETERS_REQUESTS ->
-          FloodFrames.asked(
+          FloodFrames.requests(
               repeated(new GenesisMessage.ParametersRequest(parameters)),
               FrameKind.PARAMETERS_RESPONSE,
               0);
-      case BAD_TRANSACTIONS -> FloodFrames.told(transactions.badSignatures());
-      case ONE_ACCOUNT_QUEUE -> FloodFrames.told(transactions.oneQueue());
-      case MANY_ACCOUNTS -> FloodFrames.told(transactions.manyAccounts());
-      case FUTURE_SEQUENCES -> FloodFrames.told(transactions.future());
-      case ENDPOINTS -> FloodFrames.told(statements.endpoints());
+      case BAD_TRANSACTIONS -> FloodFrames.unsolicited(transactions.badSignatures());
+      case ONE_ACCOUNT_QUEUE -> FloodFrames.unsolicited(transactions.oneQueue());
+      case MANY_ACCOUNTS -> FloodFrames.unsolicited(transactions.manyAccounts());
+      case FUTURE_SEQUENCES -> FloodFrames.unsolicited(transactions.future());
+      case ENDPOINTS -> FloodFrames.unsolicited(statements.endpoints());
       case ATTESTATIONS_OF_STRANGERS ->
-          FloodFrames.told(statements.attestations(victims().getFirst().key()));
-      case PROPOSALS -> FloodFrames.told(statements.proposals(fourth().validatorKeys(), working));
+          FloodFrames.unsolicited(statements.attestations(victims().getFirst().key()));
+      case PROPOSALS ->
+          FloodFrames.unsolicited(statements.proposals(fourth().validatorKeys(), working));
       case FULL_BLOCKS -> new FloodBlocks(fullBlocks);
-      case IDLE_PLACES -> FloodConnections.idlePlaces();
+      case IDLE_PLACES -> FloodConnections.idleConnections();
       case HANDSHAKE_STORM -> FloodConnections.handshakes(accounts.getFirst());
       case BYTE_AT_A_TIME -> FloodConnections.byteAtATime();
       case TINY_RECORDS -> FloodConnections.tinyRecords();
@@ -118,7 +124,7 @@ final class FloodResources {
       case RECONNECT_STORM -> FloodConnections.reconnecting();
       case SLOW_REST -> FloodConnections.slowRequests(LiveMember::restPort);
       case SLOW_ADMIN -> FloodConnections.slowRequests(LiveMember::adminPort);
-      case MUTATED_FRAMES -> FloodFrames.told(FloodMutations.of(samples(), seed));
+      case MUTATED_FRAMES -> FloodFrames.unsolicited(FloodMutations.of(samples(), seed));
       case FUTURE_HEIGHT, FUTURE_ROUND, GARBAGE, EVIDENCE, ALL ->
           new FloodVotes(kind, pair(), fourth().validatorKeys(), working, seed);
     };
@@ -145,7 +151,7 @@ final class FloodResources {
     return all;
   }
 
-  /** One frame of most kinds that a stranger may send. */
+  /** Returns one sample frame for most message kinds that an untrusted peer may send. */
   private List<byte[]> samples() {
     Hash hash = Sha256.tagged("adn/flood", Bytes.EMPTY);
     List<PeerMessage> small =

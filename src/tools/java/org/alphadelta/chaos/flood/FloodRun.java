@@ -4,46 +4,51 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/**
- * Floods with all kinds of a plan, on as few networks as they leave sound. A kind that does not
- * hold may be measured again on a new network: other load on the machine comes and goes, a weakness
- * stays.
- */
+/** Runs every flood kind of a plan. Kinds share a network as long as it stays healthy. */
 public final class FloodRun {
-  /** A short burst has so few blocks that one of them decides; a doubt is settled on more. */
-  private static final int SECONDS_IN_DOUBT = 12;
+  /**
+   * The minimum duration of a second measurement. In a short burst, a single block can decide the
+   * result.
+   */
+  private static final int SECOND_MEASUREMENT_SECONDS = 12;
 
   private final FloodPlan plan;
-  private final int measurements;
-  private final Consumer<String> talk;
+  private final boolean remeasure;
+  private final Consumer<String> log;
   private int networks;
 
-  /** {@code measurements}: how often a kind is measured at most, until it holds. */
-  public FloodRun(FloodPlan plan, int measurements, Consumer<String> talk) {
+  /**
+   * @param remeasure whether to measure a kind a second time, on a new network, if it passed every
+   *     safety check but missed the pace
+   */
+  public FloodRun(FloodPlan plan, boolean remeasure, Consumer<String> log) {
     this.plan = plan;
-    this.measurements = measurements;
-    this.talk = talk;
+    this.remeasure = remeasure;
+    this.log = log;
   }
 
-  /** A verdict on each kind, the last of its measurements. */
+  /** Returns the verdict of every measurement, in the order in which they ran. */
   public List<FloodVerdict> run() throws IOException {
     List<FloodVerdict> verdicts = new ArrayList<>();
-    int failed = 0;
+    boolean second = false;
     for (FloodKind.Network network : FloodKind.Network.values()) {
       List<FloodKind> left =
           new ArrayList<>(plan.kinds().stream().filter(k -> k.network() == network).toList());
       while (!left.isEmpty()) {
-        try (FloodTrial trial = FloodTrial.start(plan, network, ++networks, talk)) {
-          while (!left.isEmpty() && trial.isSound()) {
-            int seconds = failed == 0 ? plan.seconds() : Math.max(plan.seconds(), SECONDS_IN_DOUBT);
-            FloodVerdict verdict = told(trial.flood(left.getFirst(), seconds));
-            if (!verdict.ok() && ++failed < measurements) {
+        try (FloodTrial trial = FloodTrial.start(plan, network, ++networks, log)) {
+          while (!left.isEmpty() && trial.isHealthy()) {
+            int seconds =
+                second ? Math.max(plan.seconds(), SECOND_MEASUREMENT_SECONDS) : plan.seconds();
+            FloodVerdict verdict = trial.flood(left.getFirst(), seconds);
+            verdicts.add(verdict);
+            report(verdict);
+            second = remeasure && !second && verdict.missedOnlyThePace();
+            if (second) {
               break;
             }
-            failed = 0;
             left.removeFirst();
-            verdicts.add(verdict);
           }
         }
       }
@@ -51,9 +56,9 @@ public final class FloodRun {
     return verdicts;
   }
 
-  private FloodVerdict told(FloodVerdict verdict) {
-    talk.accept(verdict.json().toString());
-    verdict.problems().forEach(problem -> talk.accept(verdict.kind() + ": " + problem));
-    return verdict;
+  private void report(FloodVerdict verdict) {
+    log.accept(verdict.text());
+    Stream.concat(verdict.problems().stream(), verdict.pace().misses().stream())
+        .forEach(problem -> log.accept(verdict.kind() + ": " + problem));
   }
 }

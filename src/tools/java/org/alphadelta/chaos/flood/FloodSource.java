@@ -19,8 +19,8 @@ import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Makes the bytes of a flood in batches. Signing is the slow part, so votes that do not depend on
- * the current height are made once. One thread.
+ * Creates batches of votes and garbage for the vote floods. Signing is slow, so votes for future
+ * heights are signed once and reused. Not thread-safe.
  */
 final class FloodSource {
   private static final int BATCH = 64;
@@ -29,7 +29,7 @@ final class FloodSource {
   private static final int MOST_GARBAGE_BYTES = 4096;
   private static final int ROUNDS_WITH_DOUBLES = 3;
   private static final int GARBAGE_IN = 50;
-  private static final List<FloodKind> QUIETLY_WRONG =
+  private static final List<FloodKind> CORRECTLY_SIGNED =
       List.of(FloodKind.FUTURE_HEIGHT, FloodKind.FUTURE_ROUND, FloodKind.EVIDENCE);
 
   private final GenesisPairId pair;
@@ -39,7 +39,9 @@ final class FloodSource {
   private final List<byte[]> ready = new ArrayList<>();
   private long made;
 
-  /** {@code working}: the height that a chain's validators are agreeing on. */
+  /**
+   * @param working gives the height that consensus is working on for each chain
+   */
   FloodSource(GenesisPairId pair, Signer key, ToLongFunction<ChainKind> working, long seed) {
     this.pair = pair;
     this.key = key;
@@ -47,7 +49,7 @@ final class FloodSource {
     this.random = new Random(seed);
   }
 
-  /** The next bytes to write. */
+  /** Returns the next batch of encoded frames. */
   byte[] next(FloodKind kind) {
     return switch (kind) {
       case FUTURE_HEIGHT -> futureHeights();
@@ -55,26 +57,30 @@ final class FloodSource {
       case GARBAGE -> garbage();
       case EVIDENCE -> batch(this::twice);
       case ALL -> next(any());
-      default -> throw new IllegalArgumentException("found " + kind + ", expected a kind of votes");
+      default ->
+          throw new IllegalArgumentException(
+              "the flood kind " + kind + " does not consist of votes");
     };
   }
 
-  /** One vote as a frame. */
+  /** Returns one signed vote as an encoded frame. */
   byte[] vote() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     futureRound(out);
     return out.toByteArray();
   }
 
-  /** A kind for the mix; garbage is rare, because it ends a connection. */
+  /**
+   * Picks a kind for the mixed flood. Garbage is rare, because the victim disconnects its sender.
+   */
   private FloodKind any() {
     if (random.nextInt(GARBAGE_IN) == 0) {
       return FloodKind.GARBAGE;
     }
-    return QUIETLY_WRONG.get(random.nextInt(QUIETLY_WRONG.size()));
+    return CORRECTLY_SIGNED.get(random.nextInt(CORRECTLY_SIGNED.size()));
   }
 
-  /** Votes and frames made so far. */
+  /** Returns the number of items created so far. A pair of conflicting votes counts once. */
   long made() {
     return made;
   }

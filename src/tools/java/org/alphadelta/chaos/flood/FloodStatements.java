@@ -24,31 +24,34 @@ import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.SignedEndpoint;
 
-/** Signed statements that nobody asked for: addresses, attestations, proposals. */
+/**
+ * Creates unsolicited signed messages for floods: endpoint announcements, attestations and
+ * proposals.
+ */
 final class FloodStatements {
   private static final int PER_FRAME = 100;
   private static final int DISCARD_PORT = 9;
   private static final int BODY_BYTES = 1 << 20;
 
   private final GenesisPairId pair;
-  private final List<KeyPair> strangers;
+  private final List<KeyPair> untrustedPeers;
   private final Random random;
 
-  FloodStatements(GenesisPairId pair, List<KeyPair> strangers, long seed) {
+  FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, long seed) {
     this.pair = pair;
-    this.strangers = List.copyOf(strangers);
+    this.untrustedPeers = List.copyOf(untrustedPeers);
     this.random = new Random(seed);
   }
 
   /**
-   * First the true addresses of nodes that are not there, of many validators that are none; then
-   * newer ones with forged signatures.
+   * Returns endpoint announcements for nodes that do not exist, from keys outside the committee.
+   * Each correctly signed batch is followed by a newer one with forged signatures.
    */
   List<FloodBatch> endpoints() {
     List<FloodBatch> all = new ArrayList<>();
-    for (List<KeyPair> some : FloodBatch.split(strangers, PER_FRAME)) {
+    for (List<KeyPair> some : FloodBatch.split(untrustedPeers, PER_FRAME)) {
       GenesisMessage.Endpoints valid = endpoints(some, 1);
-      all.add(new FloodBatch(FloodBatch.of(List.of(valid)).bytes(), some.size(), new int[0]));
+      all.add(FloodBatch.forging(valid, some.size(), List.of()));
       GenesisMessage.Endpoints newer = endpoints(some, Long.MAX_VALUE);
       all.add(
           FloodBatch.forging(
@@ -75,14 +78,17 @@ final class FloodStatements {
             .toList());
   }
 
-  /** Of governors that nobody pinned, and in the name of one that everybody did. */
+  /**
+   * Returns attestations with forged signatures. About half name the pinned {@code governor} as
+   * their author, and the rest name unknown keys.
+   */
   List<FloodBatch> attestations(PublicKey governor) {
     List<SignedAttestation> all = new ArrayList<>();
-    for (KeyPair stranger : strangers.subList(0, PER_FRAME)) {
-      PublicKey author = random.nextBoolean() ? governor : stranger.publicKey();
+    for (KeyPair untrusted : untrustedPeers.subList(0, PER_FRAME)) {
+      PublicKey author = random.nextBoolean() ? governor : untrusted.publicKey();
       Manifest manifest = new Manifest(1 + random.nextInt(1000), List.of(anyHash()));
       Attestation attestation = new Attestation(pair, manifest, manifest, author);
-      all.add(new SignedAttestation(attestation, stranger.sign(attestation.signingBytes())));
+      all.add(new SignedAttestation(attestation, untrusted.sign(attestation.signingBytes())));
     }
     return List.of(
         FloodBatch.forging(
@@ -91,7 +97,10 @@ final class FloodStatements {
             all.stream().map(SignedAttestation::signature).toList()));
   }
 
-  /** Blocks of a megabyte for the next heights, properly signed by {@code author}. */
+  /**
+   * Returns proposals with 1 MiB of random content for the next heights, correctly signed by {@code
+   * author}.
+   */
   List<FloodBatch> proposals(Signer author, ToLongFunction<ChainKind> working) {
     List<FloodBatch> all = new ArrayList<>();
     for (ChainKind kind : ChainKind.values()) {

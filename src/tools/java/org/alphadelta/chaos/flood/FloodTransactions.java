@@ -15,9 +15,12 @@ import org.alphadelta.ledger.Transaction;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerMessage;
 
-/** Transactions of strangers who own credits; each account is used once. */
+/**
+ * Creates transfers from funded accounts that are not committee members. Each call takes the next
+ * unused accounts.
+ */
 final class FloodTransactions {
-  /** Accounts in the genesis of a flooded network. */
+  /** The number of funded accounts in the genesis of a flooded network. */
   static final int ACCOUNTS = 400;
 
   private static final int QUEUE = 2_000;
@@ -48,9 +51,11 @@ final class FloodTransactions {
     return accounts.get(used++ % accounts.size());
   }
 
-  /** Transfers that would apply, were it not for their signatures. */
+  /** Returns transfers that are valid except for their signatures. */
   List<FloodBatch> badSignatures() {
-    return frames(transfers(next(), 0, Limits.MAX_GOSSIPED_TRANSACTIONS)).stream()
+    return PeerMessage.TransactionGossip.batches(
+            transfers(next(), 0, Limits.MAX_GOSSIPED_TRANSACTIONS))
+        .stream()
         .map(
             gossip ->
                 FloodBatch.forging(
@@ -60,23 +65,23 @@ final class FloodTransactions {
         .toList();
   }
 
-  /** Valid transfers of one account, in order. */
+  /** Returns valid transfers from one account, in sequence order. */
   List<FloodBatch> oneQueue() {
-    return told(transfers(next(), 0, QUEUE));
+    return batches(transfers(next(), 0, QUEUE));
   }
 
-  /** As many valid transfers, of many accounts. */
+  /** Returns valid transfers that are spread over many accounts. */
   List<FloodBatch> manyAccounts() {
     List<SignedTransaction> all = new ArrayList<>();
     for (int i = 0; i < SENDERS; i++) {
       all.addAll(transfers(next(), 0, QUEUE / SENDERS));
     }
-    return told(all);
+    return batches(all);
   }
 
-  /** Transfers with good signatures whose turn never comes. */
+  /** Returns correctly signed transfers whose sequence numbers are too high ever to apply. */
   List<FloodBatch> future() {
-    return told(transfers(next(), FAR, QUEUE));
+    return batches(transfers(next(), FAR, QUEUE));
   }
 
   private List<SignedTransaction> transfers(KeyPair from, long first, int count) {
@@ -94,18 +99,9 @@ final class FloodTransactions {
         .toList();
   }
 
-  private static List<FloodBatch> told(List<SignedTransaction> transactions) {
-    return frames(transactions).stream()
-        .map(
-            gossip ->
-                new FloodBatch(
-                    FloodBatch.of(List.of(gossip)).bytes(),
-                    gossip.transactions().size(),
-                    new int[0]))
+  private static List<FloodBatch> batches(List<SignedTransaction> transactions) {
+    return PeerMessage.TransactionGossip.batches(transactions).stream()
+        .map(gossip -> FloodBatch.forging(gossip, gossip.transactions().size(), List.of()))
         .toList();
-  }
-
-  private static List<PeerMessage.TransactionGossip> frames(List<SignedTransaction> all) {
-    return PeerMessage.TransactionGossip.batches(all);
   }
 }

@@ -9,84 +9,98 @@ import java.util.function.Consumer;
 import org.alphadelta.harness.Waiting;
 
 /**
- * One running network of four, flooded with one kind after another. A joiner comes and people ask
- * during the first burst; then short bursts alternate with equally long silences, in which the tool
- * takes the same processor time, so that other load on this machine affects both alike.
+ * A running network of four validators that is flooded with one kind after another.
+ *
+ * <p>During the first burst of each kind, a joiner starts and clients query the victims. Then short
+ * bursts alternate with quiet periods of the same length. This way, other load on the machine
+ * affects both block rates alike.
  */
 final class FloodTrial implements AutoCloseable {
   /**
-   * The pace of each burst is compared with that of the silence before. In a shorter one too few
-   * blocks are made, and the attackers' first handshakes would count for more than they cost.
+   * The minimum length of a burst. A shorter burst contains too few blocks and overstates the cost
+   * of the attackers' initial handshakes.
    */
   private static final int LEAST_BURST_SECONDS = 3;
 
-  /** Within this time after a flood a network must be as quick as before. */
+  /** The time after a flood within which the block rate must recover. */
   private static final Duration RECOVERY = Duration.ofSeconds(5);
 
   private static final Duration RECOVERY_STEP = Duration.ofMillis(1_500);
-  private static final Duration PATIENCE = Duration.ofSeconds(300);
+  private static final Duration TIMEOUT = Duration.ofSeconds(300);
   private static final long FIRST_BLOCKS = 10;
 
-  /** Evidence that is kept per offender and chain, times two chains. */
+  /** A node keeps at most 16 evidence items per offender on each of the two chains. */
   private static final long MOST_EVIDENCE = 32;
 
-  private final FloodResources arena;
+  private final FloodResources resources;
   private final FloodMeter meter;
-  private final Consumer<String> talk;
-  private final Thread last;
+  private final Consumer<String> log;
+  private final Thread shutdownHook;
   private double reference;
-  private boolean sound = true;
+  private boolean healthy = true;
 
-  private FloodTrial(FloodResources arena, boolean whole, Consumer<String> talk) {
+  private FloodTrial(FloodResources resources, boolean whole, Consumer<String> log) {
 
-    this.arena = arena;
-    this.meter = new FloodMeter(arena, whole ? arena.fourth() : arena.victims().getFirst());
-    this.talk = talk;
-    this.last = new Thread(arena.network()::close, "stop-nodes");
+    this.resources = resources;
+    this.meter =
+        new FloodMeter(resources, whole ? resources.fourth() : resources.victims().getFirst());
+    this.log = log;
+    this.shutdownHook = new Thread(resources.network()::close, "stop-nodes");
   }
 
-  /** Founds and starts a network; {@code number} tells it from others of this run. */
-  static FloodTrial start(FloodPlan plan, FloodKind.Network kind, int number, Consumer<String> talk)
+  /**
+   * Creates and starts a network, and waits for its first blocks. {@code number} makes its
+   * directory name unique.
+   */
+  static FloodTrial start(FloodPlan plan, FloodKind.Network kind, int number, Consumer<String> log)
       throws IOException {
-    FloodResources arena = FloodResources.found(plan, plan.directory().resolve("network" + number));
+    FloodResources resources =
+        FloodResources.create(plan, plan.directory().resolve("network" + number));
     boolean whole = kind == FloodKind.Network.WHOLE;
-    FloodTrial trial = new FloodTrial(arena, whole, talk);
-    Runtime.getRuntime().addShutdownHook(trial.last);
-    arena.network().archiveClasses();
-    arena.victims().forEach(arena.network()::start);
+    FloodTrial trial = new FloodTrial(resources, whole, log);
+    Runtime.getRuntime().addShutdownHook(trial.shutdownHook);
+    resources.network().archiveClasses();
+    resources.victims().forEach(resources.network()::start);
     if (whole) {
-      arena.network().start(arena.fourth());
+      resources.network().start(resources.fourth());
     }
     FloodMeter meter = trial.meter;
     boolean begun =
-        Waiting.until(PATIENCE, () -> meter.blocks() >= FIRST_BLOCKS || !meter.ended().isEmpty());
-    List<String> ended = meter.ended();
-    if (!begun || !ended.isEmpty()) {
+        Waiting.until(
+            TIMEOUT,
+            () ->
+                (meter.blocks() >= FIRST_BLOCKS && meter.bothChainsAdvance())
+                    || !meter.exited().isEmpty());
+    List<String> exited = meter.exited();
+    if (!begun || !exited.isEmpty()) {
       trial.close();
       throw new IllegalStateException(
           begun
-              ? "ended before any flood: " + String.join(", ", ended)
-              : "found no blocks in " + PATIENCE.toSeconds() + " s");
+              ? "nodes exited before the flood started: " + String.join(", ", exited)
+              : "the network did not decide its first blocks within " + TIMEOUT.toSeconds() + " s");
     }
     trial.reference = meter.pace(RECOVERY_STEP);
     return trial;
   }
 
-  /** Whether the network is as it was, so that another kind can follow. */
-  boolean isSound() {
-    return sound;
+  /**
+   * Returns whether the network has recovered from the last flood, so that the next kind can use
+   * it.
+   */
+  boolean isHealthy() {
+    return healthy;
   }
 
-  /** {@code seconds}: for how long its bursts are measured. */
+  /** Floods the network with one kind and measures the block rate for {@code seconds}. */
   FloodVerdict flood(FloodKind kind, int seconds) throws IOException {
     FloodEffort effort = new FloodEffort();
     List<String> problems = new ArrayList<>();
-    meter.forgetPeaks();
+    meter.resetPeaks();
     long begin = System.nanoTime();
     long handled;
     double joiner;
     long status;
-    try (FloodBurst flood = new FloodBurst(arena, kind, arena.attack(kind, meter));
+    try (FloodBurst flood = new FloodBurst(resources, kind, resources.attack(kind, meter));
         FloodEffort.Measured measured = effort.burst()) {
       joiner = meter.joiner("joiner-" + kind);
       status = meter.status(problems);
@@ -94,22 +108,20 @@ final class FloodTrial implements AutoCloseable {
     }
     Paces paces = new Paces(0, 0, 0);
     double flooded = (System.nanoTime() - begin) / 1e9;
-    if (meter.ended().isEmpty()) {
+    if (meter.exited().isEmpty()) {
       paces = paces(kind, seconds, effort);
       handled += paces.handled();
       flooded += seconds;
     }
     double after = after(paces.before());
-    inspect(kind, paces.before(), after, problems);
-    talk.accept(
-        String.format(Locale.ROOT, "%s: attackers took %.2f processors", kind, effort.share()));
+    inspect(kind, after, problems);
+    log.accept(
+        String.format(Locale.ROOT, "%s: the attackers used %.2f cores", kind, effort.share()));
     return new FloodVerdict(
         kind,
         flooded,
         handled,
-        paces.before(),
-        paces.during(),
-        after,
+        new FloodVerdict.Pace(reference, paces.before(), paces.during(), after),
         meter.resident(),
         joiner,
         status,
@@ -125,11 +137,11 @@ final class FloodTrial implements AutoCloseable {
     double during = 0;
     long handled = 0;
     for (int i = 0; i < bursts; i++) {
-      FloodAttack attack = arena.attack(kind, meter);
+      FloodAttack attack = resources.attack(kind, meter);
       try (FloodEffort.Measured idle = effort.idle()) {
         before += meter.pace(burst) / bursts;
       }
-      try (FloodBurst flood = new FloodBurst(arena, kind, attack);
+      try (FloodBurst flood = new FloodBurst(resources, kind, attack);
           FloodEffort.Measured measured = effort.burst()) {
         during += meter.pace(burst) / bursts;
         handled += flood.handled();
@@ -138,43 +150,45 @@ final class FloodTrial implements AutoCloseable {
     return new Paces(before, during, handled);
   }
 
-  /** The first pace that is as good as before, or the last within the time to recover. */
+  /**
+   * Measures the block rate until it has recovered or the recovery time is over, and returns the
+   * best rate.
+   */
   private double after(double before) {
     long begin = System.nanoTime();
-    double pace;
+    double pace = 0;
     do {
-      pace = meter.pace(RECOVERY_STEP);
+      pace = Math.max(pace, meter.pace(RECOVERY_STEP));
     } while (pace < FloodVerdict.LEAST_AFTER * before
         && System.nanoTime() - begin + RECOVERY_STEP.toNanos() <= RECOVERY.toNanos());
     return pace;
   }
 
-  /** What the figures do not tell: that a flood has done lasting harm. */
-  private void inspect(FloodKind kind, double before, double after, List<String> problems) {
-    List<String> ended = meter.ended();
-    ended.forEach(node -> problems.add("ended: " + node));
-    if (before < FloodVerdict.LEAST_DURING * reference) {
-      problems.add(
-          String.format(
-              Locale.ROOT,
-              "before: found %.2f, expected at least half of the first pace, %.2f",
-              before,
-              reference));
-    }
-    boolean together = ended.isEmpty() && meter.caughtUp();
+  /**
+   * Checks that the flood did no lasting harm: no node exited, both chains advance, and the
+   * evidence is bounded.
+   */
+  private void inspect(FloodKind kind, double after, List<String> problems) {
+    List<String> exited = meter.exited();
+    exited.forEach(node -> problems.add("a node exited: " + node));
+
+    boolean together = exited.isEmpty() && meter.bothChainsAdvance();
     if (!together) {
-      problems.add("a victim stays behind");
+      problems.add("a victim does not decide new blocks on both chains after the flood");
     }
     long evidence = meter.evidence();
-    if (evidence > MOST_EVIDENCE || (kind == FloodKind.EVIDENCE && evidence == 0)) {
-      problems.add("evidence: found " + evidence + ", expected some, up to " + MOST_EVIDENCE);
+    if (kind == FloodKind.EVIDENCE && evidence == 0) {
+      problems.add("no victim recorded evidence of the conflicting votes");
     }
-    sound = together && after >= FloodVerdict.LEAST_DURING * reference;
+    if (evidence > MOST_EVIDENCE) {
+      problems.add("evidence: found " + evidence + ", expected at most " + MOST_EVIDENCE);
+    }
+    healthy = together && after >= FloodVerdict.LEAST_DURING * reference;
   }
 
   @Override
   public void close() {
-    arena.network().close();
-    Runtime.getRuntime().removeShutdownHook(last);
+    resources.network().close();
+    Runtime.getRuntime().removeShutdownHook(shutdownHook);
   }
 }

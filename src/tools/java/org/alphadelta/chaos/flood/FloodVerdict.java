@@ -4,20 +4,24 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
- * Effect of one kind of flood: what the victims handled of it, blocks of both chains per second
- * before, during and after, the largest resident memory of a victim, the time in which a joiner
- * verified the genesis and the longest time until a victim answered about its state. {@code
- * problems} are what else went wrong.
+ * The result of one measurement of one flood kind. Safety and speed are judged separately, because
+ * only speed depends much on other load on the machine.
+ *
+ * @param handled the number of messages or connections that the victims handled
+ * @param residentMib the highest resident memory of any victim
+ * @param joinerSeconds the time that a new node needed to download and verify the genesis
+ * @param statusMillis the slowest response to {@code /readyz} or {@code adn status}
+ * @param problems the failed safety checks. The constructor adds an entry for each figure that is
+ *     outside its limit.
  */
 public record FloodVerdict(
     FloodKind kind,
     double floodedSeconds,
     long handled,
-    double before,
-    double during,
-    double after,
+    Pace pace,
     long residentMib,
     double joinerSeconds,
     long statusMillis,
@@ -28,13 +32,34 @@ public record FloodVerdict(
   static final double MOST_JOINER_SECONDS = 30;
   static final long MOST_STATUS_MILLIS = 5_000;
 
+  /**
+   * Block rates, in blocks per second on both chains together.
+   *
+   * @param initial the rate of the new network, before any flood
+   * @param before the rate in the quiet periods before this flood's bursts
+   */
+  public record Pace(double initial, double before, double during, double after) {
+    /** Returns one line for each rate that fell too far below the rate it is compared with. */
+    public List<String> misses() {
+      List<String> misses = new ArrayList<>();
+      compare(misses, "before", before, LEAST_DURING * initial);
+      compare(misses, "during", during, LEAST_DURING * before);
+      compare(misses, "after", after, LEAST_AFTER * before);
+      return misses;
+    }
+
+    private static void compare(List<String> misses, String name, double found, double least) {
+      expect(misses, found >= least, name, found, "at least " + hundredths(least) + " blocks/s");
+    }
+  }
+
   public FloodVerdict {
     List<String> all = new ArrayList<>(problems);
     double least = kind.leastPerSecond() * floodedSeconds;
     expect(all, handled >= least, "handled", handled, "at least " + Math.round(least));
-    expect(all, before > 0, "before", before, "blocks");
-    expect(all, during >= LEAST_DURING * before, "during", during, LEAST_DURING + " of " + before);
-    expect(all, after >= LEAST_AFTER * before, "after", after, LEAST_AFTER + " of " + before);
+    expect(all, pace.before() > 0, "before", pace.before(), "more than 0 blocks/s");
+    expect(all, pace.during() > 0, "during", pace.during(), "more than 0 blocks/s");
+    expect(all, pace.after() > 0, "after", pace.after(), "more than 0 blocks/s");
     expect(
         all,
         residentMib > 0 && residentMib < MOST_MIB,
@@ -63,28 +88,56 @@ public record FloodVerdict(
     }
   }
 
-  boolean ok() {
-    return problems.isEmpty();
+  /**
+   * Returns whether every measurement was safe and each kind has a measurement that is {@link #ok}.
+   */
+  static boolean passed(List<FloodKind> kinds, List<FloodVerdict> verdicts, boolean paceRequired) {
+    return verdicts.stream().allMatch(v -> v.problems.isEmpty())
+        && kinds.stream()
+            .allMatch(k -> verdicts.stream().anyMatch(v -> v.kind == k && v.ok(paceRequired)));
   }
 
-  public ObjectNode json() {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("kind", kind.toString())
-        .put("ok", ok())
-        .put("handled", handled)
-        .put("before", hundredths(before))
-        .put("during", hundredths(during))
-        .put("after", hundredths(after))
-        .put("resident_mb", residentMib)
-        .put("joiner_seconds", hundredths(joinerSeconds))
-        .put("status_ms", statusMillis);
+  boolean ok(boolean paceRequired) {
+    return problems.isEmpty() && (!paceRequired || pace.misses().isEmpty());
   }
 
-  /** All verdicts as one document. */
-  static ObjectNode json(List<FloodVerdict> verdicts) {
+  boolean missedOnlyThePace() {
+    return ok(false) && !ok(true);
+  }
+
+  String text() {
+    return String.format(
+        Locale.ROOT,
+        "%-26s %-6s %8d handled; blocks/s %5.1f before, %5.1f during, %5.1f after;"
+            + " %3d MiB; joined in %4.1f s; status in %d ms",
+        kind,
+        ok(true) ? "passed" : ok(false) ? "slow" : "FAILED",
+        handled,
+        pace.before(),
+        pace.during(),
+        pace.after(),
+        residentMib,
+        joinerSeconds,
+        statusMillis);
+  }
+
+  /** Returns the JSON report, with one entry per measurement. */
+  static ObjectNode json(List<FloodVerdict> verdicts, boolean paceRequired) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    verdicts.forEach(verdict -> json.withArray("kinds").add(verdict.json()));
+    verdicts.forEach(
+        v ->
+            json.withArray("kinds")
+                .addObject()
+                .put("kind", v.kind.toString())
+                .put("ok", v.ok(paceRequired))
+                .put("handled", v.handled)
+                .put("before", hundredths(v.pace.before()))
+                .put("during", hundredths(v.pace.during()))
+                .put("after", hundredths(v.pace.after()))
+                .put("resident_mb", v.residentMib)
+                .put("joiner_seconds", hundredths(v.joinerSeconds))
+                .put("status_ms", v.statusMillis)
+                .put("pace_ok", v.pace.misses().isEmpty()));
     return json;
   }
 

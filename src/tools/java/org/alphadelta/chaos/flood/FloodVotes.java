@@ -9,26 +9,29 @@ import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
 
-/** A member's votes, as fast as the victim reads. Handled: votes before a ping that is answered. */
+/**
+ * An attack in which a committee member sends votes as fast as the victim reads them. A batch
+ * counts as handled when the victim responds to the ping that follows it.
+ */
 record FloodVotes(
     FloodKind kind, GenesisPairId pair, Signer key, ToLongFunction<ChainKind> working, long seed)
     implements FloodAttack {
   @Override
-  public void at(AttackSession visit) throws IOException, InterruptedException {
-    FloodSource source = new FloodSource(pair, key, working, seed + visit.victim().p2pPort());
-    try (WireClient line = visit.shake()) {
-      visit.listen(line, FrameKind.PONG, 0);
+  public void at(AttackSession session) throws IOException, InterruptedException {
+    FloodSource source = new FloodSource(pair, key, working, seed + session.victim().p2pPort());
+    try (WireClient connection = session.handshake()) {
+      session.listen(connection, FrameKind.PONG, 0);
       long made = 0;
       try {
-        while (visit.goesOn()) {
+        while (session.isActive()) {
           byte[] batch = source.next(kind);
-          line.write(batch);
-          line.send(new PeerMessage.Ping(source.made() - made));
+          connection.write(batch);
+          connection.send(new PeerMessage.Ping(source.made() - made));
           made = source.made();
-          visit.pace(batch.length);
+          session.pace(batch.length);
         }
       } catch (IOException refused) {
-        visit.handled(made > 0 && visit.goesOn() ? 1 : 0);
+        session.handled(made > 0 && session.isActive() ? 1 : 0);
         throw refused;
       }
     }

@@ -30,14 +30,20 @@ import org.alphadelta.ledger.Transaction;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Alpha as a member follows it that fills each block which it may propose: valid, as large as a
- * block may be, with transfers that nobody has seen before. Any thread may use it.
+ * A Byzantine member's copy of the Alpha chain, from which it builds valid blocks of maximum size.
+ * The transfers in these blocks were never gossiped, so the victims must verify every signature.
+ * Thread-safe.
  */
 final class FullBlocks {
-  /** What the honest have certified needs no second check. */
+  /**
+   * Skips signature checks: the blocks come from honest nodes, and the transfers are signed here.
+   */
   private static final SignatureVerifier TRUSTING = (key, message, signature) -> true;
 
-  /** As many as a block may hold; all together they are smaller than a block. */
+  /**
+   * The maximum number of transactions in a block. This many transfers stay below the block's size
+   * limit.
+   */
   static final int TRANSFERS = BlockLimits.MAX_TRANSACTIONS;
 
   private final Signer author;
@@ -59,7 +65,7 @@ final class FullBlocks {
     return head.nextHeight();
   }
 
-  /** Applies the next final block; another one changes nothing. */
+  /** Applies the block if it is the next one, and ignores it otherwise. */
   synchronized void follow(CertifiedBlock block) {
     if (block.block().height() != head.nextHeight()
         || !(Ledger.apply(head, block, alpha, TRUSTING) instanceof LedgerStep.Applied applied)) {
@@ -68,11 +74,11 @@ final class FullBlocks {
     head = applied.storeIn(store);
     proposal = Optional.empty();
     if (block.block().header().proposer().equals(author.publicKey())) {
-      transfers = sign(); // before the next turn
+      transfers = sign(); // sign ahead for the member's next proposal
     }
   }
 
-  /** The proposal for the next height, if it is this member's turn. */
+  /** Returns the proposal for the next height if this member is the proposer of round 0. */
   synchronized Optional<PeerMessage> proposal() {
     boolean due =
         Proposers.ROTATING
