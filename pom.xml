@@ -67,6 +67,7 @@
     <jackson.version>2.22.4</jackson.version>
     <jspecify.version>1.0.0</jspecify.version>
     <guava.version>33.4.8-jre</guava.version>
+    <pcollections.version>5.0.0</pcollections.version>
 
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -344,6 +345,17 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <!-- Persistent sorted maps for the governance state. -->
+    <dependency>
+      <groupId>org.pcollections</groupId>
+      <artifactId>pcollections</artifactId>
+      <version>${pcollections.version}</version>
+    </dependency>
+    <!-- Parses and prints IP addresses without a DNS lookup. LevelDB needs it too. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
     </dependency>
 
     <!-- For `adn bench micro` alone: GPL with the Classpath Exception, and on no node's class path. -->

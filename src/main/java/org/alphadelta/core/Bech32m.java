@@ -2,7 +2,6 @@ package org.alphadelta.core;
 
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Bech32m text encoding (BIP-350, with BIP-173's character set and rules). */
@@ -18,23 +17,11 @@ public final class Bech32m {
   private static final int GROUP_BITS = 5;
   private static final int GROUP = 31;
   private static final int[] REMAINDERS = remainders();
-  private static final String SORTED =
-      CHARSET.chars().sorted().mapToObj(Character::toString).collect(Collectors.joining());
 
   /** The group of each character of ASCII; -1 for those that have none. */
   private static final int[] GROUPS = IntStream.range(0, 128).map(CHARSET::indexOf).toArray();
 
   private Bech32m() {}
-
-  /** The character of a group of five bits. */
-  static char character(int group) {
-    return CHARSET.charAt(group);
-  }
-
-  /** The place of a character among all, in the order of text. */
-  static int rank(char character) {
-    return SORTED.indexOf(character);
-  }
 
   /** A decoded text: its human-readable part in lower case and its data as 5-bit groups. */
   public record Decoded(String prefix, Bytes groups) {

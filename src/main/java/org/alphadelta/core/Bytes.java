@@ -5,7 +5,6 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import org.alphadelta.core.codec.CanonicalReader;
 
 /** An immutable byte sequence with value equality, ordered as unsigned bytes. */
 public final class Bytes implements Comparable<Bytes> {
@@ -89,11 +88,6 @@ public final class Bytes implements Comparable<Bytes> {
       at += part.length();
     }
     return all.length == 0 ? EMPTY : new Bytes(all);
-  }
-
-  /** A reader at the first byte. */
-  public CanonicalReader reader() {
-    return new CanonicalReader(content);
   }
 
   /** The bytes from {@code from} (inclusive) to {@code to} (exclusive). */

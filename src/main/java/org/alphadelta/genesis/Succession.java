@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
@@ -71,27 +70,6 @@ public sealed interface Succession {
           + " and "
           + other.activation().hash();
     }
-  }
-
-  /** The certificate at {@code index} of a given list, from 0, does not follow. */
-  record Broken(int index, Rejection rejection) implements Succession {}
-
-  /** Verifies a list in order, each from the previous one. */
-  static Succession verify(Pins pins, List<UpgradeCertificate> list, SignatureVerifier verifier) {
-    Pins trusted = pins;
-    Optional<GenesisPairId> pair = Optional.empty();
-    for (int i = 0; i < list.size(); i++) {
-      switch (UpgradeCertificates.verify(list.get(i), trusted, pair, verifier)) {
-        case UpgradeVerdict.Refused refused -> {
-          return new Broken(i, refused.rejection());
-        }
-        case UpgradeVerdict.Verified verified -> {
-          trusted = verified.pins();
-          pair = Optional.of(verified.successor());
-        }
-      }
-    }
-    return new Line(pins, list);
   }
 
   /**

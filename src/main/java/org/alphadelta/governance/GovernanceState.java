@@ -1,6 +1,5 @@
 package org.alphadelta.governance;
 
-import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -8,8 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PersistentMap;
 import org.alphadelta.core.PublicKey;
+import org.pcollections.TreePMap;
 
 /**
  * A chain's governance state, immutable: proposals, votes, readiness and when proposals were
@@ -18,22 +17,18 @@ import org.alphadelta.core.PublicKey;
  */
 public final class GovernanceState {
   public static final GovernanceState EMPTY =
-      new GovernanceState(
-          PersistentMap.empty(),
-          PersistentMap.empty(),
-          PersistentMap.empty(),
-          PersistentMap.empty());
+      new GovernanceState(TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
 
-  private final SortedMap<Hash, Proposal> proposals;
-  private final SortedMap<VoteKey, CastBallot> votes;
-  private final SortedMap<VoteKey, Readiness> readiness;
-  private final SortedMap<Hash, Closure> closures;
+  private final TreePMap<Hash, Proposal> proposals;
+  private final TreePMap<VoteKey, CastBallot> votes;
+  private final TreePMap<VoteKey, Readiness> readiness;
+  private final TreePMap<Hash, Closure> closures;
 
   private GovernanceState(
-      SortedMap<Hash, Proposal> proposals,
-      SortedMap<VoteKey, CastBallot> votes,
-      SortedMap<VoteKey, Readiness> readiness,
-      SortedMap<Hash, Closure> closures) {
+      TreePMap<Hash, Proposal> proposals,
+      TreePMap<VoteKey, CastBallot> votes,
+      TreePMap<VoteKey, Readiness> readiness,
+      TreePMap<Hash, Closure> closures) {
     this.proposals = proposals;
     this.votes = votes;
     this.readiness = readiness;
@@ -47,26 +42,26 @@ public final class GovernanceState {
       SortedMap<VoteKey, Readiness> readiness,
       SortedMap<Hash, Closure> closures) {
     return new GovernanceState(
-        PersistentMap.of(proposals),
-        PersistentMap.of(votes),
-        PersistentMap.of(readiness),
-        PersistentMap.of(closures));
+        TreePMap.from(proposals),
+        TreePMap.from(votes),
+        TreePMap.from(readiness),
+        TreePMap.from(closures));
   }
 
   public SortedMap<Hash, Proposal> proposals() {
-    return Collections.unmodifiableSortedMap(proposals);
+    return proposals;
   }
 
   public SortedMap<VoteKey, CastBallot> votes() {
-    return Collections.unmodifiableSortedMap(votes);
+    return votes;
   }
 
   public SortedMap<VoteKey, Readiness> readiness() {
-    return Collections.unmodifiableSortedMap(readiness);
+    return readiness;
   }
 
   public SortedMap<Hash, Closure> closures() {
-    return Collections.unmodifiableSortedMap(closures);
+    return closures;
   }
 
   public Optional<Proposal> proposal(Hash id) {
@@ -138,42 +133,33 @@ public final class GovernanceState {
   }
 
   public GovernanceState with(Proposal proposal) {
-    return new GovernanceState(put(proposals, proposal.id(), proposal), votes, readiness, closures);
+    return new GovernanceState(proposals.plus(proposal.id(), proposal), votes, readiness, closures);
   }
 
   public GovernanceState with(VoteKey key, CastBallot cast) {
-    return new GovernanceState(proposals, put(votes, key, cast), readiness, closures);
+    return new GovernanceState(proposals, votes.plus(key, cast), readiness, closures);
   }
 
   public GovernanceState with(VoteKey key, Readiness attested) {
-    return new GovernanceState(proposals, votes, put(readiness, key, attested), closures);
+    return new GovernanceState(proposals, votes, readiness.plus(key, attested), closures);
   }
 
   /** This state without the votes and the readiness on a proposal. */
   GovernanceState withoutVotes(Hash proposal) {
-    PersistentMap<VoteKey, CastBallot> others = PersistentMap.of(votes);
-    for (VoteKey key : votesOn(proposal).keySet()) {
-      others = others.without(key);
-    }
-    PersistentMap<VoteKey, Readiness> ready = PersistentMap.of(readiness);
-    for (VoteKey key : of(readiness, proposal).keySet()) {
-      ready = ready.without(key);
-    }
-    return new GovernanceState(proposals, others, ready, closures);
+    return new GovernanceState(
+        proposals,
+        votes.minusAll(votesOn(proposal).keySet()),
+        readiness.minusAll(of(readiness, proposal).keySet()),
+        closures);
   }
 
   /** This state with a proposal in a final status, reached at {@code height}. */
   public GovernanceState closed(Proposal proposal, ProposalStatus status, long height) {
     return new GovernanceState(
-        put(proposals, proposal.id(), proposal.withStatus(status)),
+        proposals.plus(proposal.id(), proposal.withStatus(status)),
         votes,
         readiness,
-        put(closures, proposal.id(), new Closure(height)));
-  }
-
-  private static <K extends Comparable<? super K>, V> SortedMap<K, V> put(
-      SortedMap<K, V> map, K key, V value) {
-    return PersistentMap.of(map).with(key, value);
+        closures.plus(proposal.id(), new Closure(height)));
   }
 
   @Override

@@ -1,14 +1,12 @@
 package org.alphadelta.governance;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PersistentMap;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
@@ -19,6 +17,7 @@ import org.alphadelta.governance.GovernorEvent.GenesisRebuilt;
 import org.alphadelta.governance.GovernorEvent.ParametersPinned;
 import org.alphadelta.governance.GovernorEvent.ReadinessAttested;
 import org.alphadelta.governance.GovernorEvent.VoteCast;
+import org.pcollections.TreePMap;
 
 /**
  * State of the stream {@code governor}: what each chain recorded, as journaled by this validator,
@@ -34,24 +33,20 @@ import org.alphadelta.governance.GovernorEvent.VoteCast;
 public final class GovernorState {
   public static final GovernorState EMPTY =
       new GovernorState(
-          PersistentMap.empty(),
-          PersistentMap.empty(),
-          PersistentMap.empty(),
-          PersistentMap.empty(),
-          PersistentMap.empty());
+          TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
 
-  private final SortedMap<Hash, GovernanceState> chains;
-  private final SortedMap<Cid, Long> pinned;
-  private final SortedMap<Hash, GenesisRebuilt> rebuilt;
-  private final SortedMap<Hash, VoteCast> votes;
-  private final SortedMap<Hash, ReadinessAttested> attested;
+  private final TreePMap<Hash, GovernanceState> chains;
+  private final TreePMap<Cid, Long> pinned;
+  private final TreePMap<Hash, GenesisRebuilt> rebuilt;
+  private final TreePMap<Hash, VoteCast> votes;
+  private final TreePMap<Hash, ReadinessAttested> attested;
 
   private GovernorState(
-      SortedMap<Hash, GovernanceState> chains,
-      SortedMap<Cid, Long> pinned,
-      SortedMap<Hash, GenesisRebuilt> rebuilt,
-      SortedMap<Hash, VoteCast> votes,
-      SortedMap<Hash, ReadinessAttested> attested) {
+      TreePMap<Hash, GovernanceState> chains,
+      TreePMap<Cid, Long> pinned,
+      TreePMap<Hash, GenesisRebuilt> rebuilt,
+      TreePMap<Hash, VoteCast> votes,
+      TreePMap<Hash, ReadinessAttested> attested) {
     this.chains = chains;
     this.pinned = pinned;
     this.rebuilt = rebuilt;
@@ -65,7 +60,7 @@ public final class GovernorState {
   }
 
   public SortedMap<Cid, Long> pinned() {
-    return Collections.unmodifiableSortedMap(pinned);
+    return pinned;
   }
 
   public Optional<GenesisRebuilt> rebuilt(Hash proposal) {
@@ -112,13 +107,13 @@ public final class GovernorState {
       case GovernorEvent.StatusRecorded e ->
           seen(chain, closed(chain, e.proposal(), e.status(), e.height()));
       case ParametersPinned e ->
-          new GovernorState(chains, put(pinned, e.cid(), e.size()), rebuilt, votes, attested);
+          new GovernorState(chains, pinned.plus(e.cid(), e.size()), rebuilt, votes, attested);
       case GenesisRebuilt e ->
-          new GovernorState(chains, pinned, put(rebuilt, e.proposal(), e), votes, attested);
+          new GovernorState(chains, pinned, rebuilt.plus(e.proposal(), e), votes, attested);
       case VoteCast e ->
-          new GovernorState(chains, pinned, rebuilt, put(votes, e.proposal(), e), attested);
+          new GovernorState(chains, pinned, rebuilt, votes.plus(e.proposal(), e), attested);
       case ReadinessAttested e ->
-          new GovernorState(chains, pinned, rebuilt, votes, put(attested, e.proposal(), e));
+          new GovernorState(chains, pinned, rebuilt, votes, attested.plus(e.proposal(), e));
     };
   }
 
@@ -283,11 +278,6 @@ public final class GovernorState {
   }
 
   private GovernorState seen(Hash chain, GovernanceState state) {
-    return new GovernorState(put(chains, chain, state), pinned, rebuilt, votes, attested);
-  }
-
-  private static <K extends Comparable<? super K>, V> SortedMap<K, V> put(
-      SortedMap<K, V> map, K key, V value) {
-    return PersistentMap.of(map).with(key, value);
+    return new GovernorState(chains.plus(chain, state), pinned, rebuilt, votes, attested);
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.governance;
 
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -8,28 +7,24 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongFunction;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PersistentMap;
 import org.alphadelta.core.chain.Committee;
+import org.pcollections.TreePMap;
 
 /**
  * State of the stream {@code ratifier}: one decision per proposal, ever. The chain decided in the
  * block that closed the proposal; the event carries that block's height, however late it is read.
  */
 public final class RatifierState {
-  public static final RatifierState EMPTY = new RatifierState(PersistentMap.empty());
+  public static final RatifierState EMPTY = new RatifierState(TreePMap.empty());
 
-  private final SortedMap<Hash, RatifierEvent> decisions;
+  private final TreePMap<Hash, RatifierEvent> decisions;
 
-  private RatifierState(SortedMap<Hash, RatifierEvent> decisions) {
+  private RatifierState(TreePMap<Hash, RatifierEvent> decisions) {
     this.decisions = decisions;
   }
 
   public SortedMap<Hash, RatifierEvent> decisions() {
-    return Collections.unmodifiableSortedMap(decisions);
-  }
-
-  public Optional<RatifierEvent> decision(Hash proposal) {
-    return Optional.ofNullable(decisions.get(proposal));
+    return decisions;
   }
 
   /** The approved upgrade of a chain, by Alpha's genesis hash. */
@@ -72,7 +67,7 @@ public final class RatifierState {
   public RatifierState after(RatifierEvent event) {
     return decisions.containsKey(event.proposal())
         ? this
-        : new RatifierState(PersistentMap.of(decisions).with(event.proposal(), event));
+        : new RatifierState(decisions.plus(event.proposal(), event));
   }
 
   private static RatifierEvent decision(

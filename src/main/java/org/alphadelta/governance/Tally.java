@@ -59,14 +59,6 @@ public record Tally(
     static Tolerance of(Committee committee) {
       return new Tolerance(committee.size(), committee.tolerates());
     }
-
-    /** "2 of 7", "none of 3", or that the chain is concluded. */
-    public String words() {
-      if (members == 0) {
-        return "concluded: no members";
-      }
-      return (faults == 0 ? "none" : Integer.toString(faults)) + " of " + members;
-    }
   }
 
   /**

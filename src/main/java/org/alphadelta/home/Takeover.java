@@ -124,7 +124,6 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
       case Succession.Line line when line.newest().filter(pair::equals).isPresent() -> line.pins();
       case Succession.Contradiction both -> throw unproven(both.sentence());
       case Succession.Line line -> throw unproven(noLine(pinned, pair));
-      case Succession.Broken broken -> throw unproven(noLine(pinned, pair));
     };
   }
 

@@ -7,13 +7,18 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.sync.BlockSync;
 
 /**
  * Port to one chain's final blocks and its newest state. Every call may block on a disk. Reads may
  * run while one thread appends, and see the state before or after an append, never between.
  */
 public interface BlockStore {
+  /**
+   * A block sync response ends with the block that reaches this size, which bounds the memory used
+   * on both sides.
+   */
+  int RESPONSE_BYTES = 256 * 1024;
+
   /**
    * Stores the state and the committee of the genesis. Durable, atomic, and idempotent for the same
    * origin.
@@ -46,7 +51,7 @@ public interface BlockStore {
 
   /**
    * Blocks from a height on, in order, for one answer to a peer: at most {@code count}, and none
-   * after those that reach {@link BlockSync#ANSWER_BYTES} together. Reads no more than it returns.
+   * after those that reach {@link #RESPONSE_BYTES} together. Reads no more than it returns.
    */
   default List<Bytes> answer(long from, int count) {
     List<Bytes> blocks = new ArrayList<>();
@@ -56,7 +61,7 @@ public interface BlockStore {
       blocks.add(next.get());
       bytes += next.get().length();
       next =
-          blocks.size() < count && bytes < BlockSync.ANSWER_BYTES
+          blocks.size() < count && bytes < RESPONSE_BYTES
               ? encoded(from + blocks.size())
               : Optional.empty();
     }

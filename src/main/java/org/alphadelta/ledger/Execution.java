@@ -74,15 +74,6 @@ public final class Execution {
     return new Selection(taken, working.finish(), refused);
   }
 
-  /**
-   * Whether one transaction would apply next on this state; a node checks this before it relays
-   * one.
-   */
-  public static Optional<Rejection> check(
-      ChainState state, BlockContext context, SignedTransaction one, SignatureVerifier verifier) {
-    return new WorkingState(state, context, verifier).apply(one, one.canonical().length());
-  }
-
   private static ExecutionResult refused(String what, long size, long limit) {
     return new ExecutionResult.Refused(LedgerRejections.blockTooLarge(what, size, limit));
   }

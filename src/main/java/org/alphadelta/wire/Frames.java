@@ -11,11 +11,6 @@ public final class Frames {
 
   private Frames() {}
 
-  /** Whether a receiver accepts the message: constructors limit each list, this the sum. */
-  public static boolean fits(WireMessage message) {
-    return new Envelope(message).canonical().length() <= message.frameKind().cap();
-  }
-
   /**
    * The frame of one message.
    *

@@ -16,9 +16,4 @@ public record HandshakeResult(Side side, Hello peer, Wanted wanted, Scope scope,
   public Optional<PublicKey> validatorKey() {
     return peer.validatorKey();
   }
-
-  /** The peer's claimed address. */
-  public Optional<ListenAddress> listen() {
-    return peer.listen();
-  }
 }

@@ -10,6 +10,7 @@ import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockLimits;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.ledger.sync.PairSnapshot;
@@ -68,7 +69,7 @@ public final class Limits {
 
   /** Small blocks up to a size, and the one that exceeds it. */
   public static final int BLOCKS_RESPONSE_BYTES =
-      BlockSync.ANSWER_BYTES + CERTIFIED_BLOCK_BYTES + SMALL_BYTES;
+      BlockStore.RESPONSE_BYTES + CERTIFIED_BLOCK_BYTES + SMALL_BYTES;
 
   /**
    * Governors' attestations travel in as many frames as they need, each small enough for gossip.

@@ -1,5 +1,6 @@
 package org.alphadelta.wire;
 
+import com.google.common.net.InetAddresses;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Optional;
@@ -40,6 +41,9 @@ public record ListenAddress(String host, int port) implements Canonical {
 
   /** Resolvers take such names for IPv4 addresses: 127.1, 0x7f000001, 2130706433. */
   private static final Pattern NUMBER_AT_END = Pattern.compile("(?:.*\\.)?(?:[0-9]+|0x[0-9a-f]*)");
+
+  /** Guava would also accept non-ASCII digits, and would look up the interface of a zone. */
+  private static final Pattern IP_CHARACTERS = Pattern.compile("[0-9a-fA-F:.]+");
 
   private static final Pattern TEXT = Pattern.compile("(\\[[^\\[\\]]*]|[^:\\[\\]]*):([0-9]{1,5})");
 
@@ -85,15 +89,22 @@ public record ListenAddress(String host, int port) implements Canonical {
     }
     if (text.indexOf(':') >= 0) {
       boolean brackets = text.startsWith("[") && text.endsWith("]");
-      return IpLiteral.v6(brackets ? text.substring(1, text.length() - 1) : text);
+      return ipAddress(brackets ? text.substring(1, text.length() - 1) : text);
     }
     String name = text.toLowerCase(Locale.ROOT);
-    return IpLiteral.v4(name)
+    return ipAddress(name)
         .or(
             () ->
                 Optional.of(name)
                     .filter(n -> NAME.matcher(n).matches())
                     .filter(n -> !NUMBER_AT_END.matcher(n).matches()));
+  }
+
+  /** Normalizes an IP literal. An IPv4-mapped IPv6 address becomes plain IPv4, as in a socket. */
+  private static Optional<String> ipAddress(String text) {
+    return IP_CHARACTERS.matcher(text).matches() && InetAddresses.isInetAddress(text)
+        ? Optional.of(InetAddresses.toAddrString(InetAddresses.forString(text)))
+        : Optional.empty();
   }
 
   /** The text of an address whose port may be 0: any free one. IPv6 in brackets (RFC 3986). */

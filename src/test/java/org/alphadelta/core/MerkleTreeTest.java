@@ -6,42 +6,39 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MerkleTreeTest {
   private static final String FILE = "rfc6962/transparency-dev-merkle-testdata.tar.gz";
 
-  /**
-   * 98 inclusion proofs, and 204 of a leaf in an aligned subtree, which is a tree of its own. The
-   * 216 consistency proofs do not apply: this tree proves inclusion only.
-   */
+  /** The valid inclusion proofs of the published vectors are over prefixes of these leaves. */
   @Test
-  void agreesWithForeignVerdictsOnInclusionProofs() {
-    Map<String, Integer> cases = new TreeMap<>();
-    Vectors.archive(FILE)
-        .forEach(
-            (path, content) -> {
-              String kind = path.split("/", -1)[1];
-              cases.merge(kind, 1, Integer::sum);
-              if (kind.equals("inclusion") || kind.equals("subtreeinclusion")) {
-                JsonNode proof = Vectors.json(content);
-                assertThat(isIncluded(proof))
-                    .as(path)
-                    .isEqualTo(!proof.path("wantErr").asBoolean());
-              }
-            });
-    System.out.println("rfc6962: " + cases + ", of which the consistency proofs do not apply");
-    assertThat(cases)
-        .isEqualTo(
-            Map.of(
-                "inclusion", 98,
-                "subtreeinclusion", 204,
-                "consistency", 98,
-                "subtreeconsistency", 118));
+  void computesThePublishedRoots() {
+    List<Hash> leaves =
+        Stream.of(
+                "",
+                "00",
+                "10",
+                "2021",
+                "3031",
+                "40414243",
+                "5051525354555657",
+                "606162636465666768696a6b6c6d6e6f")
+            .map(hex -> MerkleTree.leaf(Bytes.ofHex(hex)))
+            .toList();
+    List<JsonNode> vectors =
+        Vectors.archive(FILE).entrySet().stream()
+            .filter(file -> file.getKey().matches("[^/]*/inclusion/[0-9]+/happy-path.json"))
+            .map(file -> Vectors.json(file.getValue()))
+            .toList();
+
+    assertThat(vectors).hasSize(5);
+    for (JsonNode vector : vectors) {
+      assertThat(MerkleTree.root(leaves.subList(0, vector.path("treeSize").asInt())))
+          .isEqualTo(Hash.of(Base64.getDecoder().decode(vector.path("root").asText())));
+    }
   }
 
   @Test
@@ -60,84 +57,6 @@ class MerkleTreeTest {
       assertThat(tree.root()).isEqualTo(MerkleTree.root(leaves(size)));
       tree.add(leaves(size + 1).get(size));
     }
-  }
-
-  @Test
-  void provesEveryLeafOfEverySizeAndOfNoOtherPlace() {
-    for (int size = 1; size <= 33; size++) {
-      List<Hash> leaves = leaves(size);
-      Hash root = MerkleTree.root(leaves);
-      for (int index = 0; index < size; index++) {
-        MerkleTree.Proof proof = MerkleTree.prove(index, leaves);
-        assertThat(MerkleTree.verify(root, leaves.get(index), proof)).isTrue();
-        for (int other = 0; other < size; other++) {
-          if (other != index) {
-            assertThat(MerkleTree.verify(root, leaves.get(other), proof)).isFalse();
-            assertThat(
-                    MerkleTree.verify(
-                        root, leaves.get(index), new MerkleTree.Proof(other, size, proof.path())))
-                .isFalse();
-          }
-        }
-      }
-    }
-  }
-
-  @Test
-  void refusesHugeAndNegativePlacesWithoutThrowing() {
-    Hash hash = Sha256.plain(Bytes.EMPTY);
-    long[] numbers = {Long.MIN_VALUE, -1, 0, 1, 2, 1L << 62, Long.MAX_VALUE};
-    for (long index : numbers) {
-      for (long size : numbers) {
-        for (int length : new int[] {1, 62, 63, 64, 200}) {
-          List<Hash> path = new ArrayList<>();
-          for (int i = 0; i < length; i++) {
-            path.add(hash);
-          }
-          assertThat(MerkleTree.verify(hash, hash, new MerkleTree.Proof(index, size, path)))
-              .isFalse();
-        }
-      }
-    }
-  }
-
-  private static boolean isIncluded(JsonNode vector) {
-    long start = vector.path("start").asLong(0);
-    long end = vector.has("end") ? vector.path("end").asLong() : vector.path("treeSize").asLong();
-    List<Hash> path = new ArrayList<>();
-    for (JsonNode step : vector.path("proof")) {
-      Optional<Hash> hash = hash(step);
-      if (hash.isEmpty()) {
-        return false;
-      }
-      path.add(hash.get());
-    }
-    Optional<Hash> root = hash(vector.path("root"));
-    Optional<Hash> leaf = hash(vector.path("leafHash"));
-    return isSubtree(start, end)
-        && root.isPresent()
-        && leaf.isPresent()
-        && MerkleTree.verify(
-            root.get(),
-            leaf.get(),
-            new MerkleTree.Proof(vector.path("leafIdx").asLong() - start, end - start, path));
-  }
-
-  /**
-   * A range is a subtree when its start is a multiple of its length, rounded up to a power of two.
-   */
-  private static boolean isSubtree(long start, long end) {
-    if (start < 0 || end < start) {
-      return false;
-    }
-    long length = end - start;
-    long rounded = length <= 1 ? 1 : Long.highestOneBit(length - 1) << 1;
-    return start % rounded == 0;
-  }
-
-  private static Optional<Hash> hash(JsonNode base64) {
-    byte[] bytes = Base64.getDecoder().decode(base64.asText(""));
-    return bytes.length == Hash.LENGTH ? Optional.of(Hash.of(bytes)) : Optional.empty();
   }
 
   private static List<Hash> leaves(int size) {

@@ -43,22 +43,15 @@ class SuccessionTest {
 
   @Test
   void aListLeadsFromOldPinsToTheNewestGovernors() {
-    Succession.Line line =
-        (Succession.Line) Succession.verify(PINS, certificates(FIRST, SECOND, THIRD), VERIFIER);
+    Succession.Line line = line(FIRST, SECOND, THIRD);
     assertThat(line.newest()).contains(THIRD.target().id());
     assertThat(line.pins()).isEqualTo(TestGenesis.pins(THIRD.target()));
   }
 
   @Test
-  void aListWithAGapOrOutOfOrderIsBrokenAndSaysWhere() {
-    assertThat(
-            ((Succession.Broken) Succession.verify(PINS, certificates(FIRST, THIRD), VERIFIER))
-                .index())
-        .isEqualTo(1);
-    assertThat(
-            ((Succession.Broken) Succession.verify(PINS, certificates(SECOND, FIRST), VERIFIER))
-                .index())
-        .isZero();
+  void aLineEndsAtAGap() {
+    assertThat(line(FIRST, THIRD).certificates()).isEqualTo(certificates(FIRST));
+    assertThat(line(SECOND, THIRD).certificates()).isEmpty();
   }
 
   @Test
@@ -74,10 +67,12 @@ class SuccessionTest {
             other, NetworkId.TESTNET, 2, FIRST.target().committee(), List.of(1, 2, 3, 5));
     assertThat(UpgradeCertificates.verify(wrong.certificate(), TestGenesis.pins(other), VERIFIER))
         .isInstanceOf(UpgradeVerdict.Verified.class);
-    Succession.Broken broken =
-        (Succession.Broken) Succession.verify(PINS, certificates(FIRST, wrong), VERIFIER);
-    assertThat(broken.index()).isEqualTo(1);
-    assertThat(broken.rejection().found()).startsWith("source pair");
+    assertThat(line(FIRST, wrong).certificates()).isEqualTo(certificates(FIRST));
+  }
+
+  private static Succession.Line line(TestGenesis.Upgrade... upgrades) {
+    return (Succession.Line)
+        Succession.longest(PINS, Optional.empty(), certificates(upgrades), VERIFIER);
   }
 
   @Test

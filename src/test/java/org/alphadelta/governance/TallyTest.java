@@ -80,18 +80,9 @@ class TallyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "0,concluded: no members",
-    "1,none of 1",
-    "2,none of 2",
-    "3,none of 3",
-    "4,1 of 4",
-    "6,1 of 6",
-    "7,2 of 7",
-    "10,3 of 10"
-  })
-  void saysInWordsHowManyFaultsAChainTolerates(int members, String words) {
-    assertThat(Tally.Tolerance.of(committee(members, 0)).words()).isEqualTo(words);
+  @CsvSource({"0,0", "1,0", "2,0", "3,0", "4,1", "6,1", "7,2", "10,3"})
+  void countsTheFaultsThatAChainTolerates(int members, int faults) {
+    assertThat(Tally.Tolerance.of(committee(members, 0)).faults()).isEqualTo(faults);
   }
 
   /**

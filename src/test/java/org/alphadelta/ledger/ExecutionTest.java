@@ -78,13 +78,9 @@ class ExecutionTest {
     ChainState rich = ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, accounts);
     BlockContext context = head.next(Optional.empty());
     assertThat(
-            Execution.check(rich, context, sign(head.chain(), pair(1), 0, pay(v(2), 6)), verifier())
-                .map(Rejection::code))
+            check(rich, context, sign(head.chain(), pair(1), 0, pay(v(2), 6))).map(Rejection::code))
         .contains("balance-overflow");
-    assertThat(
-            Execution.check(
-                rich, context, sign(head.chain(), pair(1), 0, pay(v(2), 5)), verifier()))
-        .isEmpty();
+    assertThat(check(rich, context, sign(head.chain(), pair(1), 0, pay(v(2), 5)))).isEmpty();
   }
 
   @Test
@@ -196,15 +192,10 @@ class ExecutionTest {
             new Payload.WithdrawProposal(OTHER),
             new Payload.CastVote(OTHER, Ballot.YES),
             new Payload.AttestReadiness(OTHER, OTHER, OTHER))) {
-      assertThat(
-              Execution.check(delta.state(), context, sign(delta, pair(1), payload), verifier())
-                  .orElseThrow()
-                  .code())
+      assertThat(check(delta.state(), context, sign(delta, pair(1), payload)).orElseThrow().code())
           .isEqualTo("not-alpha");
     }
-    assertThat(
-            Execution.check(delta.state(), context, sign(delta, pair(1), pay(v(2), 1)), verifier()))
-        .isEmpty();
+    assertThat(check(delta.state(), context, sign(delta, pair(1), pay(v(2), 1)))).isEmpty();
   }
 
   @Test
@@ -288,7 +279,12 @@ class ExecutionTest {
   }
 
   private static Optional<Rejection> check(ChainHead at, SignedTransaction one) {
-    return Execution.check(at.state(), at.next(Optional.empty()), one, verifier());
+    return check(at.state(), at.next(Optional.empty()), one);
+  }
+
+  private static Optional<Rejection> check(
+      ChainState state, BlockContext context, SignedTransaction one) {
+    return new WorkingState(state, context, verifier()).apply(one, one.canonical().length());
   }
 
   private static SignatureVerifier verifier() {

@@ -217,7 +217,6 @@ class FrameReaderTest {
         new PeerMessage.ConsensusFrame(
             ChainKind.ALPHA,
             new org.alphadelta.consensus.message.ConsensusMessage.ValueResponse(1, hash(), body));
-    assertThat(Frames.fits(tooLong)).isFalse();
     assertThatThrownBy(() -> Frames.encode(tooLong)).isInstanceOf(IllegalStateException.class);
   }
 

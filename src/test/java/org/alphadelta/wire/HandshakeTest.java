@@ -147,7 +147,8 @@ class HandshakeTest {
         .isEqualTo(new HandshakeResult(Side.LISTENER, ann.hello(), WANTED, Scope.FULL, 1));
     assertThat(ending.dialerResult().nodeKey()).isEqualTo(bob.nodeKey().publicKey());
     assertThat(ending.listenerResult().validatorKey()).contains(ann.validatorKey().publicKey());
-    assertThat(ending.listenerResult().listen()).contains(new ListenAddress("127.0.0.1", 4000));
+    assertThat(ending.listenerResult().peer().listen())
+        .contains(new ListenAddress("127.0.0.1", 4000));
   }
 
   @Test

@@ -35,6 +35,7 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.BlockLimits;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -95,7 +96,7 @@ class LimitsTest {
     assertThat(terms().canonical().length()).isLessThanOrEqualTo(Limits.COMMITTEE_BYTES);
     var batches = PeerMessage.TransactionGossip.batches(Collections.nCopies(1000, submission));
     assertThat(batches.stream().mapToInt(b -> b.transactions().size()).sum()).isEqualTo(1000);
-    assertThat(batches).allMatch(Frames::fits);
+    assertThat(batches).allMatch(LimitsTest::fits);
   }
 
   @Test
@@ -106,7 +107,7 @@ class LimitsTest {
         GenesisMessage.Attestations.batches(Collections.nCopies(Committee.MAX_MEMBERS, largest));
     assertThat(batches.stream().mapToInt(b -> b.attestations().size()).sum())
         .isEqualTo(Committee.MAX_MEMBERS);
-    assertThat(batches).allMatch(Frames::fits);
+    assertThat(batches).allMatch(LimitsTest::fits);
   }
 
   @Test
@@ -121,11 +122,11 @@ class LimitsTest {
             new Wanted.Pair(pair), Optional.of(pair), Collections.nCopies(9, usual));
     assertThat(refusal.certificates()).isNotEmpty();
     assertThat(refusal.found()).contains(pair.alpha().hex(), pair.delta().hex());
-    assertThat(Frames.fits(refusal)).isTrue();
+    assertThat(fits(refusal)).isTrue();
     GenesisMessage.Certificates answer =
         GenesisMessage.Certificates.fitting(Collections.nCopies(9, large));
     assertThat(answer.certificates()).isNotEmpty();
-    assertThat(Frames.fits(answer)).isTrue();
+    assertThat(fits(answer)).isTrue();
   }
 
   private static UpgradeCertificate certificate(int genesisBytes) {
@@ -146,10 +147,10 @@ class LimitsTest {
 
   @Test
   void anAnswerHasRoomForTheLargestBlockBehindSmallOnes() {
-    Bytes small = Bytes.of(new byte[(BlockSync.ANSWER_BYTES - 1) / (BlockSync.MAX_BLOCKS - 1)]);
+    Bytes small = Bytes.of(new byte[(BlockStore.RESPONSE_BYTES - 1) / (BlockSync.MAX_BLOCKS - 1)]);
     List<Bytes> blocks = new ArrayList<>(Collections.nCopies(BlockSync.MAX_BLOCKS - 1, small));
     blocks.add(Bytes.of(new byte[Limits.CERTIFIED_BLOCK_BYTES]));
-    assertThat(Frames.fits(new PeerMessage.BlocksResponse(ChainKind.ALPHA, blocks))).isTrue();
+    assertThat(fits(new PeerMessage.BlocksResponse(ChainKind.ALPHA, blocks))).isTrue();
   }
 
   @Test
@@ -166,17 +167,17 @@ class LimitsTest {
             Optional.of(address),
             Optional.of(HEIGHT),
             "s".repeat(Text.MAX_LABEL));
-    assertThat(Frames.fits(hello)).isTrue();
+    assertThat(fits(hello)).isTrue();
     SignedEndpoint endpoint =
         new SignedEndpoint(
             new Endpoint(NetworkId.DEVNET, key(1), key(2), address, HEIGHT), SIGNATURE);
     assertThat(
-            Frames.fits(
+            fits(
                 GenesisMessage.Endpoints.fitting(
                     Collections.nCopies(Limits.MAX_ENDPOINTS, endpoint))))
         .isTrue();
     String sentence = "x".repeat(Text.MAX_SENTENCE);
-    assertThat(Frames.fits(new PeerMessage.Goodbye(GoodbyeReason.STOPPING, sentence))).isTrue();
+    assertThat(fits(new PeerMessage.Goodbye(GoodbyeReason.STOPPING, sentence))).isTrue();
   }
 
   @Test
@@ -287,5 +288,9 @@ class LimitsTest {
     byte[] bytes = new byte[length];
     java.util.Arrays.fill(bytes, (byte) 0xA5);
     return bytes;
+  }
+
+  private static boolean fits(WireMessage message) {
+    return new Envelope(message).canonical().length() <= message.frameKind().cap();
   }
 }

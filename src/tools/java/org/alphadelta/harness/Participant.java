@@ -49,8 +49,8 @@ public record Participant(
   /** The validator's address as a network writes it. */
   public String address(NetworkId network) {
     return Stream.of(NetworkId.values())
-        .flatMap(written -> Address.find(written, address).stream())
-        .map(found -> new Address(network, found.key()).toString())
+        .filter(written -> address.startsWith(written.addressPrefix() + "1"))
+        .map(written -> new Address(network, Address.parse(written, address).key()).toString())
         .findFirst()
         .orElse("");
   }

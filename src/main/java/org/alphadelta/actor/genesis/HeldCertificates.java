@@ -101,7 +101,6 @@ final class HeldCertificates {
       case Succession.Line line -> line.certificates().contains(certificate);
       case Succession.Contradiction both ->
           both.one().equals(certificate) || both.other().equals(certificate);
-      case Succession.Broken broken -> false;
     };
   }
 

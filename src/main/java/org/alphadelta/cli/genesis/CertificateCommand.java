@@ -135,7 +135,6 @@ public final class CertificateCommand extends CommandGroup {
                     + files.get(certificates.indexOf(both.one()))
                     + " and "
                     + files.get(certificates.indexOf(both.other())));
-        case Succession.Broken broken -> throw OperatorError.of(ExitCode.NO, broken.rejection());
       };
     }
 

@@ -35,15 +35,6 @@ public final class Certificates {
         .or(() -> checkSignatures(votes, chain, verifier));
   }
 
-  /** Empty when the certificate proves that a quorum of its committee prevoted its value. */
-  public static Optional<Rejection> verify(
-      PolkaCertificate certificate,
-      ChainId chain,
-      Committee committee,
-      SignatureVerifier verifier) {
-    return verify(certificate, chain, committee, verifier, vote -> false);
-  }
-
   /** Like the other; votes that are {@code held} were verified before. */
   public static Optional<Rejection> verify(
       PolkaCertificate certificate,

@@ -1,6 +1,5 @@
 package org.alphadelta.core.chain;
 
-import java.util.Optional;
 import org.alphadelta.core.Bech32m;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -41,15 +40,6 @@ public record Address(NetworkId network, PublicKey key) {
                     new IllegalArgumentException(
                         "found '" + text + "', expected an address of a 32-byte key"));
     return new Address(network, new PublicKey(key));
-  }
-
-  /** Like {@link #parse}, but empty when the text is not an address of the network. */
-  public static Optional<Address> find(NetworkId network, String text) {
-    return Bech32m.decode(text)
-        .filter(decoded -> decoded.prefix().equals(network.addressPrefix()))
-        .flatMap(Bech32m.Decoded::toBytes)
-        .filter(bytes -> bytes.length() == PublicKey.LENGTH)
-        .map(bytes -> new Address(network, new PublicKey(bytes)));
   }
 
   @Override

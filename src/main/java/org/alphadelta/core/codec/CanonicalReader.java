@@ -35,10 +35,10 @@ public final class CanonicalReader {
     }
   }
 
-  private final byte[] bytes;
+  private final Bytes bytes;
   private int at;
 
-  public CanonicalReader(byte[] bytes) {
+  CanonicalReader(Bytes bytes) {
     this.bytes = bytes;
   }
 
@@ -48,7 +48,7 @@ public final class CanonicalReader {
   }
 
   int length() {
-    return bytes.length;
+    return bytes.length();
   }
 
   /** A varint of at most 64 bits in its shortest form; it may be negative as a {@code long}. */
@@ -59,7 +59,7 @@ public final class CanonicalReader {
       if (at >= end) {
         throw refused(type, start, "a varint that is cut off", "a whole one");
       }
-      byte next = bytes[at++];
+      byte next = bytes.at(at++);
       if (i == MAX_VARINT_BYTES - 1 && (next & 0xFE) != 0) {
         break;
       }
@@ -101,7 +101,7 @@ public final class CanonicalReader {
 
   /** The bytes up to {@code end}. */
   Bytes bytes(int end) {
-    Bytes value = Bytes.between(bytes, at, end);
+    Bytes value = bytes.slice(at, end);
     at = end;
     return value;
   }
@@ -110,7 +110,8 @@ public final class CanonicalReader {
   String text(String type, int end) {
     int start = at;
     at = end;
-    String lenient = new String(bytes, start, end - start, StandardCharsets.UTF_8);
+    Bytes encoded = bytes.slice(start, end);
+    String lenient = encoded.utf8();
     if (lenient.indexOf(REPLACEMENT_CHARACTER) < 0) {
       return lenient; // nothing was malformed, and a strict decoder is slow to make
     }
@@ -119,7 +120,7 @@ public final class CanonicalReader {
           .newDecoder()
           .onMalformedInput(CodingErrorAction.REPORT)
           .onUnmappableCharacter(CodingErrorAction.REPORT)
-          .decode(ByteBuffer.wrap(bytes, start, end - start))
+          .decode(ByteBuffer.wrap(encoded.toArray()))
           .toString();
     } catch (CharacterCodingException e) {
       throw refused(type, start, "bytes that are no text", "UTF-8");

@@ -54,7 +54,7 @@ public abstract class Codec<T> {
     if (input.length() > most) {
       return new Decoded.Malformed<>(DecodingRejection.tooLarge(type, input.length(), most));
     }
-    CanonicalReader in = input.reader();
+    CanonicalReader in = new CanonicalReader(input);
     try {
       return new Decoded.Ok<>(read(in, in.length()));
     } catch (CanonicalReader.Refused e) {

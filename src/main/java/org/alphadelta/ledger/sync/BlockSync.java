@@ -33,12 +33,6 @@ public final class BlockSync<P> {
   /** Most blocks of one response. */
   public static final int MAX_BLOCKS = 50;
 
-  /**
-   * A response ends with the block that reaches this size, so that a server reads little at a time
-   * and no more than one response waits here to be applied.
-   */
-  public static final int ANSWER_BYTES = 256 * 1024;
-
   /** A node one block behind gives agreement this long before it requests the block from peers. */
   static final long PATIENCE_MILLIS = 400;
 
