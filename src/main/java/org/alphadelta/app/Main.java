@@ -8,7 +8,6 @@ import org.alphadelta.actor.node.JournaledActors;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.root.Commands;
-import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.cluster.cli.ClusterCommand;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.SignatureVerifier;
@@ -53,8 +52,7 @@ public final class Main {
         Upgrades.settings(),
         NodeEvents.codecs().and(Upgrades.codecs()),
         Upgrades.rules(),
-        Stream.concat(JournaledActors.start().stream(), Upgrades.actors().stream()).toList(),
-        new DatabaseRecords());
+        Stream.concat(JournaledActors.start().stream(), Upgrades.actors().stream()).toList());
   }
 
   /** {@code adn start} alone, over another disk than this machine's. */

@@ -11,8 +11,7 @@ import org.alphadelta.journal.EventCodecs;
 
 /**
  * Supplied by the composition root: the shell, the build, and its additional configuration keys,
- * event codecs, journal checks, event-sourced actors before their first event, and the reader of
- * what the machines of a validator share.
+ * event codecs, journal checks, and event-sourced actors before their first event.
  */
 public record CliContext(
     Shell shell,
@@ -20,8 +19,7 @@ public record CliContext(
     List<Setting<?>> settings,
     EventCodecs codecs,
     List<Supplier<SemanticCheck>> checks,
-    List<Journaled<?, ?>> actors,
-    SharedRecords shared) {
+    List<Journaled<?, ?>> actors) {
   public CliContext {
     settings = List.copyOf(settings);
     checks = List.copyOf(checks);
@@ -35,6 +33,6 @@ public record CliContext(
 
   /** The same context in another shell. */
   public CliContext in(Shell other) {
-    return new CliContext(other, build, settings, codecs, checks, actors, shared);
+    return new CliContext(other, build, settings, codecs, checks, actors);
   }
 }

@@ -127,10 +127,7 @@ public final class HomeFiles {
    * Takes the lock of a home while a command changes it; exit code 10 when another process has it.
    */
   public static HomeLock lock(Home home) {
-    return switch (HomeLock.take(layout(home))) {
-      case HomeLock.Taken taken -> taken.lock();
-      case HomeLock.InUse use -> throw Failures.inUse(use);
-    };
+    return HomeLock.require(layout(home));
   }
 
   public static KeyPair nodeKey(NodeConfig config) throws KeyFileException {

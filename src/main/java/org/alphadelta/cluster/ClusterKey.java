@@ -6,7 +6,6 @@ import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -29,7 +28,7 @@ public final class ClusterKey {
 
   /** This machine's copy; exit code 2 without one. */
   public static KeyPair read(NodeConfig config) throws KeyFileException {
-    Path file = file(HomeFiles.layout(config.home()));
+    Path file = file(new HomeLayout(config.home().root()));
     if (!Files.exists(file)) {
       throw OperatorError.usage(
           file.toString(),
@@ -42,7 +41,7 @@ public final class ClusterKey {
   /** Makes the key where the database knows of none, and else requires that one. */
   public static void ensure(NodeConfig config, Database database, SecureRandom random)
       throws KeyFileException {
-    HomeLayout home = HomeFiles.layout(config.home());
+    HomeLayout home = new HomeLayout(config.home().root());
     try (Connection session = database.watch();
         PreparedStatement first =
             session.prepareStatement(

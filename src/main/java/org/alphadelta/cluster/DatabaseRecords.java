@@ -3,7 +3,6 @@ package org.alphadelta.cluster;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
-import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -13,9 +12,11 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /** Reads a validator's records from its database, where a session without the seat only reads. */
-public final class DatabaseRecords implements SharedRecords {
-  @Override
-  public RecordSource journal(NodeConfig config) {
+public final class DatabaseRecords {
+  private DatabaseRecords() {}
+
+  /** Returns the journal of the validator. It stays readable until the process exits. */
+  public static RecordSource journal(NodeConfig config) {
     return new Reading(new SharedJournal(reader(config)));
   }
 
@@ -44,8 +45,8 @@ public final class DatabaseRecords implements SharedRecords {
     }
   }
 
-  @Override
-  public void copySigning(NodeConfig config, HomeLayout to) {
+  /** Copies the validator's {@code signing/} files from the database into {@code to}. */
+  public static void copySigning(NodeConfig config, HomeLayout to) {
     try (HeldSeat reader = reader(config)) {
       SharedStore files = new PostgresStore(reader);
       files

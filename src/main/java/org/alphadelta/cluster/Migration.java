@@ -3,7 +3,6 @@ package org.alphadelta.cluster;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
@@ -34,7 +33,7 @@ public final class Migration {
 
   public Migration(Home stopped, Database database, PublicKey validator) {
     this.stopped = stopped;
-    this.home = HomeFiles.layout(stopped);
+    this.home = new HomeLayout(stopped.root());
     this.database = database;
     this.validator = validator;
   }
@@ -64,7 +63,7 @@ public final class Migration {
   public void there() {
     requireSignStates();
     RecordSource journal = journal();
-    try (HomeLock lock = HomeFiles.lock(stopped)) {
+    try (HomeLock lock = HomeLock.require(home)) {
       StartCheck.run(disk, home);
       AnchorFile.open(disk, home)
           .orElseGet(() -> AnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical()))
@@ -92,7 +91,7 @@ public final class Migration {
    */
   public void back() throws IOException {
     String moved = "the validator runs on " + database.machine() + " alone";
-    try (HomeLock lock = HomeFiles.lock(stopped)) {
+    try (HomeLock lock = HomeLock.require(home)) {
       Seat seen = database.overview().seat();
       if (!seen.halted().equals(moved)) {
         SeatPoll look = database.look(home);

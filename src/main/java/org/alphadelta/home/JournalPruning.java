@@ -7,6 +7,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.JournalFiles;
 import org.alphadelta.inspect.read.JournalScan;
+import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.inspect.verify.Checkpoint;
 import org.alphadelta.inspect.verify.LiveRecords;
 import org.alphadelta.journal.EventCodecs;
@@ -134,13 +135,6 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     delete(disk, home.prunedJournal());
   }
 
-  /** Where the journal is; a crash may have kept it from its place. */
-  public static Path present(Disk disk, HomeLayout home) {
-    return disk.exists(home.journal()) || !disk.exists(home.replacedJournal())
-        ? home.journal()
-        : home.replacedJournal();
-  }
-
   private static void delete(Disk disk, Path directory) {
     if (disk.exists(directory)) {
       disk.list(directory).forEach(name -> disk.delete(directory.resolve(name)));
@@ -151,7 +145,7 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   /** The anchor may be behind, and the new journal has nothing of what it names then. */
   private void remember(List<LinkChain> newest) {
     try (AnchorFile file = AnchorFile.open(disk, home).orElseThrow()) {
-      JournalAnchor anchor = JournalRepair.decoded(home, file.content());
+      JournalAnchor anchor = StoredAnchor.read(home).orElseThrow();
       for (LinkChain position : newest) {
         anchor = anchor.with(position);
       }
@@ -160,7 +154,7 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   }
 
   private JournalScan checked(Path journal) {
-    JournalScan scan = new JournalScan(JournalRepair.anchor(home).orElse(JournalAnchor.EMPTY));
+    JournalScan scan = new JournalScan(StoredAnchor.read(home).orElse(JournalAnchor.EMPTY));
     LevelFiles.look(journal, scan).requireUndamaged();
     new LevelFiles.Report(scan.damages(journal), List.of()).requireUndamaged();
     return scan;

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.inspect.read.JournalScan;
 import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
@@ -25,10 +25,6 @@ import org.alphadelta.store.signing.AnchorFile;
  * one. No record is changed. The caller holds the home's lock.
  */
 public record JournalRepair(Disk disk, HomeLayout home) {
-  /** The anchor of a home; empty when there is none. A damaged one is a {@link StoreDamage}. */
-  public static Optional<JournalAnchor> anchor(HomeLayout home) {
-    return AnchorFile.read(home).map(content -> decoded(home, content));
-  }
 
   /**
    * Makes the journal's present links its anchor, whatever the anchor said before; that is kept.
@@ -71,7 +67,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
 
   private List<LinkChain> anchored() {
     try {
-      return anchor(home)
+      return StoredAnchor.read(home)
           .map(anchor -> anchor.newest().isEmpty() ? anchor.before() : anchor.newest())
           .orElse(List.of());
     } catch (StoreDamage damagedToo) {
@@ -102,13 +98,5 @@ public record JournalRepair(Disk disk, HomeLayout home) {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.look(journal, scan);
     return scan.newest();
-  }
-
-  public static JournalAnchor decoded(HomeLayout home, Bytes content) {
-    try {
-      return JournalAnchor.CODEC.decode(content).orThrow();
-    } catch (IllegalArgumentException e) {
-      throw new StoreDamage(home.journalAnchor(), 0, String.valueOf(e.getMessage()));
-    }
   }
 }

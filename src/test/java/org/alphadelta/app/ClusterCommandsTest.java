@@ -98,10 +98,8 @@ class ClusterCommandsTest extends OnPostgres {
     init(Path.of(home), "m1");
     assertThat(type("cluster", "seat", "show", "--home", home).out()).startsWith("epoch");
     RecordSource open =
-        new DatabaseRecords()
-            .journal(
-                HomeFiles.config(
-                    HomeFiles.existing(Path.of(home)), Main.context(new Typed().shell())));
+        DatabaseRecords.journal(
+            HomeFiles.config(HomeFiles.existing(Path.of(home)), Main.context(new Typed().shell())));
     server().kill();
     try {
       assertThatThrownBy(open::streams)

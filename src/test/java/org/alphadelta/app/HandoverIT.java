@@ -35,9 +35,9 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Postgres;
-import org.alphadelta.home.JournalRepair;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.home.Takeover;
+import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvent;
@@ -216,8 +216,8 @@ class HandoverIT {
       assertThatThrownBy(() -> takeOver(disk.disk, home)).isInstanceOf(DiskFailure.class);
       takeOver(new FileDisk(), home);
       assertThat(content(home)).as("ended after change " + last).isEqualTo(expected);
-      assertThat(JournalRepair.anchor(new HomeLayout(home)))
-          .isEqualTo(JournalRepair.anchor(new HomeLayout(whole)));
+      assertThat(StoredAnchor.read(new HomeLayout(home)))
+          .isEqualTo(StoredAnchor.read(new HomeLayout(whole)));
     }
   }
 

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.node.JournaledActors;
 import org.alphadelta.cli.root.Commands;
-import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.NodeEvents;
@@ -69,14 +68,7 @@ public final class Cli {
             new SecureRandom());
     BuildInfo info = new BuildInfo(build, "1.2.3", List.of(new BuildInfo.Module("extras", false)));
     return Commands.root(
-        new CliContext(
-            shell,
-            info,
-            List.of(),
-            codecs,
-            List.of(),
-            JournaledActors.start(),
-            new DatabaseRecords()),
+        new CliContext(shell, info, List.of(), codecs, List.of(), JournaledActors.start()),
         List.of());
   }
 

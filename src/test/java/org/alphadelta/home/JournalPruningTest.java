@@ -202,7 +202,7 @@ class JournalPruningTest {
         new JournalPruning(disk, home, Histories.CODECS).run(plan(), NOW);
         isDone = true;
       } catch (PowerFailure failure) {
-        assertThat(Forgery.read(JournalPruning.present(new FileDisk(), home))).isNotEmpty();
+        assertThat(Forgery.read(StoppedJournal.directory(home))).isNotEmpty();
       }
       JournalPruning.finish(new FileDisk(), home);
       assertThat(verified().findings()).as("after operation %d", operation).isEmpty();

@@ -4,7 +4,6 @@ import java.util.List;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cli.root.Commands;
-import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.NodeEvents;
 import picocli.CommandLine;
@@ -28,8 +27,7 @@ final class Terminal {
             List.of(),
             NodeEvents.codecs(),
             List.of(),
-            List.of(),
-            new DatabaseRecords());
+            List.of());
     String[] texts = new String[arguments.length];
     for (int i = 0; i < texts.length; i++) {
       texts[i] = arguments[i].toString();

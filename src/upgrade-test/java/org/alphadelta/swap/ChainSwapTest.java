@@ -49,7 +49,6 @@ import org.alphadelta.actor.UpgradeProtocol.Supported;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cli.root.Commands;
-import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.chain.ChainKind;
@@ -404,8 +403,7 @@ class ChainSwapTest {
             List.of(UpgradeCommand.FREE_SPACE),
             CODECS,
             List.of(() -> new SuccessionCheck(Ed25519.verifier())),
-            List.of(),
-            new DatabaseRecords());
+            List.of());
     int is =
         Commands.root(context, List.of(UpgradeCommand.tree(context)))
             .execute(arguments.toArray(new String[0]));

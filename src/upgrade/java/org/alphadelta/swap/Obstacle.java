@@ -63,10 +63,6 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     public String label() {
       return label;
     }
-
-    public static Optional<Kind> ofNumber(long number) {
-      return Numbered.of(Kind.class, number);
-    }
   }
 
   public static final Codec<Obstacle> CODEC =

@@ -14,6 +14,7 @@ import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -111,7 +112,7 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
     Optional<NodeConfig> config = SharedRecords.shared(home, context);
     if (config.isPresent()) {
       AnchorFindings.Comparison anchor = SharedRecords.look(home, context, AnchorFindings::begin);
-      RecordSource source = context.shared().journal(config.get());
+      RecordSource source = DatabaseRecords.journal(config.get());
       return new Journal(source, anchor.with(source), Optional.empty(), true);
     }
     HomeLayout layout = HomeFiles.layout(home);

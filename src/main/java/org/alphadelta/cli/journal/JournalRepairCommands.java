@@ -13,6 +13,7 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.home.JournalRepair;
+import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.disk.FileDisk;
@@ -90,7 +91,7 @@ final class JournalRepairCommands {
     }
 
     private static JournalAnchor present(HomeLayout layout) {
-      return JournalRepair.anchor(layout)
+      return StoredAnchor.read(layout)
           .orElseThrow(
               () ->
                   new OperatorError(

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
-import org.alphadelta.home.JournalRepair;
 import org.alphadelta.journal.AnchorMismatch;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalAnchor;
@@ -39,7 +38,7 @@ public final class AnchorFindings {
   /** Reads the anchor; of a running node this must be done before its records are read. */
   public static Comparison begin(HomeLayout home) {
     try {
-      return JournalRepair.anchor(home)
+      return StoredAnchor.read(home)
           .<Comparison>map(Anchored::new)
           .orElseGet(
               () ->

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.home.JournalPruning;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
@@ -49,14 +49,24 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
     if (holder.isPresent()) {
       return new InUse(holder.get());
     }
-    Path directory = JournalPruning.present(new FileDisk(), home);
-    if (new FileDisk().list(directory).isEmpty()) {
+    Path directory = directory(home);
+    if (new ReadOnlyDisk().list(directory).isEmpty()) {
       return new Missing(home.journal());
     }
     StoppedJournal journal = of(directory);
     // A node may have been started meanwhile; then what was read is of no use.
     holder = HomeLock.heldBy(home);
     return holder.isPresent() ? new InUse(holder.get()) : new Read(journal);
+  }
+
+  /**
+   * Returns the journal's directory. A crash during pruning may have left it under another name.
+   */
+  public static Path directory(HomeLayout home) {
+    Disk disk = new ReadOnlyDisk();
+    return disk.exists(home.journal()) || !disk.exists(home.replacedJournal())
+        ? home.journal()
+        : home.replacedJournal();
   }
 
   /** What is wrong with the files, and with the anchor that lies outside of them. */

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.home.JournalRepair;
 import org.alphadelta.inspect.read.AnchorFindings;
 import org.alphadelta.inspect.read.JournalScan;
 import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.disk.Disk;
@@ -20,7 +20,6 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.leveldb.LevelFiles;
-import org.alphadelta.store.signing.AnchorFile;
 import org.alphadelta.store.signing.SigningCheck;
 
 /**
@@ -91,8 +90,7 @@ public final class FileCheck {
   /** The anchor; a home in which nothing ever ran has none yet. */
   private JournalAnchor anchor() {
     try {
-      Optional<JournalAnchor> anchor =
-          AnchorFile.read(home).map(content -> JournalRepair.decoded(home, content));
+      Optional<JournalAnchor> anchor = StoredAnchor.read(home);
       if (anchor.isEmpty() && !isNew()) {
         found.accept(
             new StoreDamage(

@@ -13,6 +13,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.alphadelta.core.Digits;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 
 /**
@@ -82,6 +84,18 @@ public final class HomeLock implements AutoCloseable {
     } catch (IOException e) {
       throw new DiskFailure("lock", home.lock(), e);
     }
+  }
+
+  /**
+   * Takes the lock for a command that changes the home.
+   *
+   * @throws OperatorError with exit code 10 if the home is in use
+   */
+  public static HomeLock require(HomeLayout home) {
+    return switch (take(home)) {
+      case Taken taken -> taken.lock();
+      case InUse use -> throw OperatorError.of(ExitCode.SAFETY_STOP, use);
+    };
   }
 
   /**

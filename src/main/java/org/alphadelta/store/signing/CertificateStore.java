@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.store.disk.CheckedFile;
@@ -68,13 +67,6 @@ public final class CertificateStore {
       }
     }
     return List.copyOf(certificates);
-  }
-
-  /**
-   * The certificates whose source chain has this Alpha genesis. Two or more contradict each other.
-   */
-  public List<UpgradeCertificate> ofSource(Hash alphaGenesis) {
-    return all().stream().filter(c -> c.source().hash().equals(alphaGenesis)).toList();
   }
 
   /** The bytes of the certificate in an undamaged file of such a store. */

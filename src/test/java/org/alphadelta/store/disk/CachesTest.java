@@ -185,9 +185,9 @@ class CachesTest {
     store.keep(one);
     store.keep(one);
     store.keep(unrelated);
-    assertThat(store.ofSource(one.source().hash())).containsExactly(one);
+    assertThat(store.all()).containsOnlyOnce(one).doesNotContain(contradiction);
     store.keep(contradiction);
-    assertThat(store.ofSource(one.source().hash())).containsExactlyInAnyOrder(one, contradiction);
+    assertThat(store.all()).contains(one, contradiction);
     assertThat(store.all()).hasSize(3);
     String name = disk.list(Faults.HOME.certificates()).get(0);
     disk.flip(Faults.HOME.certificates().resolve(name), 50, 1);

@@ -66,8 +66,7 @@ public final class FaultyNode {
         context.settings(),
         EventCodecs.of(codecs),
         context.checks(),
-        context.actors(),
-        context.shared());
+        context.actors());
   }
 
   /** What an event belongs to is asked when it becomes a record, which is persisted at once. */

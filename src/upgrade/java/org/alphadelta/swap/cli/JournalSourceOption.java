@@ -9,6 +9,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.store.disk.HomeLock;
@@ -47,7 +48,7 @@ final class JournalSourceOption {
             : Optional.empty();
     return SharedRecords.shared(home, context)
         .<SwapJournal>map(
-            config -> new SwapJournal.OfFiles(context.shared().journal(config), running))
+            config -> new SwapJournal.OfFiles(DatabaseRecords.journal(config), running))
         .or(() -> running.map(SwapJournal.OfNode::new))
         .orElseGet(() -> SwapJournal.ofStopped(home));
   }
