@@ -1,0 +1,201 @@
+package org.alphadelta.api.json;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+
+/**
+ * Blocks, transactions and committees. A {@code canonical} component holds the value's canonical
+ * encoding, from which a client can recompute its hash and verify its signatures.
+ */
+public interface ChainApi {
+  /** The identity of one chain. */
+  record ChainIdJson(NetworkId network, int generation, ChainKind chain, Hash genesisHash) {
+    public static ChainIdJson of(ChainId id) {
+      return new ChainIdJson(id.network(), id.generation(), id.kind(), id.genesis());
+    }
+  }
+
+  /** The latest executed block of a chain. At height 0, the hash is the genesis hash. */
+  record HeadJson(ChainIdJson chain, long height, Hash hash) {}
+
+  /** A validator's public key, both as an address and in hexadecimal. */
+  record KeyJson(Address address, PublicKey key) {
+    public static KeyJson of(NetworkId network, PublicKey key) {
+      return new KeyJson(new Address(network, key), key);
+    }
+  }
+
+  record MemberJson(Address address, PublicKey key, Role role) {}
+
+  /** A validator set. {@code tolerates} is described at {@link #tolerance}. */
+  record CommitteeJson(Hash hash, int size, String tolerates, List<MemberJson> members) {
+    public static CommitteeJson of(NetworkId network, Committee committee) {
+      List<MemberJson> members =
+          Json.list(
+              committee.members(),
+              m -> new MemberJson(new Address(network, m.key()), m.key(), m.role()));
+      return new CommitteeJson(
+          committee.hash(), committee.size(), tolerance(committee.tolerates()), members);
+    }
+  }
+
+  /** The validator set that signs the block at {@code height}. */
+  record CommitteeAtJson(
+      ChainIdJson chain, long height, @JsonUnwrapped CommitteeJson committee, Bytes canonical) {}
+
+  /** A block header. Only Delta blocks have an anchor, which names an Alpha block. */
+  record HeaderJson(
+      ChainIdJson chain,
+      long height,
+      @Numeric long timeMillis,
+      Hash previous,
+      Hash transactionRoot,
+      Hash stateRoot,
+      Hash committee,
+      Hash nextCommittee,
+      Address proposer,
+      Optional<Hash> upgrade,
+      Optional<Anchor> anchor,
+      Bytes canonical) {
+    static HeaderJson of(Header h) {
+      return new HeaderJson(
+          ChainIdJson.of(h.chain()),
+          h.height(),
+          h.timeMillis(),
+          h.previous(),
+          h.transactionRoot(),
+          h.stateRoot(),
+          h.committee(),
+          h.nextCommittee(),
+          new Address(h.chain().network(), h.proposer()),
+          h.upgrade(),
+          h.anchor(),
+          h.canonical());
+    }
+  }
+
+  /** A committed block with its commit certificate. */
+  record BlockJson(
+      Hash hash, HeaderJson header, List<TransactionJson> transactions, CommitJson certificate) {
+    public static BlockJson of(CertifiedBlock certified) {
+      Block block = certified.block();
+      var transactions = Json.list(block.transactions(), TransactionJson::of);
+      var commit = CommitJson.of(block.header().chain().network(), certified.certificate());
+      return new BlockJson(block.hash(), HeaderJson.of(block.header()), transactions, commit);
+    }
+  }
+
+  /** The precommit signatures that committed a block. */
+  record CommitJson(
+      long height,
+      @Numeric long round,
+      Hash block,
+      List<PrecommitJson> signatures,
+      Bytes canonical) {
+    static CommitJson of(NetworkId network, CommitCertificate c) {
+      var signatures =
+          Json.list(
+              c.signatures(),
+              s -> new PrecommitJson(new Address(network, s.validator()), s.signature().bytes()));
+      return new CommitJson(c.height(), c.round(), c.value(), signatures, c.canonical());
+    }
+  }
+
+  record PrecommitJson(Address validator, Bytes signature) {}
+
+  /** A signed transaction. {@code sequence} is the sender's nonce. */
+  record TransactionJson(
+      Hash id,
+      ChainIdJson chain,
+      Address sender,
+      long sequence,
+      PayloadJson payload,
+      Bytes signature,
+      Bytes canonical) {
+    public static TransactionJson of(SignedTransaction signed) {
+      var body = signed.transaction();
+      NetworkId network = body.chain().network();
+      return new TransactionJson(
+          signed.id(),
+          ChainIdJson.of(body.chain()),
+          new Address(network, body.sender()),
+          body.sequence(),
+          PayloadJson.of(network, body.payload()),
+          signed.signature().bytes(),
+          signed.canonical());
+    }
+  }
+
+  /** A committed transaction, with its block and its zero-based index in that block. */
+  record IncludedJson(long height, Hash block, int index, TransactionJson transaction) {}
+
+  /** The operation that a transaction performs. The JSON key {@code type} names the variant. */
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+  @JsonSubTypes({
+    @JsonSubTypes.Type(name = "transfer_public", value = TransferJson.class),
+    @JsonSubTypes.Type(name = "submit_proposal", value = SubmitProposalJson.class),
+    @JsonSubTypes.Type(name = "withdraw_proposal", value = WithdrawProposalJson.class),
+    @JsonSubTypes.Type(name = "cast_vote", value = CastVoteJson.class),
+    @JsonSubTypes.Type(name = "attest_readiness", value = AttestReadinessJson.class)
+  })
+  sealed interface PayloadJson {
+    private static PayloadJson of(NetworkId network, Payload payload) {
+      return switch (payload) {
+        case Payload.TransferPublic p ->
+            new TransferJson(
+                new Address(network, p.recipient()),
+                p.amount(),
+                Optional.of(p.memo()).filter(memo -> !memo.isEmpty()));
+        case Payload.SubmitProposal p -> new SubmitProposalJson(TermsJson.of(p.terms()));
+        case Payload.WithdrawProposal p -> new WithdrawProposalJson(p.proposal());
+        case Payload.CastVote p -> new CastVoteJson(p.proposal(), p.ballot());
+        case Payload.AttestReadiness p ->
+            new AttestReadinessJson(p.proposal(), p.alpha(), p.delta());
+      };
+    }
+  }
+
+  record TransferJson(Address recipient, long amount, @JsonInclude(NON_ABSENT) Optional<Bytes> memo)
+      implements PayloadJson {}
+
+  record SubmitProposalJson(TermsJson terms) implements PayloadJson {}
+
+  record WithdrawProposalJson(Hash proposal) implements PayloadJson {}
+
+  record CastVoteJson(Hash proposal, Ballot ballot) implements PayloadJson {}
+
+  record AttestReadinessJson(Hash proposal, Hash alpha, Hash delta) implements PayloadJson {}
+
+  /**
+   * Formats the number of Byzantine validators that a committee tolerates. Zero is written as
+   * "none", because a zero is easy to overlook.
+   */
+  static String tolerance(int faults) {
+    return faults == 0 ? "none" : Integer.toString(faults);
+  }
+}

@@ -1,0 +1,217 @@
+package org.alphadelta.api.json;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
+import org.alphadelta.api.json.GenesisApi.GenesisHeaderJson;
+import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.api.json.StateApi.StateValueJson;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.BallotCount;
+import org.alphadelta.governance.CastBallot;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.Readiness;
+import org.alphadelta.governance.Tally;
+
+/** Upgrade proposals, their votes and tallies, and the current validators. */
+public interface GovernanceApi {
+  /** All proposals in Alpha's state at {@code height}. */
+  record ProposalsJson(long height, List<ProposalJson> proposals) {}
+
+  /** A proposal with its vote counts. The keys of the terms follow on the same level. */
+  record ProposalJson(
+      Hash proposalId,
+      ProposalStatus status,
+      Address proposer,
+      long sequence,
+      long createdAtHeight,
+      long votingEndsHeight,
+      int governorYes,
+      int governorNo,
+      int governorAbstain,
+      int publicYes,
+      int publicNo,
+      int publicAbstain,
+      @JsonUnwrapped TermsJson terms)
+      implements StateValueJson {
+    public static ProposalJson of(Proposal p) {
+      return new ProposalJson(
+          p.id(),
+          p.status(),
+          new Address(p.terms().sourceNetwork(), p.proposer()),
+          p.sequence(),
+          p.createdAtHeight(),
+          p.votingEndsHeight(),
+          p.governors().yes(),
+          p.governors().no(),
+          p.governors().abstain(),
+          p.publics().yes(),
+          p.publics().no(),
+          p.publics().abstain(),
+          TermsJson.of(p.terms()));
+    }
+  }
+
+  /** The terms of a proposal. Both {@code params_hash} keys hold IPFS content ids. */
+  record TermsJson(
+      NetworkId sourceNetwork,
+      NetworkId targetNetwork,
+      int targetGeneration,
+      long activationHeight,
+      Hash alphaExpectedHash,
+      String alphaParamsHash,
+      Hash deltaExpectedHash,
+      String deltaParamsHash,
+      long deltaMinAlphaBlocks,
+      int minGovernorValidators,
+      int minPublicValidators,
+      boolean readinessRequired,
+      GenesisHeaderJson alphaHeader,
+      GenesisHeaderJson deltaHeader,
+      CommitteeJson successor) {
+    public static TermsJson of(ProposalTerms t) {
+      return new TermsJson(
+          t.sourceNetwork(),
+          t.targetNetwork(),
+          t.targetGeneration(),
+          t.activationHeight(),
+          t.alphaExpectedHash(),
+          t.alphaParams().toString(),
+          t.deltaExpectedHash(),
+          t.deltaParams().toString(),
+          t.deltaMinAlphaBlocks(),
+          t.minGovernorValidators(),
+          t.minPublicValidators(),
+          t.readinessRequired(),
+          GenesisHeaderJson.of(t.alphaHeader()),
+          GenesisHeaderJson.of(t.deltaHeader()),
+          CommitteeJson.of(t.targetNetwork(), t.successor()));
+    }
+  }
+
+  /** All votes on a proposal at {@code height}. */
+  record VotesJson(Hash proposalId, long height, List<VoteJson> votes) {}
+
+  /** A ballot, with the voter's role and its readiness attestation if it has sent one. */
+  record VoteJson(
+      @JsonUnwrapped BallotJson cast, Optional<Role> role, Optional<ReadinessJson> readiness) {}
+
+  /** A validator's ballot, with the height and id of the transaction that cast it. */
+  record BallotJson(Address voter, Ballot ballot, long height, Hash transaction)
+      implements StateValueJson {
+    public static BallotJson of(Address voter, CastBallot cast) {
+      return new BallotJson(voter, cast.ballot(), cast.height(), cast.transaction());
+    }
+  }
+
+  /** The genesis hashes that a voter computed, and whether they match the proposal's. */
+  record ReadinessJson(Hash alpha, Hash delta, long height, boolean matches)
+      implements StateValueJson {
+    public static ReadinessJson of(ProposalTerms terms, Readiness r) {
+      boolean matches =
+          r.alpha().equals(terms.alphaExpectedHash())
+              && r.delta().equals(terms.deltaExpectedHash());
+      return new ReadinessJson(r.alpha(), r.delta(), r.height(), matches);
+    }
+  }
+
+  /**
+   * The state of the vote on a proposal, and the committees that would result from it.
+   *
+   * @param divergent voters that computed other genesis hashes than the proposal's
+   * @param stayers the validators that would remain on the source chain
+   */
+  record TallyJson(
+      Hash proposalId,
+      ProposalStatus status,
+      long height,
+      long votingEndsHeight,
+      long freezeHeight,
+      long activationHeight,
+      ElectorateJson governors,
+      @JsonProperty("public") ElectorateJson publics,
+      @Numeric long needed,
+      @Numeric long missing,
+      boolean canStillPass,
+      List<RuleJson> rules,
+      List<Address> committed,
+      List<Address> divergent,
+      List<ValidatorJson> stayers,
+      ToleranceJson tolerates) {
+    /** Creates the response; {@code lastSeen} maps validators to the last height they signed. */
+    public static TallyJson of(
+        Proposal proposal, Tally t, long freezeHeight, Map<PublicKey, Long> lastSeen) {
+      NetworkId source = proposal.terms().sourceNetwork();
+      return new TallyJson(
+          t.proposal(),
+          t.status(),
+          t.height(),
+          proposal.votingEndsHeight(),
+          freezeHeight,
+          proposal.terms().activationHeight(),
+          ElectorateJson.of(t.governors()),
+          ElectorateJson.of(t.publics()),
+          t.needed(),
+          t.missing(),
+          t.canStillPass(),
+          Json.list(t.rules(), r -> new RuleJson(r.name(), r.need(), r.have(), r.ok())),
+          Json.list(t.committed(), key -> new Address(source, key)),
+          Json.list(t.divergent(), key -> new Address(source, key)),
+          ValidatorJson.all(source, t.stayers(), lastSeen),
+          new ToleranceJson(
+              ChainApi.tolerance(t.oldChain().faults()),
+              t.oldChain().members(),
+              ChainApi.tolerance(t.newChain().faults()),
+              t.newChain().members()));
+    }
+  }
+
+  /** The vote counts of one role. {@code silent} validators have not voted. */
+  record ElectorateJson(int yes, int no, int abstain, int silent, int total) {
+    static ElectorateJson of(Tally.Electorate e) {
+      BallotCount votes = e.votes();
+      return new ElectorateJson(votes.yes(), votes.no(), votes.abstain(), e.silent(), e.total());
+    }
+  }
+
+  /** One condition for approval, with the required and the current count. */
+  record RuleJson(String name, @Numeric long need, @Numeric long have, boolean ok) {}
+
+  /** The fault tolerance and size of the source and target committees after the upgrade. */
+  record ToleranceJson(
+      String staying, int stayingMembers, @JsonProperty("new") String target, int newMembers) {}
+
+  /** The validators of both chains. A chain that is not open yet is empty. */
+  record ValidatorsJson(Optional<ChainValidatorsJson> alpha, Optional<ChainValidatorsJson> delta) {}
+
+  /** The validators of one chain's next block, which has the given height. */
+  record ChainValidatorsJson(
+      ChainIdJson chain, long height, String tolerates, List<ValidatorJson> validators) {}
+
+  /** A validator. {@code lastSeen} is the latest recent height at which this node saw it sign. */
+  record ValidatorJson(Address address, PublicKey key, Role role, Optional<Long> lastSeen) {
+    public static List<ValidatorJson> all(
+        NetworkId network, Committee committee, Map<PublicKey, Long> lastSeen) {
+      return Json.list(
+          committee.members(),
+          m ->
+              new ValidatorJson(
+                  new Address(network, m.key()),
+                  m.key(),
+                  m.role(),
+                  Optional.ofNullable(lastSeen.get(m.key()))));
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package org.alphadelta.api.json;
+
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.governance.Ballot;
+
+/** The bodies of POST requests, the response to an accepted request, and the error response. */
+public interface RequestApi {
+  /** Submits a signed transaction in its canonical encoding. */
+  record BroadcastRequestJson(Bytes transaction) {}
+
+  /** Asks the node to sign and submit a vote. */
+  record VoteRequestJson(Hash proposal, Ballot ballot) {}
+
+  /** Asks the node to sign and submit a proposal with these canonically encoded terms. */
+  record ProposalRequestJson(Bytes terms) {}
+
+  /** Asks the node to sign and submit a transfer. {@code to} is an address or a hexadecimal key. */
+  record TransferRequestJson(ChainKind chain, String to, long amount) {}
+
+  /** The id of the accepted item, usually a transaction that is not in a block yet. */
+  record AcceptedJson(Hash id) {}
+
+  /** An error response (RFC 9457). Programs should test {@code code}; the wording may change. */
+  record ProblemJson(
+      String type,
+      String title,
+      int status,
+      String detail,
+      String code,
+      Optional<String> actual,
+      Optional<String> expected,
+      Optional<String> hint) {}
+}

@@ -1,0 +1,49 @@
+package org.alphadelta.api.json;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.GovernanceApi.BallotJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ReadinessJson;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+
+/** Entries of the chain state and their Merkle proofs. */
+public interface StateApi {
+  /**
+   * One key of a mapping at one height. Read it with {@link Json#readEntry}.
+   *
+   * @param value empty only if a proof was requested and the key has no value
+   */
+  record StateEntryJson<T extends StateValueJson>(
+      String program,
+      String mapping,
+      String key,
+      long height,
+      Optional<T> value,
+      @JsonInclude(NON_ABSENT) Optional<ProofJson> proof) {}
+
+  /** The value of an entry. The mapping determines its type. */
+  sealed interface StateValueJson
+      permits AccountJson, ClosureJson, ProposalJson, BallotJson, ReadinessJson {}
+
+  record AccountJson(long balance, long nextSequence) implements StateValueJson {}
+
+  /** The height at which a proposal was closed. */
+  record ClosureJson(long height) implements StateValueJson {}
+
+  /** A Merkle proof of a value or of its absence. Verify it against a certified header's root. */
+  record ProofJson(
+      ChainIdJson chain,
+      long height,
+      Hash block,
+      Hash stateRoot,
+      Optional<Bytes> value,
+      List<Hash> siblings,
+      List<Hash> mappings,
+      Bytes canonical) {}
+}
