@@ -11,6 +11,14 @@
   <name>adn</name>
   <description>Validator node for the Alpha and Delta chains.</description>
 
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <distribution>repo</distribution>
+    </license>
+  </licenses>
+
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
@@ -19,7 +27,7 @@
 
     <!--
       Three builds from one tree. Neither flag: dev. -Dmainnet and -Dnetwork-upgrades set these three in the profiles below.
-      adn.variant names the folder that joins src/main: the upgrade code, or the class that has nothing to offer.
+      adn.variant names the folder that is compiled with src/main: the upgrade code, or its empty replacement.
     -->
     <adn.build>dev</adn.build>
     <adn.variant>src/upgrade</adn.variant>
@@ -36,14 +44,23 @@
     <adn.test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</adn.test.jvm>
     <adn.test.heap>-Xmx1g</adn.test.heap>
     <adn.test.log>WARN</adn.test.log>
-    <!-- Processes that run slow test classes; 2 where Maven's own JVM can load our classes to share them out. -->
-    <adn.test.forks>1</adn.test.forks>
-    <maven.test.skip>false</maven.test.skip>
-    <adn.test.later>slow</adn.test.later>
-    <adn.test.parallel>true</adn.test.parallel>
-    <!-- Quick tests end before the optimizing compiler pays; it took two fifths of their processor time. -->
+    <!-- Tests finish before the optimizing compiler pays off: it took 40 % of their processor time. -->
     <adn.test.jit>-XX:TieredStopAtLevel=1</adn.test.jit>
+    <!-- The coverage profile puts JaCoCo's agent here. -->
+    <adn.test.agent/>
+    <maven.test.skip>false</maven.test.skip>
+
+    <!--
+      Test tiers, chosen by JUnit tags (see CONTRIBUTING.md). `mvn test` runs untagged *Test classes. `mvn verify` adds those
+      tagged slow, and the process tests (*IT) tagged mission. .ci/run adds the other process tests, .ci/full those tagged full.
+    -->
+    <adn.test.excluded>slow, full</adn.test.excluded>
+    <adn.test.parallel>true</adn.test.parallel>
     <adn.test.slow.skip>${maven.test.skip}</adn.test.slow.skip>
+    <adn.it.tags>mission &amp; !full</adn.it.tags>
+    <adn.it.parallel>true</adn.it.parallel>
+    <!-- Ends a test JVM whose test ignores the interrupt of its own time limit. -->
+    <adn.test.timeoutSeconds>1800</adn.test.timeoutSeconds>
 
     <scala.binary>2.13</scala.binary>
     <scala.version>2.13.18</scala.version>
@@ -237,7 +254,7 @@
       <version>${akka.persistence.jdbc.version}</version>
       <scope>runtime</scope>
       <exclusions>
-        <!-- It asks for an earlier one than we have. -->
+        <!-- It asks for an older Akka than ours. -->
         <exclusion>
           <groupId>com.typesafe.akka</groupId>
           <artifactId>*</artifactId>
@@ -397,6 +414,16 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <version>${assertj.version}</version>
@@ -448,7 +475,7 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <!-- The log of a jar that runs without the launcher and its conf. -->
+        <!-- The logging configuration for a jar that runs without the launcher. -->
         <directory>conf</directory>
         <includes>
           <include>logback.xml</include>
@@ -603,7 +630,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- What actors say to each other across the machines of one cluster. -->
+            <!-- Messages between the actors on the machines of one clustered validator. -->
             <id>cluster</id>
             <goals>
               <goal>generate</goal>
@@ -689,9 +716,9 @@
           <proc>none</proc>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <!-- Otherwise each place that joins texts generates code when it first runs, which a start pays for. -->
+            <!-- Otherwise every string concatenation generates code on first use, which slows down the start. -->
             <arg>-XDstringConcat=inline</arg>
-            <!-- A compiler ends before the optimizing one pays: half of its processor time. -->
+            <!-- javac finishes before the optimizing compiler pays off: it took half of the processor time. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms1g</arg>
@@ -725,8 +752,18 @@
             <include>**/*Test.java</include>
             <include>**/*Stories.java</include>
           </includes>
-          <forkCount>${adn.test.forks}</forkCount>
-          <argLine>${adn.test.jvm} ${adn.test.heap}</argLine>
+          <!-- Classes run side by side in one JVM, which loads and compiles everything once. -->
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = ${adn.test.parallel}
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+              junit.jupiter.execution.parallel.config.dynamic.factor = 1.5
+            </configurationParameters>
+          </properties>
+          <!-- The same order on every machine, whatever its file system lists first. -->
+          <runOrder>alphabetical</runOrder>
+          <argLine>@{adn.test.agent} ${adn.test.jvm} ${adn.test.heap} ${adn.test.jit}</argLine>
+          <forkedProcessTimeoutInSeconds>${adn.test.timeoutSeconds}</forkedProcessTimeoutInSeconds>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <ADN_LOG>${adn.test.log}</ADN_LOG>
@@ -742,36 +779,24 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>${adn.test.later}</excludedGroups>
-              <!-- Classes side by side in one process, which loads and compiles everything once. -->
-              <forkCount>1</forkCount>
-              <properties>
-                <configurationParameters>
-                  junit.jupiter.execution.parallel.enabled = ${adn.test.parallel}
-                  junit.jupiter.execution.parallel.mode.classes.default = concurrent
-                  junit.jupiter.execution.parallel.config.dynamic.factor = 1.5
-                </configurationParameters>
-              </properties>
-              <argLine>${adn.test.jvm} ${adn.test.heap} ${adn.test.jit}</argLine>
+              <excludedGroups>${adn.test.excluded}</excludedGroups>
             </configuration>
           </execution>
           <execution>
-            <!-- What takes longer than a developer waits: @Tag("slow"). -->
+            <!-- Tests that take seconds: @Tag("slow"). -->
             <id>slow</id>
             <phase>integration-test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>${adn.test.later}</groups>
-              <excludedGroups>heap</excludedGroups>
-              <!-- The same order on every machine, whatever its file system lists first. -->
-              <runOrder>alphabetical</runOrder>
+              <groups>slow</groups>
+              <excludedGroups>heap, full</excludedGroups>
               <skip>${adn.test.slow.skip}</skip>
             </configuration>
           </execution>
           <execution>
-            <!-- What weighs the heap needs one in which no other test has left anything: @Tag("heap"). -->
+            <!-- Tests that measure the heap need a JVM that no other test has used: @Tag("heap"). -->
             <id>heap</id>
             <phase>integration-test</phase>
             <goals>
@@ -779,26 +804,28 @@
             </goals>
             <configuration>
               <groups>heap</groups>
-              <forkCount>1</forkCount>
-              <argLine>${adn.test.jvm} ${adn.test.heap} ${adn.test.jit}</argLine>
               <skip>${adn.test.slow.skip}</skip>
             </configuration>
           </execution>
           <execution>
             <!--
-              Every command again where letters are Turkish, digits Arabic, years Buddhist, the character set is ASCII and
-              the time zone is a quarter of an hour off.
+              The command tests again, with Turkish letters, Arabic digits, the Buddhist calendar, the ASCII character set and
+              a time zone with an offset of 45 minutes.
             -->
-            <id>elsewhere</id>
+            <id>foreign-locale</id>
             <phase>integration-test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
               <includes>
-                <include>**/cli/*Test.java</include>
-                <include>**/inspect/*Test.java</include>
+                <include>**/alphadelta/cli/**/*Test.java</include>
+                <include>**/alphadelta/home/*Test.java</include>
+                <include>**/alphadelta/inspect/**/*Test.java</include>
               </includes>
+              <excludedGroups>full</excludedGroups>
+              <!-- Printing help changes the default locale for a moment, so classes run one at a time. -->
+              <properties combine.self="override"/>
               <argLine>${adn.test.jvm} ${adn.test.heap} ${adn.test.jit} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-ca-buddhist-nu-arab -Duser.timezone=Asia/Kathmandu</argLine>
               <environmentVariables>
                 <LC_ALL>C</LC_ALL>
@@ -814,25 +841,21 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <!-- A hundred kills and every flood take minutes: asked for by name, -Dit.test=KillIT. -->
-          <excludes>
-            <exclude>**/chaos/KillIT.java</exclude>
-            <exclude>**/chaos/FloodIT.java</exclude>
-          </excludes>
-          <!-- Two classes at a time: a single node mostly waits for blocks. What needs both processors is @Isolated. -->
-          <forkCount>1</forkCount>
+          <groups>${adn.it.tags}</groups>
+          <forkedProcessTimeoutInSeconds>${adn.test.timeoutSeconds}</forkedProcessTimeoutInSeconds>
+          <!-- Two classes run at a time, because a single node mostly waits for blocks. A class that needs both cores is @Isolated. -->
           <properties>
             <configurationParameters>
-              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.enabled = ${adn.it.parallel}
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = fixed
               junit.jupiter.execution.parallel.config.fixed.parallelism = 2
               junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
             </configurationParameters>
           </properties>
-          <!-- The first nodes that end leave the class-data archive with which the later ones start. -->
+          <!-- The first nodes to exit write the class-data archive that speeds up the later ones. -->
           <runOrder>alphabetical</runOrder>
-          <argLine>${adn.test.jvm} ${adn.test.heap}</argLine>
+          <argLine>@{adn.test.agent} ${adn.test.jvm} ${adn.test.heap} ${adn.test.jit}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <ADN_LOG>${adn.test.log}</ADN_LOG>
@@ -892,7 +915,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- What is declared is used, what is used is declared. Without tests their libraries would look unused. -->
+            <!-- Every declared dependency is used, and every used one is declared. Skipped with the tests, whose libraries would look unused. -->
             <id>declared-is-used</id>
             <phase>verify</phase>
             <goals>
@@ -1051,7 +1074,7 @@
     </profile>
 
     <profile>
-      <!-- A test named with -Dtest runs in phase test, a slow one too, and once. -->
+      <!-- A test named with -Dtest runs once, in phase test, whatever its tags. -->
       <id>named-test</id>
       <activation>
         <property>
@@ -1059,17 +1082,61 @@
         </property>
       </activation>
       <properties>
-        <adn.test.later/>
+        <adn.test.excluded/>
         <adn.test.parallel>false</adn.test.parallel>
-        <adn.test.jit/>
         <adn.test.slow.skip>true</adn.test.slow.skip>
       </properties>
     </profile>
 
     <profile>
+      <!-- A process test named with -Dit.test runs whatever its tags. -->
+      <id>named-process-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <adn.it.tags/>
+        <adn.test.slow.skip>true</adn.test.slow.skip>
+      </properties>
+    </profile>
+
+    <profile>
+      <!-- Line and branch coverage of the test JVMs, in target/dev/site/jacoco: .ci/full coverage. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <configuration>
+              <propertyName>adn.test.agent</propertyName>
+              <includes>
+                <include>org/alphadelta/**</include>
+              </includes>
+              <excludes>
+                <exclude>**/proto/**</exclude>
+              </excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
       <!--
-        Static checks, after the quick tests and without writing classes: nobody waits for them who runs a test. The launcher leaves
-        them out with -Dadn.quick.
+        Static checks. They run after the quick tests and write no classes, so `mvn test` does not wait for them. -Dadn.quick skips
+        them.
       -->
       <id>checked</id>
       <activation>
@@ -1078,7 +1145,7 @@
         </property>
       </activation>
       <properties>
-        <!-- A finding fails the build or is not looked for: nobody reads a hundred warnings, and they double the time. -->
+        <!-- Only checks that fail the build are enabled. Warnings go unread and double the time. -->
         <errorprone.common>-XepDisableAllWarnings</errorprone.common>
         <errorprone.main>${errorprone.common} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.alphadelta -XepOpt:NullAway:UnannotatedSubPackages=org\.alphadelta\..*proto</errorprone.main>
         <errorprone.test>${errorprone.common} -Xep:NullAway:OFF -XepOpt:NullAway:AnnotatedPackages=org.alphadelta</errorprone.test>
@@ -1147,7 +1214,7 @@
                   <goal>testCompile</goal>
                 </goals>
                 <configuration>
-                  <!-- Without classes nothing is up to date: what failed is checked again. -->
+                  <!-- No classes are written, so nothing counts as up to date and every run checks all files. -->
                   <outputDirectory>${project.build.directory}/checked/test-classes</outputDirectory>
                   <compileSourceRoots>
                     <compileSourceRoot>${project.basedir}/src/test/java</compileSourceRoot>
@@ -1172,9 +1239,6 @@
       <activation>
         <jdk>[21,)</jdk>
       </activation>
-      <properties>
-        <adn.test.forks>2</adn.test.forks>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -1206,7 +1270,7 @@
     </profile>
 
     <profile>
-      <!-- A list of what is inside, beside the jar: -Psbom. -->
+      <!-- Writes a software bill of materials beside the jar: -Psbom. -->
       <id>sbom</id>
       <build>
         <plugins>

@@ -1,0 +1,96 @@
+# shellcheck shell=bash
+# Shared by .ci/run and .ci/full: progress lines, and the installation of tools on a fresh Debian machine.
+
+step() { printf '\n=== %s (after %d min %02d s) ===\n' "$1" $((SECONDS / 60)) $((SECONDS % 60)); }
+
+fail() {
+  printf '%s: %s\n' "$0" "$1" >&2
+  exit 1
+}
+
+report_failure() {
+  local code=$?
+  [ "$code" -eq 0 ] || step "FAILED with exit code $code"
+}
+trap report_failure EXIT
+
+maven() { mvn -B -ntp "$@"; }
+
+# Runs process tests on the jar and the test classes that an earlier build left in target/dev.
+process_tests() { maven failsafe:integration-test failsafe:verify "$@"; }
+
+has_postgres() { [ -d /usr/lib/postgresql ]; }
+
+# Prints "<feature version> <folder>" for every JDK found.
+jdks() {
+  local folder version
+  for folder in "${JAVA_HOME:-}" /usr/lib/jvm/* /opt/java/* /opt/jdk* "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/*; do
+    # Debian links several names to one folder: one of them is enough.
+    [ -n "$folder" ] && [ ! -L "$folder" ] && [ -x "$folder/bin/javac" ] && [ -r "$folder/release" ] || continue
+    version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$folder/release")
+    [ -n "$version" ] && printf '%s %s\n' "$version" "$folder"
+  done
+  return 0
+}
+
+newest_jdk() { jdks | sort -n -k1,1 | awk '$1 >= 21 { $1 = ""; sub(/^ /, ""); newest = $0 } END { print newest }'; }
+
+# This JDK only runs Maven. The compiler and the tests always use 21 or newer.
+jdk_17() { jdks | awk '$1 == 17 { $1 = ""; sub(/^ /, ""); print; exit }'; }
+
+apt_updated=no
+apt_install() {
+  local sudo=
+  command -v apt-get >/dev/null || return 1
+  [ "$(id -u)" -eq 0 ] || sudo=sudo
+  if [ "$apt_updated" = no ]; then
+    $sudo apt-get update -qq || return 1
+    apt_updated=yes
+  fi
+  DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y -qq --no-install-recommends "$1" >/dev/null 2>&1
+}
+
+# same_bytes BUILD: builds the committed sources in another folder, with Maven on JDK 17 if there is one,
+# and compares the jars with those in target/BUILD.
+same_bytes() {
+  local clone jar older_jdk
+  clone=$(mktemp -d)
+  older_jdk=$(jdk_17)
+  git clone -q . "$clone"
+  (cd "$clone" && JAVA_HOME=${older_jdk:-$JAVA_HOME} maven -q -Dadn.quick -Dmaven.test.skip=true "-D$1" package)
+  for jar in "target/$1"/adn*.jar "target/$1"/lib/bc*.jar; do
+    cmp "$jar" "$clone/$jar" || fail "Two builds of $jar differ. The second is in $clone."
+  done
+  rm -rf "$clone"
+}
+
+# Installs what is missing and sets JAVA_HOME. Tests that lack an optional tool are listed as skipped.
+install_tools() {
+  step "tools"
+  local package
+  if [ -z "$(newest_jdk)" ]; then
+    # Debian 13 has the first two. Debian 12 needs a vendor's archive for the others.
+    for package in openjdk-25-jdk-headless openjdk-21-jdk-headless temurin-25-jdk temurin-21-jdk; do
+      if apt_install "$package"; then break; fi
+    done
+  fi
+  JAVA_HOME=$(newest_jdk)
+  export JAVA_HOME
+  [ -n "$JAVA_HOME" ] || fail "No JDK 21 or newer is installed, and apt offers none. Install one, or set JAVA_HOME."
+  command -v mvn >/dev/null || apt_install maven || fail "Maven is not installed, and apt does not offer it. Install 3.8.7 or newer."
+  command -v npm >/dev/null || apt_install npm || fail "npm is not installed, and apt does not offer it. Install Node.js 20 or newer."
+  command -v python3 >/dev/null || apt_install python3 || fail "Python 3 is not installed, and apt does not offer it."
+  command -v strace >/dev/null || apt_install strace || echo "No strace: RealSyncsIT will be skipped."
+  command -v faketime >/dev/null || apt_install faketime || echo "No faketime: WallClockIT will be skipped."
+  command -v ip >/dev/null || apt_install iproute2 || echo "No iproute2: cluster machines will share one network namespace."
+  # Tests start their own servers, so the packages must not start any for the system.
+  has_postgres || {
+    apt_install postgresql-common &&
+      echo "create_main_cluster = false" |
+      $([ "$(id -u)" -eq 0 ] || echo sudo) tee -a /etc/postgresql-common/createcluster.conf >/dev/null &&
+      apt_install postgresql
+  } || echo "No PostgreSQL: clustered validators will not be tested."
+  [ -x /usr/sbin/pgbouncer ] || { [ ! -d /run/systemd/system ] && apt_install pgbouncer; } ||
+    echo "No PgBouncer: the test that adn refuses it will be skipped."
+  mvn -v
+}
