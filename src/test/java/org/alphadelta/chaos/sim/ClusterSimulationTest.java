@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Operators of several machines over one database, in virtual time. */
+/** Simulates clustered validators whose machines share one database. */
 @Tag("slow")
 class ClusterSimulationTest {
   private static Campaign.Result run(int seeds, boolean split) {
@@ -26,7 +26,7 @@ class ClusterSimulationTest {
   }
 
   @Test
-  void anUpgradeGoesTheSameWayEachTime() {
+  void anUpgradeIsDeterministic() {
     Campaign.Result result = run(2, true);
     assertThat(result.bad()).isEmpty();
     assertThat(result.splits()).isPositive();

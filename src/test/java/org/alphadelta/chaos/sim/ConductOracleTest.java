@@ -28,9 +28,9 @@ import org.alphadelta.crypto.Ed25519;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the observer holds against an honest validator's signature. Four validators agree on height
- * 1; number 1 proposes in round 0, number 2 in round 1 and so on; the suspect is number 0 unless
- * said.
+ * Tests which signatures of an honest validator the observer reports. Four validators run height 1.
+ * Validator 1 proposes in round 0, validator 2 in round 1, and so on. Validator 0 is under test
+ * unless a test says otherwise.
  */
 class ConductOracleTest {
   private static final ChainId CHAIN =
@@ -56,7 +56,7 @@ class ConductOracleTest {
   }
 
   @Test
-  void aWholeHeightOfHonestVotesIsRight() {
+  void acceptsAHeightOfHonestVotes() {
     proposes(1, 0, A, -1);
     prevotes(0, A, 0, 1, 2);
     precommits(0, Optional.of(A), 0, 1, 2);
@@ -64,7 +64,7 @@ class ConductOracleTest {
   }
 
   @Test
-  void aValueProposedAgainWithItsPolkaIsRightAlsoForWhoIsLocked() {
+  void acceptsALockedValidatorsPrevoteForAReproposalWithItsPolka() {
     lockOnA();
     precommits(0, NIL, 1, 2, 3);
     proposes(2, 1, A, 0);
@@ -73,20 +73,20 @@ class ConductOracleTest {
   }
 
   @Test
-  void aPrevoteForWhatNobodyProposed() {
+  void reportsAPrevoteForAnUnproposedValue() {
     prevotes(0, A, 0);
     assertThat(wrong).singleElement().asString().contains("nobody proposed");
   }
 
   @Test
-  void aPrevoteForWhatSomebodyElseProposed() {
+  void reportsAPrevoteForAValueFromTheWrongProposer() {
     hear(proposal(3, 0, A, -1, Optional.empty()));
     prevotes(0, A, 0);
     assertThat(wrong).singleElement().asString().contains("nobody proposed");
   }
 
   @Test
-  void aPrevoteAgainstTheLock() {
+  void reportsAPrevoteAgainstTheLock() {
     lockOnA();
     precommits(0, NIL, 1, 2, 3);
     hear(proposal(2, 1, B, -1, Optional.empty()));
@@ -95,15 +95,15 @@ class ConductOracleTest {
   }
 
   @Test
-  void aPrevoteForAValidRoundWithoutItsPolka() {
+  void reportsAPrevoteForAValidRoundWithoutItsPolka() {
     precommits(0, NIL, 0, 1, 2);
     hear(proposal(2, 1, B, 0, Optional.empty()));
     prevotes(1, B, 0);
-    assertThat(wrong).singleElement().asString().contains("nothing frees it");
+    assertThat(wrong).singleElement().asString().contains("no polka allows");
   }
 
   @Test
-  void aPrevoteForAPolkaOlderThanTheLock() {
+  void reportsAPrevoteForAPolkaOlderThanTheLock() {
     hearVotes(VoteType.PREVOTE, 0, Optional.of(B), 1, 2, 3);
     precommits(0, NIL, 0, 1, 2);
     hear(proposal(2, 1, A, -1, Optional.empty()));
@@ -111,14 +111,14 @@ class ConductOracleTest {
     hearVotes(VoteType.PREVOTE, 1, Optional.of(A), 1);
     precommits(1, Optional.of(A), 0);
     hearVotes(VoteType.PRECOMMIT, 1, NIL, 1, 2, 3);
-    says(0, new ConsensusMessage.PolkaMessage(polka(1, A, 0, 1, 2)));
+    sent(0, new ConsensusMessage.PolkaMessage(polka(1, A, 0, 1, 2)));
     hear(proposal(3, 2, B, 0, Optional.empty()));
     prevotes(2, B, 0);
     assertThat(wrong).singleElement().asString().contains("it is locked on");
   }
 
   @Test
-  void aPrecommitWithoutAPolka() {
+  void reportsAPrecommitWithoutAPolka() {
     proposes(1, 0, A, -1);
     prevotes(0, A, 0, 1);
     precommits(0, Optional.of(A), 0);
@@ -126,7 +126,7 @@ class ConductOracleTest {
   }
 
   @Test
-  void aPrecommitForAForgedPolka() {
+  void reportsAPrecommitForAForgedPolka() {
     proposes(1, 0, A, -1);
     prevotes(0, A, 0);
     SignedVote mine = vote(VoteType.PREVOTE, 0, Optional.of(A), 3);
@@ -138,7 +138,7 @@ class ConductOracleTest {
   }
 
   @Test
-  void aPrecommitBeforeThePrevote() {
+  void reportsAPrecommitBeforeThePrevote() {
     proposes(1, 0, A, -1);
     hearVotes(VoteType.PREVOTE, 0, Optional.of(A), 1, 2, 3);
     precommits(0, Optional.of(A), 0);
@@ -146,20 +146,20 @@ class ConductOracleTest {
   }
 
   @Test
-  void aProposalOutOfTurn() {
+  void reportsAProposalFromTheWrongProposer() {
     proposes(0, 0, A, -1);
-    assertThat(wrong).singleElement().asString().contains("not its turn");
+    assertThat(wrong).singleElement().asString().contains("not the proposer");
   }
 
   @Test
-  void aProposalOfAValidRoundThatHadNoPolka() {
+  void reportsAProposalWhoseValidRoundHadNoPolka() {
     precommits(0, NIL, 0, 1, 2);
     proposes(2, 1, A, 0);
     assertThat(wrong).singleElement().asString().contains("there is no polka in round 0");
   }
 
   @Test
-  void aFreshProposalOfWhoIsLocked() {
+  void reportsANewValueFromALockedProposer() {
     lockOnA();
     precommits(0, NIL, 1, 3);
     proposes(1, 0, A, -1);
@@ -171,95 +171,95 @@ class ConductOracleTest {
   }
 
   @Test
-  void aProposalThatDoesNotCarryItsPolka() {
+  void reportsAProposalThatDoesNotCarryItsPolka() {
     hearVotes(VoteType.PREVOTE, 0, Optional.of(A), 1, 2, 3);
     precommits(0, NIL, 0, 1, 2);
-    says(2, proposal(2, 1, A, 0, Optional.empty()));
+    sent(2, proposal(2, 1, A, 0, Optional.empty()));
     assertThat(wrong).singleElement().asString().contains("does not carry its polka");
   }
 
   @Test
-  void aLaterRoundForNoReason() {
+  void reportsAnUnjustifiedRoundChange() {
     hearVotes(VoteType.PREVOTE, 5, NIL, 3);
     sign(vote(VoteType.PREVOTE, 5, NIL, 0));
-    assertThat(wrong).singleElement().asString().contains("no reason to be in this round");
+    assertThat(wrong).singleElement().asString().contains("too few votes");
   }
 
   @Test
-  void aLaterRoundBecauseMoreThanAThirdIsThere() {
+  void acceptsSkippingToARoundWithMoreThanAThirdOfTheVotes() {
     hearVotes(VoteType.PREVOTE, 5, NIL, 2, 3);
     sign(vote(VoteType.PREVOTE, 5, NIL, 0));
     assertThat(wrong).isEmpty();
   }
 
   @Test
-  void twoVotesOfOneAreNotTwo() {
+  void countsTwoVotesOfOneValidatorOnce() {
     hearVotes(VoteType.PREVOTE, 5, NIL, 3);
     hearVotes(VoteType.PRECOMMIT, 5, NIL, 3);
     sign(vote(VoteType.PREVOTE, 5, NIL, 0));
-    assertThat(wrong).singleElement().asString().contains("no reason to be in this round");
+    assertThat(wrong).singleElement().asString().contains("too few votes");
   }
 
   @Test
-  void aSignatureBelowAnotherOne() {
+  void reportsASignatureBelowAnEarlierOne() {
     sign(vote(VoteType.PRECOMMIT, 0, NIL, 0));
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
-    assertThat(wrong).singleElement().asString().contains("had signed 1/0/precommit");
+    assertThat(wrong).singleElement().asString().contains("already signed 1/0/precommit");
   }
 
   @Test
-  void aSignatureAtAStoredHeight() {
+  void reportsASignatureAtAStoredHeight() {
     conductOracle.stored(key(0), 1);
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
-    assertThat(wrong).singleElement().asString().contains("has stored 1");
+    assertThat(wrong).singleElement().asString().contains("stored height 1");
   }
 
   @Test
-  void aSignatureBeforeMoreThanAThirdAnswered() {
+  void reportsASignatureBeforeMoreThanAThirdResponded() {
     conductOracle.started(key(0), 0, Optional.empty());
     answers(0, 3);
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
-    assertThat(wrong).singleElement().asString().contains("has heard from 1");
+    assertThat(wrong).singleElement().asString().contains("from only 1");
   }
 
   @Test
-  void anAnswerAboutAnotherHeightIsNone() {
+  void ignoresAResponseForAnotherHeight() {
     conductOracle.started(key(0), 0, Optional.empty());
     answers(0, 3);
     conductOracle.delivered(
         key(0), key(2), new ConsensusMessage.HeightAnswer(2, List.of(), List.of(), List.of()));
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
-    assertThat(wrong).singleElement().asString().contains("has heard from 1");
+    assertThat(wrong).singleElement().asString().contains("from only 1");
   }
 
   @Test
-  void aPolkaOfALaterRoundThatWasNotShown() {
+  void reportsAPolkaOfALaterRoundThatWasNotSent() {
     precommits(0, NIL, 0, 1, 2);
     hear(proposal(2, 1, A, -1, Optional.empty()));
     prevotes(1, A, 0, 1, 2);
     precommits(1, Optional.of(A), 0);
     hearVotes(VoteType.PRECOMMIT, 1, NIL, 1, 2, 3);
     sign(vote(VoteType.PREVOTE, 2, NIL, 0));
-    assertThat(wrong).singleElement().asString().contains("has not shown the polka of round 1");
+    assertThat(wrong).singleElement().asString().contains("not sent the polka of round 1");
   }
 
   @Test
-  void anOldSignStateThatWalksOverItsOwnSteps() {
+  void reportsSigningAgainFromAnOutdatedSigningState() {
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
     conductOracle.started(key(0), 0, Optional.empty());
     answers(0, 2);
     answers(0, 3);
     conductOracle.signed(new OwnMessage.OfVote(vote(VoteType.PREVOTE, 0, NIL, 0)), false);
-    assertThat(wrong).singleElement().asString().contains("before its start");
+    assertThat(wrong).singleElement().asString().contains("before its restart");
   }
 
   @Test
-  void aSignatureOfWhoIsNoMember() {
+  void reportsASignatureOfANonMember() {
     conductOracle.signed(new OwnMessage.OfVote(vote(VoteType.PREVOTE, 0, NIL, 9)), true);
-    assertThat(wrong).singleElement().asString().contains("no member");
+    assertThat(wrong).singleElement().asString().contains("not a committee member");
   }
 
-  /** Numbers 0 and 2 precommit A in round 0; number 0 is locked. */
+  /** Makes validators 0 and 2 precommit A in round 0, which locks validator 0. */
   private void lockOnA() {
     proposes(1, 0, A, -1);
     prevotes(0, A, 0, 1, 2);
@@ -273,10 +273,10 @@ class ConductOracleTest {
     conductOracle.signed(
         new OwnMessage.OfProposal(message.proposal().proposal(), message.proposal().signature()),
         true);
-    says(who, message);
+    sent(who, message);
   }
 
-  /** Each of them honest, and one after the other. */
+  /** Sends an honest prevote from each of the validators in order. */
   private void prevotes(int round, Hash value, int... who) {
     for (int one : who) {
       sign(vote(VoteType.PREVOTE, round, Optional.of(value), one));
@@ -294,16 +294,16 @@ class ConductOracleTest {
     hear(new ConsensusMessage.VoteMessage(vote));
   }
 
-  private void says(int who, ConsensusMessage message) {
+  private void sent(int who, ConsensusMessage message) {
     hear(message);
-    conductOracle.says(key(who), message);
+    conductOracle.sent(key(who), message);
   }
 
   private void hear(ConsensusMessage message) {
     conductOracle.onWire(message);
   }
 
-  /** Of whoever sends them: nobody asks what entitles a Byzantine validator. */
+  /** Adds votes without checking that they are justified, as for Byzantine validators. */
   private void hearVotes(VoteType type, int round, Optional<Hash> value, int... who) {
     for (int one : who) {
       hear(new ConsensusMessage.VoteMessage(vote(type, round, value, one)));
@@ -342,7 +342,9 @@ class ConductOracleTest {
     return signer(who).publicKey();
   }
 
-  /** In the order of their keys, the order of turns; numbers above 3 are no members. */
+  /**
+   * Returns a validator by its position in the proposer order. Positions above 3 are not members.
+   */
   private Signer signer(int who) {
     if (who > 3) {
       return SimWorld.pair(who);

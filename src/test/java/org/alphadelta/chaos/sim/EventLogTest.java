@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** The events of a seed as a file for people. */
+/** Tests the event log that {@code adn chaos simulate --log} writes. */
 @Tag("slow")
 class EventLogTest {
   @TempDir Path directory;
@@ -29,7 +29,7 @@ class EventLogTest {
   }
 
   @Test
-  void tellsOfEachDecisionWhoDecidedItWhereAndWhat() throws IOException {
+  void logsEachDecisionWithNodePositionAndBlock() throws IOException {
     Path log = directory.resolve("log");
 
     assertThat(run("--seed 6 --heights 3 --log " + log).exitCode()).isZero();
@@ -44,7 +44,9 @@ class EventLogTest {
       assertThat(lines).filteredOn(line -> line.matches(decision)).hasSize(1);
     }
     assertThat(lines)
-        .anyMatch(line -> line.matches(".* n\\d .* hears n\\d: precommit 2/0 [0-9a-f]{8} by n\\d"));
+        .anyMatch(
+            line ->
+                line.matches(".* n\\d .* receives from n\\d: precommit 2/0 [0-9a-f]{8} by n\\d"));
   }
 
   @ParameterizedTest
@@ -63,27 +65,27 @@ class EventLogTest {
   }
 
   @Test
-  void tellsOfBothPairsInASplit() throws IOException {
+  void logsSourceAndTargetChainsOfAnUpgrade() throws IOException {
     Path log = directory.resolve("log");
 
     run("--seed 3 --split --log " + log);
 
     assertThat(Files.readString(log))
-        .contains("leaves: signs nothing above height ")
+        .contains("signs nothing above height ")
         .containsPattern("new delta 1/\\d+ decided +decides height 1");
   }
 
   @Test
-  void eventsOfSeveralSeedsWouldMix() {
+  void refusesToLogSeveralSeeds() {
     Run run = run("--seeds 2 --heights 1 --log " + directory.resolve("log"));
 
     assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("--log: expected --seed with it");
+    assertThat(run.err()).contains("--seed");
     assertThat(directory).isEmptyDirectory();
   }
 
   @Test
-  void aFileThatCannotBeWrittenIsAMistake() {
+  void anUnwritableLogFileIsAUsageError() {
     Run run = run("--seed 6 --heights 1 --log " + directory);
 
     assertThat(run.exitCode()).isEqualTo(2);

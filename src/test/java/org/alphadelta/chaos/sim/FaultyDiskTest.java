@@ -14,14 +14,17 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.DiskFile;
 import org.junit.jupiter.api.Test;
 
-/** A disk that is kinder than a real one would prove nothing. */
+/**
+ * Checks that the simulated disk loses data as a real disk can. Otherwise the crash tests would
+ * prove nothing.
+ */
 class FaultyDiskTest {
   private static final Path DIRECTORY = Path.of("/d");
   private static final Path FILE = DIRECTORY.resolve("f");
   private static final Path OTHER = DIRECTORY.resolve("g");
 
   @Test
-  void losesTearsOrKeepsWhatWasNotSyncedAndKeepsWhatWas() {
+  void powerLossAffectsOnlyUnsyncedWrites() {
     Set<String> found = new TreeSet<>();
     for (int seed = 0; seed < 200; seed++) {
       FaultyDisk disk = synced("old!");

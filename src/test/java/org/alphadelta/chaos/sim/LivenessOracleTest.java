@@ -16,7 +16,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
 import org.junit.jupiter.api.Test;
 
-/** Four members, f = 1: the last allowed round is the fourth, counted from where they were. */
+/** With four members f is 1, so a decision may take four rounds after the faults stop. */
 class LivenessOracleTest {
   private static final Hash ANYWHERE = Sha256.tagged("anywhere");
   private static final Committee ALL = SimWorld.committee(4);
@@ -40,7 +40,7 @@ class LivenessOracleTest {
           0);
 
   @Test
-  void aDecisionWithinTheBoundIsNoNews() {
+  void acceptsADecisionWithinTheBound() {
     assertThat(decidedIn(4, true)).isEmpty();
   }
 
@@ -51,12 +51,12 @@ class LivenessOracleTest {
   }
 
   @Test
-  void withTooManyFaultyOnesNothingIsExpected() {
+  void requiresNoProgressWithTooManyFaultyMembers() {
     assertThat(decidedIn(5, false)).isEmpty();
   }
 
   @Test
-  void inAStormNothingIsExpected() {
+  void requiresNoProgressDuringAStorm() {
     world.network.storm();
     assertThat(decidedIn(5, true)).isEmpty();
   }

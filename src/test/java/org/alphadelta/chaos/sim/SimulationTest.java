@@ -15,24 +15,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/**
- * The simulator itself, and as many seeds as a test run affords; {@code adn chaos simulate} runs
- * more.
- */
+/** Tests the simulator and runs a sample of seeds. {@code adn chaos simulate} runs more. */
 @Tag("slow")
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("chaos.seeds", 40);
   private static final int HEIGHTS = Integer.getInteger("chaos.heights", 25);
 
   @Test
-  void agreementHoldsThroughStormsCrashesAndLies() {
+  void consensusSurvivesNetworkFaultsCrashesAndByzantineValidators() {
     Campaign.Result result = new Campaign(1, SEEDS, HEIGHTS, Engines.REAL).run();
     assertThat(result.bad()).isEmpty();
     assertThat(result.heights()).isEqualTo((long) SEEDS * HEIGHTS);
   }
 
   @Test
-  void bothChainsSplitOnceAndNobodySignsPastHisMark() {
+  void bothChainsSplitOnceAndNoValidatorSignsAboveItsTerminalMark() {
     Campaign.Result result =
         new Campaign(
                 new Campaign.Seeds(1, SEEDS, false), HEIGHTS, Engines.REAL, true, EventLog.NONE)
@@ -42,7 +39,7 @@ class SimulationTest {
   }
 
   @Test
-  void stayersAreFromNoneToAThirdAndSometimesMostAndTheRestIsEnoughToApprove() {
+  void plansVaryTheRemainingValidatorsAndAlwaysAllowApproval() {
     List<SplitPlan> plans =
         LongStream.range(0, 600)
             .mapToObj(seed -> SplitPlan.of(SimulationPlan.of(seed, 1)))
@@ -63,7 +60,7 @@ class SimulationTest {
   }
 
   @Test
-  void theFaultyAreMostlyUnderAThirdOfThoseWhoLeaveAndSometimesNot() {
+  void mostButNotAllPlansKeepTheTargetCommitteeUnderAThirdFaulty() {
     List<SplitPlan> plans =
         LongStream.range(0, 600)
             .mapToObj(seed -> SplitPlan.of(SimulationPlan.of(seed, 1)))
@@ -75,7 +72,7 @@ class SimulationTest {
   }
 
   @Test
-  void anOldDiskInASplitStopsItsOperatorOrGoesOnButSignsNothingTwice() {
+  void aNodeRestoredDuringAnUpgradeNeverDoubleSigns() {
     long[] restoring =
         LongStream.rangeClosed(1, 400)
             .filter(s -> SplitPlan.of(SimulationPlan.of(s, 1)).restored() >= 0)
@@ -109,7 +106,7 @@ class SimulationTest {
   }
 
   @Test
-  void theMachineAroundLeavesNoTrace() {
+  void theHostDoesNotAffectTheTrace() {
     Locale locale = Locale.getDefault();
     TimeZone zone = TimeZone.getDefault();
     String here = new Campaign(7, 3, 5, Engines.REAL).run().traceHash();
@@ -133,7 +130,7 @@ class SimulationTest {
   }
 
   @Test
-  void aNodeOnAnOldDiskStopsOrGoesOnButNeverSignsTwice() {
+  void aNodeRestoredFromABackupNeverDoubleSigns() {
     long[] restoring =
         java.util.stream.LongStream.rangeClosed(1, 400)
             .filter(s -> SimulationPlan.of(s, 1).restores())
@@ -153,14 +150,14 @@ class SimulationTest {
   }
 
   @Test
-  void theMemoOfSignaturesChangesNothing() {
+  void theVerificationCacheDoesNotAffectTheTrace() {
     Campaign.Result result = new Campaign(100, 1, 10, Engines.REAL).run();
     assertThat(result.withoutCache()).isEqualTo(1);
     assertThat(result.bad()).isEmpty();
   }
 
   @Test
-  void everySizeAndMisdeedIsDrawn() {
+  void seedsCoverEveryCommitteeSizeAndMisbehavior() {
     assertThat(java.util.stream.LongStream.range(0, 600).mapToObj(s -> SimulationPlan.of(s, 1)))
         .extracting(SimulationPlan::validators)
         .contains(1, 2, 3, 4, 5, 6, 7, 10, 13);
@@ -186,7 +183,7 @@ class SimulationTest {
   }
 
   @Test
-  void nodesThatBelieveNobodyAreUndecided() {
+  void reportsNodesThatRejectEverySignatureAsUndecided() {
     Engines mute =
         (config, storage, verifier, names, signer) ->
             Engines.REAL.create(config, storage, (key, message, signature) -> false, names, signer);

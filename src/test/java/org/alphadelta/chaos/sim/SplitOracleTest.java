@@ -34,7 +34,10 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 import org.junit.jupiter.api.Test;
 
-/** What nobody could see if the product's own rules were wrong; blocks here follow none. */
+/**
+ * Feeds the oracle hand-made blocks that break the upgrade rules, which a correct node never
+ * produces.
+ */
 class SplitOracleTest {
   private static final long H = 3;
   private static final Hash UPGRADE = Sha256.tagged("upgrade");
@@ -47,57 +50,60 @@ class SplitOracleTest {
 
   private final SimStore alpha = new SimStore();
   private final SimStore delta = new SimStore();
-  private final SplitOracle watch = new SplitOracle(ALL, H);
+  private final SplitOracle oracle = new SplitOracle(ALL, H);
 
   @Test
-  void aSplitAsItShouldBe() {
+  void acceptsACorrectSplit() {
     split();
     alpha(S, Optional.empty(), STAYER);
     delta(2, EVERYBODY);
     delta(H, EVERYBODY);
     delta(H, STAYER);
     delta(H + 1, STAYER);
-    assertThat(watch.violations()).isEmpty();
-    assertThat(watch.approved()).isTrue();
-    assertThat(watch.closing()).isEqualTo(OptionalLong.of(2));
-    assertThat(watch.stayers()).isEqualTo(S);
+    assertThat(oracle.violations()).isEmpty();
+    assertThat(oracle.approved()).isTrue();
+    assertThat(oracle.closing()).isEqualTo(OptionalLong.of(2));
+    assertThat(oracle.stayers()).isEqualTo(S);
   }
 
   @Test
-  void whoVotedYesIsGoneAfterTheActivation() {
+  void yesVotersMustNotSignAfterTheActivationHeight() {
     split();
     alpha(S, Optional.empty(), EVERYBODY);
-    assertThat(watch.violations()).containsExactly("alpha 4 is signed by 3 who had left");
+    assertThat(oracle.violations()).containsExactly("alpha 4 is signed by 3 departed validators");
   }
 
   @Test
-  void whoVotedYesIsGoneAfterTheClosingBlock() {
+  void yesVotersMustNotSignAfterTheClosingBlock() {
     split();
     delta(H, EVERYBODY);
     delta(H, EVERYBODY);
-    assertThat(watch.violations()).containsExactly("delta 2 is signed by 3 who had left");
+    assertThat(oracle.violations()).containsExactly("delta 2 is signed by 3 departed validators");
   }
 
   @Test
-  void nobodyElseIsPutOutOfTheCommittee() {
+  void onlyYesVotersLeaveTheCommittee() {
     votes(0, 1, 2);
     alpha(ALL, Optional.empty(), EVERYBODY);
     alpha(ALL.without(new java.util.TreeSet<>(keys(3))), Optional.of(UPGRADE), EVERYBODY);
-    assertThat(watch.violations()).containsExactly("alpha 3 is not followed by the committee of 1");
+    assertThat(oracle.violations())
+        .containsExactly("alpha block 3 has the wrong next committee; expected one of size 1");
   }
 
   @Test
   void anUpgradeIsNamedOnceAndAtItsHeight() {
     votes(0, 1, 2);
     alpha(S, Optional.of(UPGRADE), EVERYBODY);
-    assertThat(watch.violations()).containsExactly("alpha names an upgrade at 2, expected only 3");
+    assertThat(oracle.violations())
+        .containsExactly("alpha activates an upgrade at height 2, expected only at height 3");
   }
 
   @Test
   void anchorsNeverFall() {
     delta(2, EVERYBODY);
     delta(1, EVERYBODY);
-    assertThat(watch.violations()).containsExactly("delta 2 is anchored at 1 after 2");
+    assertThat(oracle.violations())
+        .containsExactly("delta block 2 is anchored at 1, below the previous anchor 2");
   }
 
   @Test
@@ -105,8 +111,9 @@ class SplitOracleTest {
     split();
     delta(2, EVERYBODY);
     delta(H + 1, EVERYBODY);
-    assertThat(watch.violations()).containsExactly("delta 2 passes 3 with 4");
-    assertThat(watch.closing()).isEmpty();
+    assertThat(oracle.violations())
+        .containsExactly("delta block 2 skips activation height 3 with anchor 4");
+    assertThat(oracle.closing()).isEmpty();
   }
 
   @Test
@@ -115,23 +122,29 @@ class SplitOracleTest {
     delta(H, EVERYBODY);
     delta(2, STAYER);
     delta(H, STAYER);
-    assertThat(watch.violations())
-        .containsExactly("delta 2 is anchored at 2 after 3", "delta 3 closes after 1");
+    assertThat(oracle.violations())
+        .containsExactly(
+            "delta block 2 is anchored at 2, below the previous anchor 3",
+            "delta block 3 is a second closing block after block 1");
   }
 
   @Test
   void noHonestKeyProposesABlockThatPassesTheActivationOrVotesForIt() {
     split();
     Block passing = anchored(H + 1);
-    watch.onDelta(key(1), false, proposal(passing), Optional.of(passing));
-    watch.onDelta(key(1), false, vote(1, passing), Optional.empty());
-    assertThat(watch.violations()).isEmpty();
-    watch.onDelta(key(3), true, vote(3, passing), Optional.empty());
-    watch.onDelta(key(3), true, proposal(passing), Optional.of(passing));
-    assertThat(watch.violations())
+    oracle.onDelta(key(1), false, proposal(passing), Optional.of(passing));
+    oracle.onDelta(key(1), false, vote(1, passing), Optional.empty());
+    assertThat(oracle.violations()).isEmpty();
+    oracle.onDelta(key(3), true, vote(3, passing), Optional.empty());
+    oracle.onDelta(key(3), true, proposal(passing), Optional.of(passing));
+    assertThat(oracle.violations())
         .containsExactly(
-            key(3).brief() + " votes for a delta block that passes 3 before D",
-            key(3).brief() + " proposes a delta block that passes 3 before D");
+            key(3).brief()
+                + " votes for a delta block anchored above activation height 3 before the "
+                + "closing block",
+            key(3).brief()
+                + " proposes a delta block anchored above activation height 3 before the "
+                + "closing block");
   }
 
   @Test
@@ -139,9 +152,9 @@ class SplitOracleTest {
     split();
     delta(H, EVERYBODY);
     Block next = anchored(H + 1);
-    watch.onDelta(key(3), true, proposal(next), Optional.of(next));
-    watch.onDelta(key(3), true, vote(3, next), Optional.empty());
-    assertThat(watch.violations()).isEmpty();
+    oracle.onDelta(key(3), true, proposal(next), Optional.of(next));
+    oracle.onDelta(key(3), true, vote(3, next), Optional.empty());
+    assertThat(oracle.violations()).isEmpty();
   }
 
   private Block anchored(long anchor) {
@@ -239,7 +252,7 @@ class SplitOracleTest {
     CommitCertificate certificate = CommitCertificate.of(height, 0, block.hash(), signatures);
     store.append(
         new CertifiedBlock(block, certificate), next, ChainState.empty(NetworkId.DEVNET, kind));
-    watch.look(alpha, delta);
+    oracle.poll(alpha, delta);
   }
 
   private static ChainId chain(ChainKind kind) {

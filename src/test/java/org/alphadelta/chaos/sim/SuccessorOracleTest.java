@@ -30,7 +30,10 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
 import org.junit.jupiter.api.Test;
 
-/** Histories of a new pair that must not be, made by hand. Keys 0 to 2 left, key 3 stayed. */
+/**
+ * Feeds the oracle hand-made, invalid histories of the target chains. Validators 0 to 2 departed,
+ * and validator 3 remained.
+ */
 class SuccessorOracleTest {
   private static final long GATE = 2;
   private static final Hash ANYWHERE = Sha256.tagged("anywhere");
@@ -40,79 +43,82 @@ class SuccessorOracleTest {
   private final SimStore alpha = new SimStore();
   private final SimStore delta = new SimStore();
   private final TreeSet<PublicKey> left = new TreeSet<>(keys(0));
-  private final SuccessorOracle watch =
+  private final SuccessorOracle oracle =
       new SuccessorOracle(NEW, new TreeSet<>(keys(0, 1, 3)), GATE, left::contains);
 
   @Test
-  void aNewPairAsItShouldBe() {
-    watch.onWire(key(0), vote(0));
-    watch.onWire(key(0), proposal(0));
+  void acceptsCorrectTargetChains() {
+    oracle.onWire(key(0), vote(0));
+    oracle.onWire(key(0), proposal(0));
     add(alpha, ChainKind.ALPHA, NEW, Optional.empty(), 0, 1, 2);
     add(delta, ChainKind.DELTA, NEW, at(GATE), 0, 1, 2);
     add(delta, ChainKind.DELTA, NEW, at(GATE), 0, 1, 2);
-    assertThat(watch.violations()).isEmpty();
+    assertThat(oracle.violations()).isEmpty();
   }
 
   @Test
-  void nobodyHonestVotesBeforeHisMarks() {
-    watch.onWire(key(1), vote(1));
-    watch.onWire(key(1), vote(1));
-    assertThat(watch.violations())
-        .containsExactly(key(1).brief() + " signs on the new chains before it left the old ones");
+  void reportsAVoteBeforeTheTerminalMarks() {
+    oracle.onWire(key(1), vote(1));
+    oracle.onWire(key(1), vote(1));
+    assertThat(oracle.violations())
+        .containsExactly(
+            key(1).brief() + " signed on a target chain before it left the source chains");
   }
 
   @Test
-  void nobodyHonestProposesBeforeHisMarks() {
-    watch.onWire(key(1), proposal(1));
+  void reportsAProposalBeforeTheTerminalMarks() {
+    oracle.onWire(key(1), proposal(1));
     left.add(key(1));
-    watch.onWire(key(1), proposal(1));
-    assertThat(watch.violations()).hasSize(1);
+    oracle.onWire(key(1), proposal(1));
+    assertThat(oracle.violations()).hasSize(1);
   }
 
   @Test
-  void whatAnHonestNodePassesOnOfOthersIsNotItsOwnWord() {
-    watch.onWire(key(1), vote(0));
-    watch.onWire(key(2), vote(2)); // Byzantine: it may begin when it likes
-    assertThat(watch.violations()).isEmpty();
+  void ignoresRelayedSignatures() {
+    oracle.onWire(key(1), vote(0));
+    oracle.onWire(key(2), vote(2)); // Byzantine, so it is not checked
+    assertThat(oracle.violations()).isEmpty();
   }
 
   @Test
-  void whoStayedSignsNothingNew() {
+  void remainingValidatorsMustNotSignOnTheTargetChains() {
     left.add(key(3));
-    watch.onWire(key(3), vote(3));
-    assertThat(watch.violations())
-        .containsExactly(key(3).brief() + " signs on the new chains, and stayed");
+    oracle.onWire(key(3), vote(3));
+    assertThat(oracle.violations())
+        .containsExactly(
+            key(3).brief() + " signed on a target chain but is not in the target committee");
   }
 
   @Test
   void onlyTheNewCommitteeSignsBlocks() {
     add(alpha, ChainKind.ALPHA, NEW, Optional.empty(), 0, 1, 3);
-    assertThat(watch.violations()).containsExactly("new alpha 1 is signed by 1 who are no members");
+    assertThat(oracle.violations()).containsExactly("new alpha 1 is signed by 1 non-members");
   }
 
   @Test
   void theNewCommitteeGoesOn() {
     add(alpha, ChainKind.ALPHA, SimWorld.committee(2), Optional.empty(), 0, 1, 2);
-    assertThat(watch.violations()).containsExactly("new alpha 1 ends the new committee");
+    assertThat(oracle.violations()).containsExactly("new alpha 1 changes the target committee");
   }
 
   @Test
   void theNewDeltaBeginsAboveItsGateAndAnchorsNeverFall() {
     add(delta, ChainKind.DELTA, NEW, at(GATE - 1), 0, 1, 2);
     add(delta, ChainKind.DELTA, NEW, at(GATE - 2), 0, 1, 2);
-    assertThat(watch.violations())
+    assertThat(oracle.violations())
         .containsExactly(
             "new delta begins at anchor 1, expected at least 2",
-            "new delta 2 is anchored at 0 after 1");
+            "new delta block 2 is anchored at 0, below the previous anchor 1");
   }
 
   @Test
-  void everyHonestMemberArrives() {
+  void everyHonestMemberMustMakeProgress() {
     SplitPlan plan = SplitPlan.of(SimulationPlan.of(6, 1));
     SplitChains worlds =
         new SplitChains(plan, new VerificationCache(true), Engines.REAL, EventLog.NONE);
-    watch.end(worlds.nextAlpha, worlds.nextDelta, List.of(1, 3));
-    assertThat(watch.violations()).containsExactly("node 1 ended at 0 of a new chain");
+    oracle.end(worlds.nextAlpha, worlds.nextDelta, List.of(1, 3));
+    assertThat(oracle.violations())
+        .containsExactly("node 1 only reached height 0 on a target chain");
   }
 
   private void add(
@@ -137,7 +143,7 @@ class SuccessorOracleTest {
     CommitCertificate certificate = CommitCertificate.of(height, 0, block.hash(), signatures);
     store.append(
         new CertifiedBlock(block, certificate), next, ChainState.empty(NetworkId.DEVNET, kind));
-    watch.look(alpha, delta);
+    oracle.poll(alpha, delta);
   }
 
   private static Optional<Anchor> at(long height) {

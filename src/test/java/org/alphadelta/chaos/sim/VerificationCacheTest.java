@@ -12,7 +12,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What simulated validators share must not let one signature vouch for another (rule 17). */
+/** Checks that the shared cache never accepts one signature because another was valid (rule 17). */
 class VerificationCacheTest {
   private static final KeyPair ONE = pair("one");
   private static final KeyPair OTHER = pair("other");
@@ -23,8 +23,8 @@ class VerificationCacheTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void rule17_aVerdictIsOfKeyBytesAndSignatureTogether(boolean remembering) {
-    VerificationCache cache = new VerificationCache(remembering);
+  void rule17_aVerdictIsOfKeyBytesAndSignatureTogether(boolean caching) {
+    VerificationCache cache = new VerificationCache(caching);
     Signer signer = cache.signer(ONE);
     Question good = new Question(ONE.publicKey(), WORD, signer.sign(WORD));
     List<Question> altered =

@@ -6,7 +6,7 @@ import org.alphadelta.chaos.sim.Engines;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Twins: a sample of the schedules, or with {@code -Dchaos.twins.step=1} every one. */
+/** Runs a sample of the Twins schedules. {@code -Dchaos.twins.step=1} runs all of them. */
 @Tag("slow")
 class TwinsTest {
   private static final int STEP = Integer.getInteger("chaos.twins.step", 41);

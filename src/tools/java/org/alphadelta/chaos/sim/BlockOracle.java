@@ -17,17 +17,22 @@ import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.SyncRule;
 
-/** Checks stored blocks in order, with a state of its own. */
+/** Validates the blocks that simulated nodes store, using its own copy of the chain state. */
 public interface BlockOracle {
   ChainId chain();
 
-  /** The committee of a height, if the blocks stored so far determine it. */
+  /**
+   * Returns the committee of a height, or empty if the blocks stored so far do not determine it.
+   */
   Optional<Committee> committee(long height);
 
-  /** The defect of a block that some node stored, if any; called for every node's blocks. */
+  /**
+   * Returns the reason why a stored block is invalid, or empty if it is valid. It is called for
+   * every block that any node stores.
+   */
   Optional<String> judge(StoredBlock block);
 
-  /** One height of {@link SimValue} blocks, for the twins. */
+  /** Validates {@link SimValue} blocks at height 1. The Twins test uses it. */
   record OneHeight(ChainId chain, Committee members, SignatureVerifier verifier)
       implements BlockOracle {
     @Override
@@ -39,14 +44,14 @@ public interface BlockOracle {
     public Optional<String> judge(StoredBlock block) {
       if (!SimValue.names(block.certificate().value(), block.body())
           || !SimValue.valid(block.body(), 1, SimValue.GENESIS)) {
-        return Optional.of("an invalid block");
+        return Optional.of("its content is invalid");
       }
       return Certificates.verify(block.certificate(), chain, members, verifier)
           .map(Rejection::sentence);
     }
   }
 
-  /** A chain of the product: executes every block once more, independently of all nodes. */
+  /** Validates real ledger blocks by executing each of them again, independently of the nodes. */
   final class OfLedger implements BlockOracle {
     private final ChainId chain;
     private final SignatureVerifier verifier;
@@ -93,7 +98,7 @@ public interface BlockOracle {
       Optional<Block> block = Block.CODEC.decode(stored.body()).toOptional();
       long height = stored.certificate().height();
       if (block.isEmpty() || height > heads.size()) {
-        return Optional.of("no block of this chain at height " + height);
+        return Optional.of("it cannot be decoded, or this chain has not reached height " + height);
       }
       CertifiedBlock certified = new CertifiedBlock(block.get(), stored.certificate());
       ChainHead before = heads.get((int) height - 1);
@@ -108,7 +113,10 @@ public interface BlockOracle {
         case LedgerStep.Refused refused -> Optional.of(refused.rejection().sentence());
         case LedgerStep.Contradicted wrong -> Optional.of(wrong.rejection().sentence());
         case LedgerStep.Waits waits ->
-            Optional.of("anchored at alpha " + waits.alphaHeight() + ", which nobody stored");
+            Optional.of(
+                "it is anchored at alpha height "
+                    + waits.alphaHeight()
+                    + ", which no node has stored");
       };
     }
   }

@@ -4,7 +4,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.wire.PeerMessage;
 
-/** An honest node's answer to a request for blocks. */
+/** Creates an honest node's response to a request for blocks. */
 final class BlockResponse {
   private BlockResponse() {}
 

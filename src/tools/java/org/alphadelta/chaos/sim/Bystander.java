@@ -3,7 +3,7 @@ package org.alphadelta.chaos.sim;
 import java.util.Optional;
 import org.alphadelta.consensus.engine.Engine;
 
-/** A node that does not run this chain. */
+/** A placeholder for a node that does not run this chain. It ignores all messages. */
 record Bystander() implements SimPeer {
   @Override
   public void deliver(int from, Packet packet) {}

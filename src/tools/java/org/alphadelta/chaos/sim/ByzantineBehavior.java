@@ -19,13 +19,16 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.wire.PeerMessage;
 
-/** Replaces the messages of a Byzantine validator's engine: one method per misdeed. */
+/**
+ * Applies a {@link Misbehavior} to the outgoing messages of a Byzantine validator's engine. It
+ * drops, delays, replaces or adds messages.
+ */
 final class ByzantineBehavior {
   private static final int REMEMBERED = 200;
 
   private final SimWorld world;
   private final int index;
-  private final Misbehavior misdeed;
+  private final Misbehavior misbehavior;
   private final ForgingSigner forger;
   private final StalePolkas stalePolkas;
   private final SelectiveSender sender;
@@ -39,17 +42,17 @@ final class ByzantineBehavior {
   private final SortedSet<Long> helped = new TreeSet<>();
   private Optional<Bytes> body = Optional.empty();
 
-  ByzantineBehavior(SimWorld world, int index, Misbehavior misdeed) {
+  ByzantineBehavior(SimWorld world, int index, Misbehavior misbehavior) {
     this.world = world;
     this.index = index;
-    this.misdeed = misdeed;
+    this.misbehavior = misbehavior;
     this.random = new Random(world.random.nextLong());
     this.forger = new ForgingSigner(world, world.signer(index), random);
     this.stalePolkas = new StalePolkas(world, forger);
     this.sender = new SelectiveSender(world, index, random);
   }
 
-  /** Remembers messages for later use. */
+  /** Records a message, so that later attacks can use it. */
   void receive(ConsensusMessage message) {
     if (message instanceof ConsensusMessage.ProposalMessage m) {
       body = m.body().or(() -> body);
@@ -62,31 +65,33 @@ final class ByzantineBehavior {
       }
     }
     stalePolkas.receive(message);
-    if (misdeed == Misbehavior.OUTDATED && old.size() < REMEMBERED) {
+    if (misbehavior == Misbehavior.OUTDATED && old.size() < REMEMBERED) {
       old.add(message);
-    } else if (misdeed == Misbehavior.OUTDATED) {
+    } else if (misbehavior == Misbehavior.OUTDATED) {
       old.set(random.nextInt(REMEMBERED), message);
     }
   }
 
-  /** Reacts before anybody can have counted a prevote for the proposal. */
+  /**
+   * Reacts to a new proposal at once, before honest validators have counted any prevotes for it.
+   */
   private void onFresh(BlockProposal p) {
-    if (misdeed == Misbehavior.AMNESIA) {
+    if (misbehavior == Misbehavior.AMNESIA) {
       assent(p.height(), p.round(), p.value());
-    } else if (misdeed == Misbehavior.FAKE_POLKA) {
+    } else if (misbehavior == Misbehavior.FAKE_POLKA) {
       PolkaCertificate forged = forger.forgedPolka(p.height(), p.round(), p.value());
       world.broadcast(index, new ConsensusMessage.PolkaMessage(forged));
     }
   }
 
   void answer(int to, ConsensusMessage message) {
-    boolean forgets = misdeed == Misbehavior.STALE_POLKA || misdeed == Misbehavior.AMNESIA;
+    boolean forgets = misbehavior == Misbehavior.STALE_POLKA || misbehavior == Misbehavior.AMNESIA;
     if (forgets && message instanceof ConsensusMessage.HeightAnswer m) {
       world.send(
           index,
           to,
           new ConsensusMessage.HeightAnswer(m.height(), List.of(), List.of(), List.of()));
-    } else if (!misdeed.isSilent()) {
+    } else if (!misbehavior.isSilent()) {
       world.send(index, to, message);
     }
   }
@@ -100,7 +105,7 @@ final class ByzantineBehavior {
       case ConsensusMessage.ValueRequest m -> others(message);
       case ConsensusMessage.ValueResponse m -> others(message);
       case ConsensusMessage.HeightQuery m -> {
-        if (misdeed != Misbehavior.MUTE) {
+        if (misbehavior != Misbehavior.MUTE) {
           world.broadcast(index, message);
         }
       }
@@ -109,13 +114,13 @@ final class ByzantineBehavior {
   }
 
   private void others(ConsensusMessage message) {
-    if (!misdeed.isSilent()) {
+    if (!misbehavior.isSilent()) {
       world.broadcast(index, message);
     }
   }
 
   private void vote(Vote vote, ConsensusMessage honest) {
-    switch (misdeed) {
+    switch (misbehavior) {
       case MUTE, MUTE_VOTES -> {}
       case EQUIVOCATE_VOTES -> sender.split(honest, forger.vote(vote, other(vote)));
       case EQUIVOCATE_PROPOSALS -> {
@@ -128,7 +133,7 @@ final class ByzantineBehavior {
       }
       case AMNESIA, FAKE_POLKA -> {
         if (vote.value().isEmpty() || !again.contains(vote.height() + "/" + vote.round())) {
-          world.broadcast(index, honest); // no vote for a value that is proposed again
+          world.broadcast(index, honest); // withholds votes for re-proposed values
         }
       }
       case STALE_POLKA -> {
@@ -142,7 +147,7 @@ final class ByzantineBehavior {
       case HIDDEN_LOCK -> {
         ConsensusMessage nil = forger.vote(vote, Optional.empty());
         if (vote.type() == VoteType.PRECOMMIT) {
-          world.broadcast(index, nil); // always nil
+          world.broadcast(index, nil);
         } else {
           sender.toOneVictim(honest, nil);
         }
@@ -163,7 +168,7 @@ final class ByzantineBehavior {
     }
   }
 
-  /** Votes without a lock: a prevote and a precommit for every proposal ever received. */
+  /** Sends a prevote and a precommit for the value, ignoring any lock. */
   private void assent(long height, int round, Hash value) {
     for (VoteType type : VoteType.values()) {
       world.broadcast(index, forger.vote(type, height, round, Optional.of(value)));
@@ -175,7 +180,10 @@ final class ByzantineBehavior {
         known.getOrDefault(vote.height(), new TreeMap<>()).get(vote.round()));
   }
 
-  /** Nil against a value, a value against nil. */
+  /**
+   * Returns a value that conflicts with the vote: nil if it is for a block, and a block if it is
+   * nil.
+   */
   private Optional<Hash> other(Vote vote) {
     return vote.value().isPresent()
         ? Optional.empty()
@@ -196,7 +204,7 @@ final class ByzantineBehavior {
     BlockProposal own = honest.proposal().proposal();
     Optional<Block> fresh =
         honest.body().or(() -> body).flatMap(world.cache::block).map(forger::twin);
-    switch (misdeed) {
+    switch (misbehavior) {
       case MUTE, MUTE_PROPOSALS -> {}
       case LONE_POLKA -> {
         if (proposedOnce.add(own.height())) {
@@ -259,9 +267,9 @@ final class ByzantineBehavior {
     assent(own.height(), own.round(), fresh.hash());
   }
 
-  /** Sends messages unprompted, from time to time. */
+  /** Sends the messages that this misbehaviour adds on its own. It is called periodically. */
   void sendUnprompted(long height) {
-    switch (misdeed) {
+    switch (misbehavior) {
       case OUTDATED -> {
         for (int i = 0; i < 3 && !old.isEmpty(); i++) {
           world.broadcast(index, old.get(random.nextInt(old.size())));

@@ -19,44 +19,47 @@ import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * A Byzantine validator: an honest engine and ledger, and a behavior that replaces their messages.
- * Its own lies are filtered from the engine's input, because they would stop it. It proposes the
- * oldest anchors or one above H, includes no other operator's transactions, and never leaves a
- * chain.
+ * A simulated Byzantine validator. It runs an honest engine and ledger, and {@link
+ * ByzantineBehavior} tampers with the engine's outgoing messages.
+ *
+ * <p>Messages with the validator's own signature are filtered from the engine's input, because the
+ * engine would stop on seeing a forged one. The validator proposes empty blocks with the oldest
+ * permitted anchor, or with an anchor above the activation height. It keeps signing after it should
+ * have left a chain.
  */
 final class ByzantineNode implements SimPeer {
   private static final int TICK_MILLIS = 250;
 
   private final SimWorld world;
   private final int index;
-  private final Misbehavior misdeed;
+  private final Misbehavior misbehavior;
   private final ByzantineBehavior behavior;
   private final SimLedger ledger;
   private final BlockSync<Integer> sync = new BlockSync<>(Optional.empty(), peer -> false, 0);
-  private Optional<Engine> brain = Optional.empty();
+  private Optional<Engine> engine = Optional.empty();
   private int incarnation;
 
   /**
-   * @param alpha for Delta, the same operator's node of Alpha
+   * @param alpha for a Delta node, the same operator's Alpha node; otherwise empty
    */
-  ByzantineNode(SimWorld world, int index, Misbehavior misdeed, Optional<ByzantineNode> alpha) {
+  ByzantineNode(SimWorld world, int index, Misbehavior misbehavior, Optional<ByzantineNode> alpha) {
     this.world = world;
     this.index = index;
-    this.misdeed = misdeed;
-    this.behavior = new ByzantineBehavior(world, index, misdeed);
+    this.misbehavior = misbehavior;
+    this.behavior = new ByzantineBehavior(world, index, misbehavior);
     this.ledger = new SimLedger(world, index, alpha.map(a -> () -> a.ledger));
   }
 
   void boot() {
-    think();
+    startEngine();
     world.link(index);
     tick();
   }
 
-  private void think() {
+  private void startEngine() {
     incarnation++;
     MemoryPorts ports = new MemoryPorts(world.chain, world.key(index));
-    brain =
+    engine =
         Optional.of(
             new Engine(
                 world.config(),
@@ -64,7 +67,7 @@ final class ByzantineNode implements SimPeer {
                 world.cache,
                 world.cache::names,
                 Optional.of(world.signer(index))));
-    agree();
+    startNextHeight();
   }
 
   private void tick() {
@@ -81,7 +84,7 @@ final class ByzantineNode implements SimPeer {
 
   @Override
   public void linked(int peer) {
-    if (brain.isPresent()) {
+    if (engine.isPresent()) {
       sync.left(peer);
       sync.joined(peer);
       send(peer, status());
@@ -90,12 +93,12 @@ final class ByzantineNode implements SimPeer {
 
   @Override
   public boolean runs() {
-    return brain.isPresent();
+    return engine.isPresent();
   }
 
   @Override
   public Optional<Engine.View> view() {
-    return brain.flatMap(Engine::view);
+    return engine.flatMap(Engine::view);
   }
 
   private PeerMessage status() {
@@ -103,14 +106,14 @@ final class ByzantineNode implements SimPeer {
   }
 
   private void send(int peer, PeerMessage message) {
-    if (!misdeed.isSilent()) {
+    if (!misbehavior.isSilent()) {
       world.send(index, peer, message);
     }
   }
 
   @Override
   public void deliver(int from, Packet packet) {
-    if (brain.isEmpty()) {
+    if (engine.isEmpty()) {
       return;
     }
     switch (packet) {
@@ -119,11 +122,11 @@ final class ByzantineNode implements SimPeer {
         SelfFilter.without(p.message(), world.key(index))
             .ifPresent(m -> input(new EngineInput.Receive(peer(from), m)));
       }
-      case Packet.Sync p -> heard(from, p.message());
+      case Packet.Sync p -> receive(from, p.message());
     }
   }
 
-  private void heard(int from, PeerMessage message) {
+  private void receive(int from, PeerMessage message) {
     if (message instanceof PeerMessage.ChainStatus status) {
       sync.claimed(from, status.height());
     } else if (message instanceof PeerMessage.BlocksRequest request) {
@@ -137,15 +140,18 @@ final class ByzantineNode implements SimPeer {
 
   private void answer(int to, PeerMessage.BlocksRequest request) {
     PeerMessage honest = BlockResponse.blocks(ledger.store(), world.kind, request);
-    if (misdeed != Misbehavior.BAD_SYNC) {
+    if (misbehavior != Misbehavior.BAD_SYNC) {
       send(to, honest);
     } else if (honest instanceof PeerMessage.BlocksResponse response) {
-      lie(to, response.decode().orThrow());
+      respondDishonestly(to, response.decode().orThrow());
     }
   }
 
-  /** Answers nothing, something useless, or something false, also behind something true. */
-  private void lie(int to, List<CertifiedBlock> truth) {
+  /**
+   * Responds to a block request dishonestly. It sends nothing, an empty list, a list with a gap, or
+   * a list in which one block is forged.
+   */
+  private void respondDishonestly(int to, List<CertifiedBlock> truth) {
     List<CertifiedBlock> blocks = new ArrayList<>(truth);
     int kind = world.random.nextInt(6);
     int at = truth.isEmpty() ? 0 : world.random.nextInt(truth.size());
@@ -178,7 +184,7 @@ final class ByzantineNode implements SimPeer {
     while (next.isPresent() && ledger.step(next.get()) instanceof LedgerStep.Applied applied) {
       advance(applied);
       input(new EngineInput.HeightSynced(head().height()));
-      agree();
+      startNextHeight();
       next = sync.next(head());
     }
     if (next.isPresent() && ledger.step(next.get()) instanceof LedgerStep.Refused) {
@@ -189,7 +195,7 @@ final class ByzantineNode implements SimPeer {
   private void advance(LedgerStep.Applied applied) {
     ledger.advance(applied);
     sync.advanced(head(), world.time.now());
-    if (!misdeed.isSilent()) {
+    if (!misbehavior.isSilent()) {
       world.broadcast(index, status());
     }
   }
@@ -199,7 +205,7 @@ final class ByzantineNode implements SimPeer {
   }
 
   private void input(EngineInput input) {
-    perform(brain.orElseThrow().handle(input));
+    perform(engine.orElseThrow().handle(input));
   }
 
   private void perform(List<Effect> effects) {
@@ -216,7 +222,7 @@ final class ByzantineNode implements SimPeer {
       case Effect.Broadcast e -> behavior.send(e.message());
       case Effect.Send e -> behavior.answer(Digits.toInt(e.to().name().substring(1)), e.message());
       case Effect.SendToMembers e -> {
-        if (!misdeed.isSilent()) {
+        if (!misbehavior.isSilent()) {
           world.sendToMembers(index, e.members(), e.message());
         }
       }
@@ -227,7 +233,7 @@ final class ByzantineNode implements SimPeer {
               world.random.nextInt(10),
               () -> judge(new BlockExecutor.Candidate(e.height(), e.value(), e.body(), e.fresh())));
       case Effect.Decided e -> decided(e);
-      case Effect.SafetyStop e -> world.time.after(500, this::think);
+      case Effect.SafetyStop e -> world.time.after(500, this::startEngine);
       case Effect.Marked e -> {}
       case Effect.EvidenceFound e -> {}
       case Effect.PeerRefused e -> {}
@@ -240,7 +246,7 @@ final class ByzantineNode implements SimPeer {
       Block block = world.cache.block(e.body()).orElseThrow();
       if (ledger.decided(block, e.certificate()) instanceof LedgerStep.Applied applied) {
         advance(applied);
-        later(1 + world.random.nextInt(10), this::agree);
+        later(1 + world.random.nextInt(10), this::startNextHeight);
       } else {
         sync.keep(new CertifiedBlock(block, e.certificate()));
       }
@@ -267,21 +273,26 @@ final class ByzantineNode implements SimPeer {
     Committee founders = head().origin().founders();
     boolean over = head().departed(world.key(index)) || head().concluded();
     Optional<Block> block =
-        over ? Optional.of(ledger.pretend(world.key(index), founders)) : buildCrooked();
+        over ? Optional.of(ledger.pretend(world.key(index), founders)) : buildOnExtremeAnchor();
     block
-        .map(b -> misdeed == Misbehavior.INVALID_BLOCK ? Forgery.wrongState(b) : b)
+        .map(b -> misbehavior == Misbehavior.INVALID_BLOCK ? Forgery.wrongState(b) : b)
         .ifPresent(
             b -> input(new EngineInput.ValueBuilt(e.height(), e.round(), b.hash(), b.canonical())));
   }
 
-  /** A block on the oldest anchor, sometimes on the newest, even above H. */
-  private Optional<Block> buildCrooked() {
+  /**
+   * Builds a block on the oldest permitted anchor. On Delta it sometimes uses the newest Alpha
+   * block instead, even if that is above the activation height.
+   */
+  private Optional<Block> buildOnExtremeAnchor() {
     boolean passing = world.kind == ChainKind.DELTA && world.random.nextBoolean();
     return passing ? ledger.buildPassing(world.key(index)) : ledger.buildOld(world.key(index));
   }
 
-  /** Never leaves: after the split it continues as if still a member. */
-  private void agree() {
+  /**
+   * Starts the next height. After the split it carries on as if it were still a committee member.
+   */
+  private void startNextHeight() {
     boolean member = head().committee().contains(world.key(index));
     if (!world.enough.test(head()) || !member) {
       Committee committee = member ? head().committee() : head().origin().founders();

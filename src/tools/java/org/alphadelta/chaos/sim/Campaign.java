@@ -1,20 +1,20 @@
 package org.alphadelta.chaos.sim;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /**
- * Runs many seeds on all processors; the result does not depend on their number. One seed in a
- * hundred runs a second time without the verification cache and must have the same trace.
+ * Runs many simulation seeds in parallel. The result does not depend on the number of cores.
+ *
+ * <p>Every hundredth seed runs a second time without the verification cache and must produce the
+ * same trace.
  */
 final class Campaign {
-  private static final int MEMO_CHECK = 100;
+  private static final int UNCACHED_EVERY = 100;
 
-  /** The sum over all seeds; {@code mostHeights} belongs to the seed that decided most. */
+  /**
+   * Totals over all seeds. {@code mostHeights} is the highest number of heights that one seed
+   * decided, and {@code bad} lists the seeds that failed.
+   */
   record Result(
       int seeds,
       long heights,
@@ -32,7 +32,10 @@ final class Campaign {
       double seconds,
       List<Simulation.Outcome> bad) {}
 
-  /** So many seeds in a row; {@code clustered}: with operators of several machines. */
+  /**
+   * A range of consecutive seeds. If {@code clustered} is set, each honest validator runs on
+   * several machines.
+   */
   record Seeds(long first, int count, boolean clustered) {}
 
   private final long firstSeed;
@@ -48,9 +51,9 @@ final class Campaign {
   }
 
   /**
-   * With {@code split} each seed is a two-chain run, which chooses heights itself.
-   *
-   * @param events of a campaign of one seed; of more they would be mixed
+   * @param split whether each seed simulates an upgrade. The seed then determines the number of
+   *     heights.
+   * @param events the event log. It is only useful with one seed, because seeds run in parallel.
    */
   Campaign(Seeds seeds, int heights, Engines engines, boolean split, EventLog events) {
     this.split = split;
@@ -64,48 +67,29 @@ final class Campaign {
 
   Result run() {
     long start = System.nanoTime();
-    List<Future<Simulation.Outcome>> runs = new ArrayList<>();
-    try (ExecutorService pool =
-        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-      for (int i = 0; i < seeds; i++) {
-        long seed = firstSeed + i;
-        runs.add(pool.submit(() -> run(seed)));
-      }
-    }
-    return sum(runs.stream().map(Campaign::outcome).toList(), (System.nanoTime() - start) / 1e9);
+    List<Simulation.Outcome> outcomes = Parallel.map(seeds, i -> run(firstSeed + i));
+    return sum(outcomes, (System.nanoTime() - start) / 1e9);
   }
 
   private Simulation.Outcome run(long seed) {
     Simulation.Outcome outcome = run(seed, true, events);
-    if (seed % MEMO_CHECK != 0) {
+    if (seed % UNCACHED_EVERY != 0) {
       return outcome;
     }
     Simulation.Outcome again = run(seed, false, EventLog.NONE);
     return again.traceHash().equals(outcome.traceHash())
         ? outcome
-        : outcome.violating("the verification cache changes the trace: " + again.traceHash());
+        : outcome.violating(
+            "the trace differs without the verification cache; its hash is then "
+                + again.traceHash());
   }
 
-  private Simulation.Outcome run(long seed, boolean remembering, EventLog log) {
+  private Simulation.Outcome run(long seed, boolean caching, EventLog log) {
     return split
         ? SplitSimulation.run(
-            SplitPlan.of(SimulationPlan.of(seed, 1).onMachines(clustered)),
-            remembering,
-            engines,
-            log)
+            SplitPlan.of(SimulationPlan.of(seed, 1).onMachines(clustered)), caching, engines, log)
         : Simulation.run(
-            SimulationPlan.of(seed, heights).onMachines(clustered), remembering, engines, log);
-  }
-
-  private static Simulation.Outcome outcome(Future<Simulation.Outcome> run) {
-    try {
-      return run.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a simulation failed in itself", e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
+            SimulationPlan.of(seed, heights).onMachines(clustered), caching, engines, log);
   }
 
   private Result sum(List<Simulation.Outcome> outcomes, double seconds) {
@@ -119,7 +103,7 @@ final class Campaign {
         outcomes.stream().mapToInt(o -> o.violations().size()).sum(),
         (int) outcomes.stream().filter(o -> !o.undecided().isEmpty()).count(),
         outcomes.stream().mapToInt(Simulation.Outcome::doubleSignatures).sum(),
-        (int) outcomes.stream().filter(o -> o.seed() % MEMO_CHECK == 0).count(),
+        (int) outcomes.stream().filter(o -> o.seed() % UNCACHED_EVERY == 0).count(),
         outcomes.stream().mapToInt(Simulation.Outcome::splits).sum(),
         outcomes.stream().mapToInt(Simulation.Outcome::restored).sum(),
         outcomes.stream().mapToInt(Simulation.Outcome::stopped).sum(),

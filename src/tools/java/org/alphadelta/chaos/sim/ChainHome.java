@@ -9,9 +9,15 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 
-/** One chain's files on the disk of the machine that signs: blocks, log and sign-state. */
+/**
+ * The files of one chain on the disk of the machine that signs: blocks, write-ahead log and signing
+ * state.
+ */
 record ChainHome(HonestNode node, SimWorld world) {
-  /** Machines share a log by its place in the home. */
+  /**
+   * Returns a file's path. A clustered validator uses the real directory layout, because its
+   * machines share the write-ahead log by path.
+   */
   private Path path(String what) {
     ChainId chain = world.chain;
     return node.cluster().isEmpty()
@@ -38,7 +44,10 @@ record ChainHome(HonestNode node, SimWorld world) {
     return new FileSignState(records(), NodeHome.LAYOUT, world.chain, world.key(node.index()));
   }
 
-  /** Makes the sign-state durable before anything else of a chain; idempotent after a crash. */
+  /**
+   * Creates the signing state and syncs it, before any other file of the chain. It is safe to
+   * repeat after a crash.
+   */
   void place() throws IOException {
     signState().ensure();
     records().syncDirectory(NodeHome.LAYOUT.signing());
@@ -52,7 +61,7 @@ record ChainHome(HonestNode node, SimWorld world) {
     return path("blocks");
   }
 
-  /** Opens the chain on the disk of a machine that follows; returns its height there. */
+  /** Opens the chain on the disk of a follower machine and returns the height stored there. */
   long follow(Disk disk) {
     disk.mkdirs(directory());
     if (!disk.exists(blocksFile())) {

@@ -17,29 +17,38 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Checks for every new signature of an honest validator that the messages on the wire justified it.
- * It counts independently and uses no rule of the product except the choice of the proposer. A fork
- * needs several violations to coincide; this oracle reports the first one.
+ * Checks that every new signature of an honest validator is justified by messages that were sent on
+ * the network.
  *
- * <pre>
- * a proposal    in its own turn; a valid round has its polka, carried along (addition (a)); a locked
- *               validator proposes nothing older than its lock                    L14 to L19
- * a prevote     for the value of the round's proposer; its valid round has its polka; a locked
- *               validator prevotes another value only on a polka of its locked round or later
- *                                                                                 L22, L28, L29
- * a precommit   after its prevote, for a value that more than two thirds prevoted  L36, rule 1
- * a later round more than two thirds had precommitted in the round before, or more than a third
- *               had voted in this one                                              L47, L55, L65
- * any           above all it signed before (rule 21), above the blocks it stored (rule 12), after a
- *               start only when members with more than a third of the weight have answered (rule
- *               25), and it has shown the polka that it precommitted in a later round (addition (b))
- * </pre>
+ * <p>The oracle counts votes itself and shares only the proposer selection with the node. A fork
+ * needs several rule violations to coincide, and this oracle already reports the first. "L14"
+ * refers to a line of the algorithm in the Tendermint paper (arXiv 1807.04938). Rules and additions
+ * refer to docs/agreement-rules.md.
  *
- * Messages that a process had signed but not sent when it died appear late and out of order, so
- * order is not checked for the height at which a process restarts.
+ * <ul>
+ *   <li>A proposal must come from the round's proposer. If it names a valid round, it must carry
+ *       that round's polka (addition (a)). A locked validator must not propose anything older than
+ *       its lock (L14 to L19).
+ *   <li>A prevote must be for the proposer's value, and a valid round must have a polka. A locked
+ *       validator may prevote another value only with a polka from its locked round or later (L22,
+ *       L28, L29).
+ *   <li>A precommit for a value must follow the validator's prevote and a polka for that value
+ *       (L36, rule 1).
+ *   <li>A validator may enter a later round only if more than two thirds precommitted in the
+ *       previous round, or more than a third voted in the new round (L47, L55, L65).
+ *   <li>Every signature must come after the validator's earlier ones (rule 21) and above its stored
+ *       blocks (rule 12).
+ *   <li>After a start, more than a third of the committee must have responded before the first
+ *       signature (rule 25).
+ *   <li>After precommitting a value in a round above 0, a validator must send the polka before it
+ *       signs again (addition (b)).
+ * </ul>
+ *
+ * <p>Order is not checked at the height where a process restarts, because messages that it signed
+ * but did not send before the crash appear late.
  */
 final class ConductOracle {
-  /** Heights above the highest block at which messages are possible already. */
+  /** Messages more than this many heights above the highest stored block are ignored. */
   private static final int AHEAD = 2;
 
   private final BlockOracle oracle;
@@ -61,24 +70,26 @@ final class ConductOracle {
     this.violation = violation;
   }
 
-  /** A message is on the wire, from any sender. */
+  /** Records the votes and proposals in a message from any sender. */
   void onWire(ConsensusMessage message) {
     if (message.height() > highest + AHEAD) {
       return;
     }
-    ObservedVotes heard =
+    ObservedVotes observed =
         heights.computeIfAbsent(message.height(), h -> new ObservedVotes(oracle.chain(), verifier));
     switch (message) {
-      case ConsensusMessage.VoteMessage m -> heard.add(m.vote());
+      case ConsensusMessage.VoteMessage m -> observed.add(m.vote());
       case ConsensusMessage.ProposalMessage m -> {
-        heard.add(m.proposal());
-        m.proposal().polka().ifPresent(p -> add(heard, p));
+        observed.add(m.proposal());
+        m.proposal().polka().ifPresent(p -> add(observed, p));
       }
-      case ConsensusMessage.PolkaMessage m -> add(heard, m.certificate());
+      case ConsensusMessage.PolkaMessage m -> add(observed, m.certificate());
       case ConsensusMessage.HeightAnswer m -> {
-        m.votes().stream().filter(v -> v.vote().height() == m.height()).forEach(heard::add);
-        m.proposals().stream().filter(p -> p.proposal().height() == m.height()).forEach(heard::add);
-        m.polkas().stream().filter(p -> p.height() == m.height()).forEach(p -> add(heard, p));
+        m.votes().stream().filter(v -> v.vote().height() == m.height()).forEach(observed::add);
+        m.proposals().stream()
+            .filter(p -> p.proposal().height() == m.height())
+            .forEach(observed::add);
+        m.polkas().stream().filter(p -> p.height() == m.height()).forEach(p -> add(observed, p));
       }
       case ConsensusMessage.ValueRequest m -> {}
       case ConsensusMessage.ValueResponse m -> {}
@@ -86,14 +97,17 @@ final class ConductOracle {
     }
   }
 
-  private static void add(ObservedVotes heard, PolkaCertificate polka) {
+  private static void add(ObservedVotes observed, PolkaCertificate polka) {
     polka
         .signatures()
-        .forEach(s -> heard.add(new SignedVote(polka.vote(s.validator()), s.signature())));
+        .forEach(s -> observed.add(new SignedVote(polka.vote(s.validator()), s.signature())));
   }
 
-  /** An honest validator sends this to one or to all. */
-  void says(PublicKey author, ConsensusMessage message) {
+  /**
+   * Records that an honest validator sent a message, and checks that its own re-proposal carries a
+   * polka.
+   */
+  void sent(PublicKey author, ConsensusMessage message) {
     if (message instanceof ConsensusMessage.PolkaMessage m) {
       history(author).shows(m.certificate().height(), m.certificate().round());
     } else if (message instanceof ConsensusMessage.ProposalMessage m) {
@@ -104,19 +118,19 @@ final class ConductOracle {
         wrong(
             author,
             new Position(p.height(), p.round(), SigningStep.PROPOSAL),
-            "does not carry its polka"); // (a)
+            "the proposal does not carry its polka"); // addition (a)
       }
     }
   }
 
-  /** This message reaches an honest validator's running process. */
+  /** Records that a message was delivered to an honest validator. */
   void delivered(PublicKey to, PublicKey from, ConsensusMessage message) {
     if (message instanceof ConsensusMessage.HeightAnswer m) {
       history(to).answered(from, m.height());
     }
   }
 
-  /** See {@link ValidatorHistory#starts}. */
+  /** Records that a validator has started. See {@link ValidatorHistory#starts}. */
   void started(PublicKey key, long blocks, Optional<OwnMessage> last) {
     history(key).starts(blocks, last);
   }
@@ -127,9 +141,9 @@ final class ConductOracle {
   }
 
   /**
-   * An honest validator sends a signature of its own.
+   * Checks a signature that an honest validator has sent.
    *
-   * @param first whether it was never seen before
+   * @param first whether this signature is seen for the first time
    */
   void signed(OwnMessage message, boolean first) {
     PublicKey author = message.author();
@@ -142,7 +156,7 @@ final class ConductOracle {
     }
     Optional<Committee> committee = oracle.committee(at.height());
     if (committee.filter(c -> c.contains(author)).isEmpty()) {
-      wrong.accept("it is no member there");
+      wrong.accept("it is not a committee member at that height");
       return;
     }
     SignatureClaim claim =
@@ -162,6 +176,6 @@ final class ConductOracle {
   }
 
   private void wrong(PublicKey author, Position at, String why) {
-    violation.accept("honest " + author.brief() + " signed " + at + ", but " + why);
+    violation.accept("honest validator " + author.brief() + " signed " + at + ", but " + why);
   }
 }

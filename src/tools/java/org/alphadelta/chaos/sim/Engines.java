@@ -8,8 +8,8 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 
 /**
- * Creates the engines of honest nodes: the real ones, unless a test proves that a wrong one is
- * detected.
+ * Creates the consensus engines of honest nodes. Tests can substitute a faulty engine to prove that
+ * the simulator detects it.
  */
 @FunctionalInterface
 public interface Engines {

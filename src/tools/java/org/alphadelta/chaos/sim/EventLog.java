@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The events of one run, one line each, for people: virtual time, node, chain, the node's height,
- * round and step, and the event. It uses no randomness of the run and changes no trace.
+ * Writes a readable log of one run. Each line has the virtual time, the node, the chain, the node's
+ * height, round and step, and the event. Logging does not change the run or its trace.
  */
 final class EventLog implements AutoCloseable {
-  /** Writes nothing. */
+  /** A log that discards all events. */
   static final EventLog NONE = new EventLog(Optional.empty());
 
   private final Optional<PrintWriter> out;
@@ -25,9 +25,9 @@ final class EventLog implements AutoCloseable {
   }
 
   /**
-   * An event of a node, or of another named thing.
+   * Writes an event of one node.
    *
-   * @param position chain, height, round and step
+   * @param position the node's chain, height, round and step
    */
   void add(long millis, String who, Supplier<String> position, Supplier<String> what) {
     out.ifPresent(
@@ -42,12 +42,12 @@ final class EventLog implements AutoCloseable {
                     what.get())));
   }
 
-  /** An event of the whole run. */
+  /** Writes an event that concerns the whole run. */
   void add(long millis, Supplier<String> what) {
     add(millis, "run", () -> "", what);
   }
 
-  /** Whether a line was lost, on a full disk for example. */
+  /** Returns whether a write failed, for example because the disk is full. */
   boolean failed() {
     return out.filter(PrintWriter::checkError).isPresent();
   }

@@ -13,7 +13,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.PeerMessage;
 
-/** Text of messages and positions, for the event log. */
+/** Formats messages and consensus positions for the event log. */
 record EventText(SimWorld world) {
   String packet(Packet packet) {
     return switch (packet) {
@@ -27,11 +27,11 @@ record EventText(SimWorld world) {
       case ConsensusMessage.ProposalMessage m -> proposal(m.proposal().proposal());
       case ConsensusMessage.VoteMessage m -> vote(m.vote().vote());
       case ConsensusMessage.PolkaMessage m -> polka(m.certificate());
-      case ConsensusMessage.ValueRequest m -> "request of block " + block(m.height(), m.value());
+      case ConsensusMessage.ValueRequest m -> "request for block " + block(m.height(), m.value());
       case ConsensusMessage.ValueResponse m -> "block " + block(m.height(), m.value());
-      case ConsensusMessage.HeightQuery m -> "query of height " + m.height();
+      case ConsensusMessage.HeightQuery m -> "query for height " + m.height();
       case ConsensusMessage.HeightAnswer m ->
-          "answer about height "
+          "response for height "
               + m.height()
               + ": "
               + m.proposals().size()
@@ -43,12 +43,12 @@ record EventText(SimWorld world) {
     };
   }
 
-  /** Block sync sends three kinds; of any other only the kind is told. */
+  /** Formats the three block sync messages. Any other message is shown by its kind only. */
   private static String message(PeerMessage message) {
     if (message instanceof PeerMessage.ChainStatus m) {
       return "status: has height " + m.height();
     } else if (message instanceof PeerMessage.BlocksRequest m) {
-      return "request of " + m.count() + " blocks from " + m.from();
+      return "request for " + m.count() + " blocks from height " + m.from();
     } else if (message instanceof PeerMessage.BlocksResponse m) {
       return "blocks "
           + m.decode().orThrow().stream().map(b -> b.block().header().height()).toList();
@@ -78,7 +78,7 @@ record EventText(SimWorld world) {
 
   private String polka(PolkaCertificate c) {
     List<String> signers = c.signatures().stream().map(s -> name(s.validator())).sorted().toList();
-    return "polka " + at(c.height(), c.round()) + " " + c.value().brief() + " of " + signers;
+    return "polka " + at(c.height(), c.round()) + " " + c.value().brief() + " signed by " + signers;
   }
 
   static String timeout(Timeout timeout) {
@@ -89,7 +89,10 @@ record EventText(SimWorld world) {
     return value.brief() + " of height " + height;
   }
 
-  /** Chain, height, round and step; a dash when the node does not run this chain. */
+  /**
+   * Returns the chain, height, round and step. A dash stands for a node that does not run this
+   * chain.
+   */
   String position(Optional<Engine.View> view) {
     return world.label()
         + " "

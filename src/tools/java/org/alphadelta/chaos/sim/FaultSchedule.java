@@ -3,36 +3,43 @@ package org.alphadelta.chaos.sim;
 import java.util.List;
 
 /**
- * Storms and calms over an upgrade, their disk faults, and the one old copy of a disk that is
- * restored in a calm.
+ * Schedules faults during a simulated upgrade. Storms (periods with network and disk faults)
+ * alternate with calms (periods without). During a calm, one node may be restored from an old disk
+ * backup.
  */
 final class FaultSchedule {
   private static final int STORMS_MILLIS = 40_000;
-  private static final int LOOK_MILLIS = 100;
+  private static final int POLL_MILLIS = 100;
   private static final int COPY_MILLIS = 400;
   private static final int CALM_AFTER_RESTORE_MILLIS = 2_000;
 
-  /** In a calm a whole upgrade takes little more than a second, so a storm begins within half. */
-  private static final int CALM_LOOKS = 5;
+  /**
+   * The average number of polls before a storm starts. It is short because an undisturbed upgrade
+   * takes only about a second.
+   */
+  private static final int CALM_POLLS = 5;
 
-  private static final int STORM_LOOKS = 40;
+  private static final int STORM_POLLS = 40;
 
-  /** Checks between changes of partitions and disk faults. */
-  private static final int STRIKE_LOOKS = 4;
+  /** The average number of polls between new partitions or disk faults during a storm. */
+  private static final int FAULT_POLLS = 4;
 
-  /** Restoring a disk needs a calm. */
-  private static final int LONG_CALM_LOOKS = 20;
+  /** Calms last longer until the backup has been restored, because that needs a calm. */
+  private static final int LONG_CALM_POLLS = 20;
 
-  private static final int RESTORE_LOOKS = 8;
+  private static final int RESTORE_POLLS = 8;
 
-  /** How many blocks before H Byzantine leavers begin the new chains. */
+  /**
+   * Byzantine departing validators start the target chains this many blocks before the activation
+   * height.
+   */
   private static final int EARLY = 2;
 
   private final SplitPlan plan;
   private final SimWorld first;
   private final SplitChains worlds;
   private final SplitOperators operators;
-  private final List<LivenessOracle> recoveries;
+  private final List<LivenessOracle> livenessOracles;
   private long stormsEnd;
   private long calmUntil;
   private boolean restored;
@@ -41,32 +48,32 @@ final class FaultSchedule {
       SplitPlan plan,
       SplitChains worlds,
       SplitOperators operators,
-      List<LivenessOracle> recoveries) {
+      List<LivenessOracle> livenessOracles) {
     this.plan = plan;
     this.worlds = worlds;
     this.first = worlds.alpha;
     this.operators = operators;
-    this.recoveries = List.copyOf(recoveries);
+    this.livenessOracles = List.copyOf(livenessOracles);
     this.restored = plan.restored() < 0;
   }
 
   void start() {
     stormsEnd = first.random.nextInt(STORMS_MILLIS);
-    first.time.after(LOOK_MILLIS, this::look);
+    first.time.after(POLL_MILLIS, this::poll);
   }
 
-  private void look() {
+  private void poll() {
     if (first.network.storming()) {
       storming();
-    } else if (!restored && first.random.nextInt(RESTORE_LOOKS) == 0 && settled()) {
+    } else if (!restored && first.random.nextInt(RESTORE_POLLS) == 0 && settled()) {
       restore(operators.honest().get(plan.restored()));
-    } else if (first.random.nextInt(restored ? CALM_LOOKS : LONG_CALM_LOOKS) == 0) {
+    } else if (first.random.nextInt(restored ? CALM_POLLS : LONG_CALM_POLLS) == 0) {
       storm();
     }
     if (first.oracle.head().height() >= plan.activation() - EARLY) {
-      operators.startNextLiars();
+      operators.startNextByzantineNodes();
     }
-    first.time.after(LOOK_MILLIS, this::look);
+    first.time.after(POLL_MILLIS, this::poll);
   }
 
   private boolean over() {
@@ -79,7 +86,10 @@ final class FaultSchedule {
     }
   }
 
-  /** A chain has its first or its last block, the worst moment for a storm. */
+  /**
+   * May start a storm. It is called at a chain's first or last block, when faults are most
+   * dangerous.
+   */
   void milestone() {
     if (restored && first.random.nextInt(3) == 0) {
       storm();
@@ -88,12 +98,12 @@ final class FaultSchedule {
   }
 
   private void storming() {
-    if (over() || first.random.nextInt(STORM_LOOKS) == 0) {
+    if (over() || first.random.nextInt(STORM_POLLS) == 0) {
       first.network.heal();
       first.clocks.calm(0);
       worlds.all().forEach(SimWorld::relink);
       operators.honest().forEach(HonestNode::calm);
-    } else if (first.random.nextInt(STRIKE_LOOKS) == 0) {
+    } else if (first.random.nextInt(FAULT_POLLS) == 0) {
       if (first.random.nextInt(3) == 0) {
         first.network.repartition();
       }
@@ -105,16 +115,17 @@ final class FaultSchedule {
   private void strike() {
     for (HonestNode node : operators.honest()) {
       if (first.network.storming() && first.random.nextInt(100) < plan.faults().crashPercent()) {
-        node.strikeSoon();
+        node.scheduleFault();
       }
     }
   }
 
   /**
-   * Whether everything signed in a storm has been decided upon since, so that others know of it.
+   * Returns whether all heights affected by the last storm are decided, so that peers know
+   * everything that was signed in it.
    */
   private boolean settled() {
-    return recoveries.stream().allMatch(LivenessOracle::settled);
+    return livenessOracles.stream().allMatch(LivenessOracle::settled);
   }
 
   private void restore(HonestNode node) {

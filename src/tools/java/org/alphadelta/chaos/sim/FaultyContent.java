@@ -6,16 +6,15 @@ import java.util.List;
 import java.util.Random;
 import org.alphadelta.core.Bytes;
 
-/**
- * The bytes of one file as the running process sees them, and the changes that are not synced yet.
- */
+/** The content of one simulated file, together with the changes that have not been synced yet. */
 final class FaultyContent {
   private byte[] bytes = new byte[64];
   private int size;
   private final List<Change> unsynced = new ArrayList<>();
 
   /**
-   * One write or truncation: the bytes before and after. {@code size} is that of the file after it.
+   * One write or truncation, with the bytes before and after it. {@code size} is the resulting file
+   * size.
    */
   private record Change(int position, Bytes before, int sizeBefore, Bytes after, int size) {}
 
@@ -56,7 +55,9 @@ final class FaultyContent {
     unsynced.clear();
   }
 
-  /** Power loss: each unsynced change is kept, lost or torn, in any combination. */
+  /**
+   * Simulates a power loss in which each unsynced change is randomly kept, lost or partly written.
+   */
   void losePower(Random random) {
     undoAll();
     for (Change change : unsynced) {
@@ -70,7 +71,7 @@ final class FaultyContent {
     unsynced.clear();
   }
 
-  /** Power loss: every unsynced change is lost. */
+  /** Simulates a power loss in which every unsynced change is lost. */
   void loseUnsynced() {
     undoAll();
     unsynced.clear();

@@ -14,14 +14,16 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.DiskFile;
 
 /**
- * A disk in memory that on command tears writes, fills up, fails to sync, and loses unsynced data.
- * Operations that change something are numbered from 1; a {@link Fault} occurs at one of them.
- * After a {@link Crash}, {@link #afterPowerLoss} or {@link #afterKill} returns the disk that the
- * next process finds. One thread.
+ * An in-memory disk that can tear writes, run out of space, fail and lose unsynced data.
+ *
+ * <p>Modifying operations are numbered from 1, and a {@link Fault} can be scheduled for any of
+ * them. After a {@link Crash}, call {@link #afterPowerLoss} or {@link #afterKill} to get the disk
+ * as the restarted process sees it. Not thread-safe.
  */
 public final class FaultyDisk implements Disk {
   /**
-   * Fault at the chosen operation. Only a write can be torn; for others this is a crash after it.
+   * The faults that can hit an operation. For operations other than writes, CRASH_TORN behaves like
+   * CRASH_AFTER.
    */
   public enum Fault {
     CRASH_BEFORE,
@@ -31,7 +33,10 @@ public final class FaultyDisk implements Disk {
     IO_ERROR
   }
 
-  /** The process ends here. This is no {@link DiskFailure}: nothing in the product may catch it. */
+  /**
+   * Simulates the death of the process. It is an Error, not a {@link DiskFailure}, so that the
+   * node's code does not catch it.
+   */
   public static final class Crash extends Error {
     private final boolean powerLoss;
 
@@ -44,7 +49,9 @@ public final class FaultyDisk implements Disk {
       this.powerLoss = powerLoss;
     }
 
-    /** Whether the power failed for certain; otherwise the process alone may have ended. */
+    /**
+     * Returns true if the crash must be treated as a power loss. Otherwise the caller may choose.
+     */
     boolean isPowerLoss() {
       return powerLoss;
     }
@@ -71,12 +78,12 @@ public final class FaultyDisk implements Disk {
   private boolean losesAll;
   private boolean dead;
 
-  /** How many changing operations have been called so far. */
+  /** Returns the number of modifying operations so far. */
   public long operations() {
     return operations;
   }
 
-  /** Schedules a fault at the operation with this number, once. */
+  /** Schedules one fault for the operation with this number. */
   public FaultyDisk strike(long operation, Fault kind) {
     faultAt = operation;
     fault = kind;
@@ -84,8 +91,8 @@ public final class FaultyDisk implements Disk {
   }
 
   /**
-   * The power fails when so many more syncs of this file have returned: what it holds is there,
-   * what was written to any other file since that one's own last sync is lost.
+   * Schedules a power loss right after {@code syncs} more syncs of this file. The file's content
+   * survives, and all unsynced data in other files is lost.
    */
   public FaultyDisk strikeAfterSync(Path file, int syncs) {
     struck = file;
@@ -93,18 +100,21 @@ public final class FaultyDisk implements Disk {
     return this;
   }
 
-  /** From now on only this many bytes fit. */
+  /** Limits the free space to {@code bytesLeft}. */
   public FaultyDisk fill(long bytesLeft) {
     freeBytes = bytesLeft;
     return this;
   }
 
-  /** The files, in the order of their paths. */
+  /** Returns all files, sorted by path. */
   List<Path> files() {
     return List.copyOf(names.keySet());
   }
 
-  /** The disk after a power loss: unsynced names and content are kept or lost at random. */
+  /**
+   * Returns the disk after a power loss. Unsynced directory entries and content are kept or lost at
+   * random.
+   */
   public FaultyDisk afterPowerLoss(Random random) {
     dead = true;
     int survive =
@@ -117,13 +127,13 @@ public final class FaultyDisk implements Disk {
     return restarted(found);
   }
 
-  /** The disk after a kill of the process: everything that was written. */
+  /** Returns the disk after the process was killed. All writes survive, synced or not. */
   public FaultyDisk afterKill() {
     dead = true;
     return restarted(names);
   }
 
-  /** An independent copy of the present state: a backup to be restored later. */
+  /** Returns an independent copy of the disk, for use as a backup. */
   public FaultyDisk copy() {
     Map<Path, FaultyContent> copies = new TreeMap<>();
     names.forEach((path, content) -> copies.put(path, content.copy()));
@@ -170,8 +180,8 @@ public final class FaultyDisk implements Disk {
   }
 
   /**
-   * Directories are durable at once: no rule of the product depends on losing a directory but not
-   * its files.
+   * Creates directories durably at once. The node's crash recovery does not depend on when a
+   * directory becomes durable.
    */
   @Override
   public void mkdirs(Path directory) {
@@ -192,7 +202,10 @@ public final class FaultyDisk implements Disk {
     leave(crash);
   }
 
-  /** As on a journaling file system, names become durable in the order in which they changed. */
+  /**
+   * Makes all pending name changes durable in their original order, as a journaling file system
+   * does.
+   */
   @Override
   public void syncDirectory(Path directory) {
     Optional<Crash> crash = enter("sync directory", directory, 0);
@@ -242,11 +255,14 @@ public final class FaultyDisk implements Disk {
     return content;
   }
 
-  /** Counts the operation and applies a fault that occurs before it or instead of it. */
+  /**
+   * Counts an operation and throws if a fault prevents it. Returns the crash to throw after the
+   * operation, if one is scheduled.
+   */
   private Optional<Crash> enter(String operation, Path file, long bytes) {
     if (dead) {
       throw new IllegalStateException(
-          "a process that ended uses its disk: " + operation + " " + file);
+          "the disk was used after its process crashed: " + operation + " " + file);
     }
     operations++;
     if (bytes > freeBytes) {
@@ -318,7 +334,7 @@ public final class FaultyDisk implements Disk {
       leave(crash);
       if (file.equals(struck) && --syncsLeft == 0) {
         losesAll = true;
-        throw new Crash("the power fails after the sync of " + file, true);
+        throw new Crash("power loss after syncing " + file, true);
       }
     }
 

@@ -6,17 +6,17 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 
-/** Forges blocks and certificates from true ones. */
+/** Derives forged blocks and certificates from genuine ones. */
 final class Forgery {
   private Forgery() {}
 
-  /** An equally valid block that differs only in its time. */
+  /** Returns a block that differs only in its timestamp and is equally valid. */
   static Block later(Block block, long millis) {
     Header h = block.header();
     return new Block(header(h, h.timeMillis() + millis, h.stateRoot()), block.transactions());
   }
 
-  /** A block whose state root no other node computes. */
+  /** Returns a copy of the block with a wrong state root. */
   static Block wrongState(Block block) {
     Header h = block.header();
     return new Block(header(h, h.timeMillis(), SimValue.GENESIS), block.transactions());
@@ -37,7 +37,7 @@ final class Forgery {
         h.anchor());
   }
 
-  /** Half of the signatures. */
+  /** Returns the block with half of its certificate's signatures removed. */
   static CertifiedBlock truncated(CertifiedBlock certified) {
     CommitCertificate c = certified.certificate();
     return new CertifiedBlock(
@@ -49,7 +49,7 @@ final class Forgery {
             c.signatures().subList(0, c.signatures().size() / 2)));
   }
 
-  /** Another block under the signatures of the true one. */
+  /** Returns a different block that reuses the genuine block's signatures. */
   static CertifiedBlock foreign(CertifiedBlock certified) {
     CommitCertificate c = certified.certificate();
     Block other = later(certified.block(), 1);

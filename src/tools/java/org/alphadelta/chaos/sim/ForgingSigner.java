@@ -20,12 +20,15 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.ledger.Block;
 
 /**
- * Signs everything for a Byzantine validator, without a sign-state, and forges signatures of keys
- * it does not have.
+ * Signs any message for a Byzantine validator, with no double-signing protection. It also forges
+ * messages in the names of other validators.
  */
 final class ForgingSigner {
-  /** Index of a key outside every committee, none of which is that large. */
-  private static final int STRANGER = 15;
+  /**
+   * The index of a key that belongs to no committee. The largest simulated committee has 13
+   * members.
+   */
+  private static final int NON_MEMBER = 15;
 
   private final SimWorld world;
   private final Signer signer;
@@ -41,12 +44,12 @@ final class ForgingSigner {
     return under(new Vote(type, height, round, value, signer.publicKey()));
   }
 
-  /** A vote for the same step with another value. */
+  /** Returns a vote for the same height, round and step, but for another value. */
   ConsensusMessage.VoteMessage vote(Vote like, Optional<Hash> value) {
     return vote(like.type(), like.height(), like.round(), value);
   }
 
-  /** A vote in another validator's name with our signature. */
+  /** Returns a vote that names another validator but carries this validator's signature. */
   ConsensusMessage.VoteMessage impersonated(Vote like, Optional<Hash> value, PublicKey victim) {
     return under(new Vote(like.type(), like.height(), like.round(), value, victim));
   }
@@ -56,7 +59,7 @@ final class ForgingSigner {
         new SignedVote(vote, signer.sign(vote.signingBytes(world.chain))));
   }
 
-  /** Proposes the block in that round, ignoring any lock. */
+  /** Returns a proposal of the block for that round, ignoring any lock. */
   ConsensusMessage proposal(long height, int round, Block block) {
     return proposal(
         new BlockProposal(height, round, block.hash(), Optional.empty(), signer.publicKey()),
@@ -64,12 +67,15 @@ final class ForgingSigner {
         Optional.empty());
   }
 
-  /** Proposes another block for the same step, ignoring any lock. */
+  /** Returns a proposal of another block for the same height and round, ignoring any lock. */
   ConsensusMessage proposal(BlockProposal like, Block block) {
     return proposal(like.height(), like.round(), block);
   }
 
-  /** Proposes another block for the same step with this polka. */
+  /**
+   * Returns a proposal of another block for the same height and round, with the given valid round
+   * and polka.
+   */
   ConsensusMessage proposal(
       BlockProposal like, Block block, int validRound, Optional<PolkaCertificate> polka) {
     return proposal(
@@ -87,14 +93,14 @@ final class ForgingSigner {
         new SignedProposal(proposal, signature, polka), body);
   }
 
-  /** An equally valid block that differs from it. */
+  /** Returns a different but equally valid block. */
   Block twin(Block block) {
     return Forgery.later(block, 1 + random.nextInt(1_000));
   }
 
   /**
-   * A polka with too few signers, with a non-member among them, or with members' names over our
-   * signature.
+   * Returns an invalid polka. It has too few signers, includes a non-member, or repeats this
+   * validator's signature under the other members' keys.
    */
   PolkaCertificate forgedPolka(long height, int round, Hash value) {
     Signature signature =
@@ -102,14 +108,14 @@ final class ForgingSigner {
     List<PublicKey> names =
         switch (random.nextInt(3)) {
           case 0 -> List.of(signer.publicKey());
-          case 1 -> names(STRANGER);
+          case 1 -> names(NON_MEMBER);
           default -> names(world.plan.validators() - 1);
         };
     return PolkaCertificate.of(
         height, round, value, names.stream().map(n -> new VoteSignature(n, signature)).toList());
   }
 
-  /** As many names as there are validators, the last one being {@code last}. */
+  /** Returns one key per validator, with the last replaced by the key at index {@code last}. */
   private List<PublicKey> names(int last) {
     List<PublicKey> names = new ArrayList<>();
     for (int i = 0; i < world.plan.validators() - 1; i++) {

@@ -20,9 +20,9 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * One chain in the process of an honest operator, on its part of the disk: what it restores after a
- * start, what it stores, when its next height begins and when it ends. {@link HonestNode} handles
- * crashes.
+ * One chain in an honest node's process. It restores the chain from disk, stores blocks, starts
+ * each height, and stops signing when the validator leaves the committee. {@link HonestNode}
+ * handles crashes.
  */
 final class HonestChain implements SimPeer, HonestSync.Process {
   private final SimWorld world;
@@ -74,17 +74,20 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     return head().height();
   }
 
-  /** The round at a height, of a node that is down its last; -1 when it is at another height. */
+  /**
+   * Returns the node's round at this height, or -1 if it is at another height. For a crashed node,
+   * returns the round it last reached.
+   */
   int round(long height) {
     return voter.or(() -> ended).map(v -> v.round(height)).orElse(-1);
   }
 
-  /** This validator's own signatures in certificates. */
+  /** Returns the tracker that finds this validator's own signatures in certificates. */
   OwnSignatures own() {
     return own;
   }
 
-  /** Whether this node needs no further block. */
+  /** Returns whether this node has all the blocks that the run requires. */
   boolean done() {
     return sync.done();
   }
@@ -93,12 +96,15 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     return due.test(node);
   }
 
-  /** Whether this process has written the terminal mark. */
+  /**
+   * Returns whether this process has written the terminal mark, which forbids further signatures on
+   * this chain.
+   */
   boolean left() {
     return left;
   }
 
-  /** The terminal mark on the disk, if there is one. */
+  /** Returns the last height that the signing state on disk allows, if it has a terminal mark. */
   Optional<Long> mark() {
     try {
       return home.signState().load().flatMap(SignRecord::lastHeight);
@@ -107,7 +113,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     }
   }
 
-  boolean restsOn(HonestChain other) {
+  boolean isAnchoredTo(HonestChain other) {
     return alpha.filter(a -> a == other).isPresent();
   }
 
@@ -139,16 +145,16 @@ final class HonestChain implements SimPeer, HonestSync.Process {
             Optional.of(world.signer(index)));
     HonestVoter starting = new HonestVoter(node, this, sync, engine);
     voter = Optional.of(starting);
-    world.note(index, () -> "starts, with " + blocks.size() + " blocks on its disk");
+    world.note(index, () -> "starts with " + blocks.size() + " blocks on its disk");
     world.link(index);
     ledger()
         .store()
         .block(own.newest(ledger().store(), height()))
         .ifPresent(b -> starting.seeOwn(b.certificate()));
-    agree();
+    startNextHeight();
   }
 
-  /** With what the machine that signed before has left. */
+  /** Appends the blocks that the previous seat holder left in the shared database. */
   private List<StoredBlock> caughtUp(List<StoredBlock> blocks) {
     while (true) {
       Optional<StoredBlock> next =
@@ -168,14 +174,20 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     return blocks;
   }
 
-  /** Whether the Alpha that a block rests on, if any, is as high as its anchor. */
+  /**
+   * Returns whether this node's Alpha has reached the block's anchor. Always true for an Alpha
+   * block.
+   */
   boolean isAnchored(CertifiedBlock block, ToLongFunction<HonestChain> height) {
     return alpha.isEmpty()
         || block.block().header().anchor().orElseThrow().height()
             <= height.applyAsLong(alpha.get());
   }
 
-  /** The database has forgotten blocks that only one machine stores. */
+  /**
+   * Records that the database was rolled back, so the next seat holder may lack blocks without this
+   * being a violation.
+   */
   void mayLackBlocks() {
     mayLackBlocks = true;
   }
@@ -188,14 +200,14 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     return voter;
   }
 
-  /** The process has ended. */
+  /** Discards the in-memory state when the process exits. */
   void end() {
     ended = voter.or(() -> ended);
     voter = Optional.empty();
     left = false;
   }
 
-  /** From here on the disk is an old copy. */
+  /** Notifies the observer that the disk was replaced by an old backup. */
   void restored() {
     world.observer.onRestored(index, home.blocks().size());
   }
@@ -219,11 +231,11 @@ final class HonestChain implements SimPeer, HonestSync.Process {
               .input(
                   new EngineInput.Receive(
                       new PeerIdentity("n" + from, Optional.of(world.key(from))), p.message()));
-      case Packet.Sync p -> node.guarded(() -> sync.heard(from, p.message()));
+      case Packet.Sync p -> node.guarded(() -> sync.receive(from, p.message()));
     }
   }
 
-  /** Periodic: retries what was waiting. */
+  /** Retries pending blocks and block requests. It is called periodically. */
   void tick() {
     if (runs()) {
       retryWaiting();
@@ -234,13 +246,16 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     }
   }
 
-  /** Alpha of the same pair has executed another block. */
+  /**
+   * Retries work that was waiting for an Alpha block. It is called when the pair's Alpha has
+   * executed a block.
+   */
   void alphaAdvanced() {
     later(
         1,
         () -> {
           node.guarded(this::retryWaiting);
-          node.guarded(this::agree);
+          node.guarded(this::startNextHeight);
         });
   }
 
@@ -252,12 +267,12 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   @Override
   public void synced(LedgerStep.Applied step) {
     world.note(
-        index, () -> "takes block " + step.block().certificate().height() + " from block sync");
+        index, () -> "applies block " + step.block().certificate().height() + " from block sync");
     voter.ifPresent(v -> v.seeOwn(step.block().certificate()));
     if (runs()) {
       store(step);
       voter.orElseThrow().handle(new EngineInput.HeightSynced(height()));
-      agreeSoon();
+      startNextHeightSoon();
     }
   }
 
@@ -266,7 +281,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     node.stop(world.label() + ": " + reason);
   }
 
-  /** Agreement has decided a block here. */
+  /** Executes and stores a block that this node's consensus has decided. */
   void decided(Effect.Decided e) {
     if (e.height() != head().nextHeight()) {
       return;
@@ -275,15 +290,18 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     switch (ledger().decided(block, e.certificate())) {
       case LedgerStep.Applied applied -> {
         store(applied);
-        agreeSoon();
+        startNextHeightSoon();
       }
       case LedgerStep.Waits waits -> sync.keep(new CertifiedBlock(block, e.certificate()));
       case LedgerStep.Refused refused ->
           world.observer.violation(
-              "node " + index + " decided what it refuses: " + refused.rejection().sentence());
+              "node "
+                  + index
+                  + " decided a block that its ledger refuses: "
+                  + refused.rejection().sentence());
       case LedgerStep.Contradicted wrong ->
           world.observer.violation(
-              "node " + index + " decided what is invalid: " + wrong.rejection().sentence());
+              "node " + index + " decided an invalid block: " + wrong.rejection().sentence());
     }
   }
 
@@ -299,24 +317,27 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     node.stored(this, block);
   }
 
-  private void agreeSoon() {
+  private void startNextHeightSoon() {
     later(1 + world.random.nextInt(10), this::wake);
   }
 
-  /** Checks whether the next height can begin. */
+  /** Starts the next height if it is ready to start. */
   void wake() {
-    node.guarded(this::agree);
+    node.guarded(this::startNextHeight);
   }
 
-  /** Writes the terminal mark, also again after a restart, or starts the next height. */
-  private void agree() {
+  /**
+   * Starts the next height. If the validator has left the committee, writes the terminal mark
+   * instead; this is repeated after a restart.
+   */
+  private void startNextHeight() {
     PublicKey self = world.key(index);
     if (!runs()) {
       return;
     }
     if (head().departed(self)) {
       long last = head().split().orElseThrow();
-      world.note(index, () -> "leaves: signs nothing above height " + last);
+      world.note(index, () -> "leaves the committee: signs nothing above height " + last);
       voter.orElseThrow().handle(new EngineInput.StopAfter(last));
       world.observer.onMark(self, last);
       left = runs();
@@ -334,7 +355,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
         && (height() > 0 || alpha.isEmpty() || alpha.get().height() >= gate);
   }
 
-  /** Schedules an action, unless this process dies before. */
+  /** Schedules an action. It is dropped if the process crashes first. */
   @Override
   public void later(long millis, Runnable action) {
     node.later(millis, action);

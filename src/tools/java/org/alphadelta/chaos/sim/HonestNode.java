@@ -9,8 +9,8 @@ import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.store.disk.DiskFailure;
 
 /**
- * An honest operator: one process on one disk, running all chains of the operator. A crash destroys
- * all of them and everything but the disk.
+ * A simulated honest node: one process that runs all of an operator's chains on one disk. A crash
+ * destroys everything except the disk.
  */
 final class HonestNode {
   private static final int RESTART_MILLIS = 2_000;
@@ -28,7 +28,7 @@ final class HonestNode {
   private boolean restored;
   private boolean gone;
 
-  /** A node with Alpha alone; more chains come by {@link #add}. */
+  /** Creates a node that runs only Alpha. {@link #add} adds more chains. */
   HonestNode(SimWorld world, Listener simulation, int index) {
     this.world = world;
     this.simulation = simulation;
@@ -40,10 +40,11 @@ final class HonestNode {
   }
 
   /**
-   * Adds a chain, among the peers of its world.
+   * Adds a chain to this node and registers it as a peer of that chain.
    *
-   * @param alpha for a Delta, the Alpha of the same pair
-   * @param due when this operator runs it; checked at every start and after every step
+   * @param alpha for a Delta chain, the Alpha chain of the same pair
+   * @param due whether the node should run the chain yet; checked at every start and after every
+   *     block
    */
   HonestChain add(SimWorld of, Optional<HonestChain> alpha, Predicate<HonestNode> due) {
     ChainHome place = new ChainHome(this, of);
@@ -61,7 +62,7 @@ final class HonestNode {
     return cluster.map(SimCluster::home).orElse(home);
   }
 
-  /** Its machines, if it has several. */
+  /** Returns the node's machines if it is a clustered validator. */
   Optional<SimCluster> cluster() {
     return cluster;
   }
@@ -74,12 +75,12 @@ final class HonestNode {
     return cluster.map(SimCluster::takeovers).orElse(0);
   }
 
-  /** No scheduled fault occurs any more. */
+  /** Cancels all scheduled disk and database faults. */
   void calm() {
     cluster.ifPresentOrElse(SimCluster::calm, home::calm);
   }
 
-  /** This node's chain of a world; every node has one of the first world. */
+  /** Returns this node's instance of the given chain, if it has one. */
   Optional<HonestChain> chain(SimWorld of) {
     return chains.stream().filter(c -> c.world() == of).findFirst();
   }
@@ -88,7 +89,9 @@ final class HonestNode {
     return chains.getFirst().height();
   }
 
-  /** The round of the first chain at a height; -1 when it is at another. */
+  /**
+   * Returns the round of the node's first chain at this height, or -1 if it is at another height.
+   */
   int round(long height) {
     return chains.getFirst().round(height);
   }
@@ -97,12 +100,12 @@ final class HonestNode {
     return running;
   }
 
-  /** Starts its machines. */
+  /** Starts the node, or all its machines if it is clustered. */
   void boot() {
     cluster.ifPresentOrElse(SimCluster::start, this::run);
   }
 
-  /** Starts the validator, with the chains that are due. */
+  /** Starts the validator process and opens the chains that are due. */
   void run() {
     incarnation++;
     running = true;
@@ -126,13 +129,13 @@ final class HonestNode {
     later(TICK_MILLIS, this::tick);
   }
 
-  /** A chain of this node advanced; others may have waited for that. */
+  /** Wakes the chains that may have been waiting for {@code chain} to advance. */
   void advanced(HonestChain chain) {
-    chains.stream().filter(c -> c.restsOn(chain)).forEach(HonestChain::alphaAdvanced);
+    chains.stream().filter(c -> c.isAnchoredTo(chain)).forEach(HonestChain::alphaAdvanced);
     later(1, () -> guarded(this::openDue));
   }
 
-  /** A block is stored. */
+  /** Notifies the other chains and the simulation that a block was stored. */
   void stored(HonestChain chain, StoredBlock block) {
     advanced(chain);
     simulation.decided(this, chain.world(), block.certificate());
@@ -143,15 +146,15 @@ final class HonestNode {
   }
 
   /**
-   * Ends the process and restarts it on an old copy of the disk. The node may refuse to continue.
-   * Of several machines the holder is lost instead, and the database goes back.
+   * Stops the process and restarts it from an old disk backup. The node may then refuse to
+   * continue. A clustered validator instead loses its seat holder, and its database is rolled back.
    */
   void restore() {
     if (running && cluster.isPresent()) {
       cluster.get().loseHolderAndPrimary();
     } else if (running && !world.network.storming() && home.restore()) {
       world.trace.add(world.time.now(), 4, index, height(), SimValue.GENESIS);
-      world.note(index, () -> "is restarted on an old copy of its disk");
+      world.note(index, () -> "is restarted from an old disk backup");
       end();
       restored = true;
       chains.forEach(HonestChain::restored);
@@ -159,7 +162,7 @@ final class HonestNode {
     }
   }
 
-  /** Whether this node was restored from a copy and has stopped for good. */
+  /** Returns whether this node stopped permanently after it was restored from a backup. */
   boolean gone() {
     return gone;
   }
@@ -168,14 +171,14 @@ final class HonestNode {
     return restored;
   }
 
-  /** Schedules a disk fault; a restored node gets no other. */
-  void strikeSoon() {
+  /** Schedules a disk or database fault, unless this node was restored from a backup. */
+  void scheduleFault() {
     if (!restored) {
-      cluster.ifPresentOrElse(SimCluster::strike, home::strikeSoon);
+      cluster.ifPresentOrElse(SimCluster::strike, home::scheduleFault);
     }
   }
 
-  /** Code of the process, which may end it. */
+  /** Code that runs inside the simulated process and may crash it. */
   interface Body {
     void run() throws IOException;
   }
@@ -195,7 +198,7 @@ final class HonestNode {
     chains.forEach(HonestChain::end);
   }
 
-  /** Ends the process and restarts it some time later. */
+  /** Kills the process and restarts it after a random delay. */
   void die(boolean powerLoss) {
     world.trace.add(world.time.now(), 3, index, powerLoss ? 1 : 0, SimValue.GENESIS);
     world.note(index, () -> powerLoss ? "loses power" : "is killed");
@@ -215,14 +218,17 @@ final class HonestNode {
         () -> {
           if (incarnation == dead) {
             if (world.network.storming() && world.random.nextInt(100) < world.plan.crashPercent()) {
-              strikeSoon();
+              scheduleFault();
             }
             boot();
           }
         });
   }
 
-  /** A chain cannot continue, which ends the process. */
+  /**
+   * Stops the process because a chain cannot continue. This is a violation unless an injected fault
+   * explains it.
+   */
   void stop(String reason) {
     world.note(index, () -> "stops: " + reason);
     if (restored) {
@@ -242,7 +248,7 @@ final class HonestNode {
     die(false);
   }
 
-  /** Schedules an action, unless this process dies before. */
+  /** Schedules an action. It is dropped if the process crashes first. */
   void later(long millis, Runnable action) {
     int mine = incarnation;
     world.time.after(

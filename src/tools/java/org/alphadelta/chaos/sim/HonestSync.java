@@ -11,22 +11,23 @@ import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * The ledger and the block sync of one honest process: the product's decisions in a minimal shell.
+ * The ledger and block sync of one honest process. It drives the node's real {@link BlockSync}
+ * without an actor.
  */
 final class HonestSync {
-  /** How long a connection stays closed after the peer misbehaved. */
+  /** How long a misbehaving peer stays disconnected. */
   private static final int CLOSED_MILLIS = 5_000;
 
   private static final int REPEAT_MILLIS = 1_000;
 
-  /** The process that hosts it. */
+  /** The simulated process in which the block sync runs. */
   interface Process {
     boolean runs();
 
-    /** Schedules an action, unless the process ends before. */
+    /** Schedules an action. It is dropped if the process crashes first. */
     void later(long millis, Runnable action);
 
-    /** A synced block is final: store it, and tell agreement. */
+    /** Stores a block that was obtained through block sync, and notifies consensus. */
     void synced(LedgerStep.Applied step);
 
     void stop(String reason);
@@ -55,12 +56,12 @@ final class HonestSync {
     return ledger.head();
   }
 
-  /** Whether this node needs no further block. */
+  /** Returns whether this node has all the blocks that the run requires. */
   boolean done() {
     return sync.finished(head()) || world.enough.test(head());
   }
 
-  /** Restores the state from stored blocks. */
+  /** Rebuilds the ledger state from stored blocks. */
   void restore(List<StoredBlock> blocks) {
     blocks.forEach(
         b ->
@@ -78,7 +79,7 @@ final class HonestSync {
     return new PeerMessage.ChainStatus(world.kind, head().height(), head().hash());
   }
 
-  void heard(int from, PeerMessage message) {
+  void receive(int from, PeerMessage message) {
     if (message instanceof PeerMessage.ChainStatus status) {
       sync.claimed(from, status.height());
       if (status.height() > head().nextHeight()) {
@@ -99,7 +100,7 @@ final class HonestSync {
     }
   }
 
-  /** A block decided here waits for its anchor. */
+  /** Keeps a decided Delta block until its Alpha anchor is available. */
   void keep(CertifiedBlock decided) {
     sync.keep(decided);
   }
@@ -133,20 +134,28 @@ final class HonestSync {
   private void close(int peer, Rejection rejection) {
     if (!world.byzantine(peer)) {
       world.observer.violation(
-          "node " + index + " refuses the honest node " + peer + ": " + rejection.sentence());
+          "node "
+              + index
+              + " rejected a block from honest node "
+              + peer
+              + ": "
+              + rejection.sentence());
     }
     sync.left(peer);
     process.later(CLOSED_MILLIS, () -> linked(peer));
   }
 
-  /** The block of this step is durable. */
+  /** Advances the ledger to a block that is now durable, and announces the new height. */
   void advance(LedgerStep.Applied step) {
     ledger.advance(step);
     sync.advanced(head(), world.time.now());
     announce();
   }
 
-  /** As a node does: after a take-over a late answer may have made a peer forget this height. */
+  /**
+   * Announces the height again, as a real node does. After a failover, a delayed response may have
+   * lowered the height that a peer has on record.
+   */
   void repeatHeight() {
     if (world.time.now() - announcedMillis >= REPEAT_MILLIS) {
       announce();

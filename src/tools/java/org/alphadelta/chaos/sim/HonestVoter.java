@@ -14,8 +14,9 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.BlockExecutor;
 
 /**
- * The engine of one chain in a running process, and the execution of its effects: messages, timers,
- * building and validating blocks. {@link HonestChain} stores blocks and starts heights.
+ * Runs one chain's consensus engine in an honest process and carries out its effects: sending
+ * messages, setting timers, and building and validating blocks. {@link HonestChain} stores blocks
+ * and starts heights.
  */
 final class HonestVoter {
   private final SimWorld world;
@@ -33,7 +34,7 @@ final class HonestVoter {
     this.engine = engine;
   }
 
-  /** The round at a height; -1 when this node is at another. */
+  /** Returns the round at this height, or -1 if the node is at another height. */
   int round(long height) {
     return engine.view().filter(v -> v.height() == height).flatMap(Engine.View::round).orElse(-1);
   }
@@ -42,17 +43,17 @@ final class HonestVoter {
     return engine.view();
   }
 
-  /** Records this validator's own signature in a certificate. */
+  /** Passes this validator's own signature in a certificate to the engine, if there is one. */
   void seeOwn(CommitCertificate certificate) {
     chain.own().in(certificate).forEach(vote -> handle(new EngineInput.SeeOwn(vote)));
   }
 
-  /** Handles an input; it may end the process. */
+  /** Passes an input to the engine and carries out the effects. This may crash the process. */
   void handle(EngineInput input) {
     perform(engine.handle(input));
   }
 
-  /** An input from outside, ignored when the process has ended. */
+  /** Handles an external input, unless the process has crashed. */
   void input(EngineInput input) {
     if (chain.runs()) {
       node.guarded(() -> handle(input));
@@ -69,7 +70,7 @@ final class HonestVoter {
         storm && world.random.nextInt(400) == 0 ? world.random.nextInt(effects.size() + 1) : -1;
     for (int i = 0; i < effects.size(); i++) {
       if (i == sent) {
-        throw new FaultyDisk.Crash("after sending " + i);
+        throw new FaultyDisk.Crash("crash before effect " + i);
       }
       perform(effects.get(i));
     }
@@ -97,16 +98,17 @@ final class HonestVoter {
       }
       case Effect.Marked e -> {}
       case Effect.EvidenceFound e -> {
-        world.note(
-            index, () -> "has evidence against " + "n" + world.index(e.evidence().offender()));
+        world.note(index, () -> "has evidence against n" + world.index(e.evidence().offender()));
         world.observer.onEvidence(index, e.evidence());
       }
       case Effect.PeerRefused e -> {
-        world.note(index, () -> "refuses " + e.peer().name() + ": " + e.reason().sentence());
+        world.note(
+            index,
+            () -> "rejects a message from " + e.peer().name() + ": " + e.reason().sentence());
         node.refused();
       }
       case Effect.SigningRefused e ->
-          world.note(index, () -> "signs nothing: " + e.reason().sentence());
+          world.note(index, () -> "refuses to sign: " + e.reason().sentence());
       case Effect.SafetyStop e -> chain.stop(e.reason());
     }
   }
@@ -156,7 +158,10 @@ final class HonestVoter {
     }
   }
 
-  /** Its process has stood still: its timers elapse, and what it then says goes out. */
+  /**
+   * Simulates a process that resumes after a long pause. All its timers fire, and the resulting
+   * broadcasts are sent.
+   */
   void wakeUp() {
     for (Timeout timeout : armed) {
       engine.handle(new EngineInput.Elapse(timeout)).stream()

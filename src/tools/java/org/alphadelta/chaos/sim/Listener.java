@@ -2,11 +2,11 @@ package org.alphadelta.chaos.sim;
 
 import org.alphadelta.consensus.message.CommitCertificate;
 
-/** Receives events of the nodes in a simulated run. */
+/** Receives notifications from the honest nodes of a simulated run. */
 interface Listener {
-  /** A node has stored another block of this world's chain. */
+  /** Called when a node has stored a block of the given chain. */
   void decided(HonestNode node, SimWorld world, CommitCertificate certificate);
 
-  /** A message was refused. */
+  /** Called when a node has rejected a peer's message. */
   void refused();
 }

@@ -9,60 +9,62 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Checks that a chain decides within 2f + 2 rounds once it is unhindered, f being that of the
- * committee in force, if no more of its members are faulty. It samples the nodes every few
- * milliseconds.
+ * Checks that an undisturbed chain decides each height within 2f + 2 rounds, provided that at most
+ * f committee members are faulty. It samples the nodes every 50 ms of virtual time.
  *
- * <p>A chain is hindered in a storm; while an honest member does not run it, as before the swap;
- * and, for Delta, while an honest member lacks an Alpha block that another has: it cannot validate
- * a block anchored there and prevotes nil, so that with f silent members one such node fails the
- * round. A proposal waits as long as the round's propose timeout; only longer delays count.
+ * <p>A chain counts as hindered during a storm, and while an honest member is not running it. Delta
+ * is also hindered while an honest member lacks an Alpha block for about as long as the propose
+ * timeout. That member cannot validate a block anchored there and prevotes nil, which fails the
+ * round if f other members are silent.
  */
 final class LivenessOracle {
-  private static final int LOOK_MILLIS = 50;
+  private static final int POLL_MILLIS = 50;
 
-  /** For this many samples, less than the propose timeout, a missing Alpha block does no harm. */
-  private static final int LOOKS_FORGIVEN = 3;
+  /**
+   * A member may lag on Alpha for this many samples without harm, because that is shorter than the
+   * propose timeout.
+   */
+  private static final int TOLERATED_POLLS = 3;
 
   private final SimWorld world;
   private final List<HonestNode> honest;
   private final Optional<SimWorld> alpha;
   private final Predicate<Committee> sound;
-  private final SplitOracle watch;
+  private final SplitOracle oracle;
   private final List<String> late = new ArrayList<>();
   private long hinderedHeight;
   private int hinderedRound;
-  private int unlevel;
+  private int laggingPolls;
 
   LivenessOracle(
       SimWorld world,
       Optional<SimWorld> alpha,
       List<HonestNode> honest,
       Predicate<Committee> sound,
-      SplitOracle watch) {
+      SplitOracle oracle) {
     this.world = world;
     this.alpha = alpha;
     this.honest = honest;
     this.sound = sound;
-    this.watch = watch;
+    this.oracle = oracle;
   }
 
   List<String> late() {
     return List.copyOf(late);
   }
 
-  void look() {
+  void poll() {
     Committee committee = world.oracle.head().committee();
     List<HonestNode> members =
         honest.stream()
             .filter(n -> !n.wasRestored() && committee.contains(world.key(n.index())))
             .toList();
-    unlevel = level(members) ? 0 : unlevel + 1;
-    if (unlevel > LOOKS_FORGIVEN || world.network.storming() || !allRun(members)) {
+    laggingPolls = level(members) ? 0 : laggingPolls + 1;
+    if (laggingPolls > TOLERATED_POLLS || world.network.storming() || !allRun(members)) {
       hinderedHeight = world.oracle.head().nextHeight();
       hinderedRound = members.stream().mapToInt(n -> round(n, hinderedHeight)).max().orElse(0);
     }
-    world.time.after(LOOK_MILLIS, this::look);
+    world.time.after(POLL_MILLIS, this::poll);
   }
 
   private boolean allRun(List<HonestNode> members) {
@@ -74,19 +76,22 @@ final class LivenessOracle {
   }
 
   /**
-   * For Delta: all members have executed the same Alpha blocks, as far as Delta may be anchored at
-   * them.
+   * Returns whether all members are at the same Alpha height, ignoring blocks that Delta may not
+   * use as anchors yet. Always true for an Alpha chain.
    */
   private boolean level(List<HonestNode> members) {
     return alpha.isEmpty()
         || members.stream()
-                .mapToLong(n -> watch.capped(n.chain(alpha.get()).orElseThrow()))
+                .mapToLong(n -> oracle.capped(n.chain(alpha.get()).orElseThrow()))
                 .distinct()
                 .count()
             <= 1;
   }
 
-  /** Whether every honest node has what was decided when it was last hindered, or needs no more. */
+  /**
+   * Returns whether every honest node has finished, or has decided the height at which the chain
+   * was last hindered.
+   */
   boolean settled() {
     return world.time.now() < world.opensAtMillis
         || honest.stream().flatMap(n -> n.chain(world).stream()).allMatch(this::settled);
@@ -108,10 +113,10 @@ final class LivenessOracle {
   }
 
   /**
-   * That a height took more than 2f + 2 rounds, if it did.
+   * Returns a violation message if the height took more than 2f + 2 rounds.
    *
-   * @param from its round when it was no longer hindered
-   * @param members of the committee
+   * @param from the round that the height had reached when the faults stopped
+   * @param members the committee size
    */
   static Optional<String> late(
       HonestNode node, CommitCertificate certificate, int from, int members) {

@@ -11,7 +11,10 @@ import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 
-/** Log and sign-state in memory that never fail, for nodes whose disks do not matter. */
+/**
+ * An in-memory write-ahead log and signing state that never fail. Nodes that are not subject to
+ * disk faults use them.
+ */
 public final class MemoryPorts implements ConsensusLog, SignState {
   private final List<LogEntry> entries = new ArrayList<>();
   private long height;

@@ -1,6 +1,9 @@
 package org.alphadelta.chaos.sim;
 
-/** Kinds of misbehaviour of simulated Byzantine validators. */
+/**
+ * The ways in which a simulated Byzantine validator can misbehave. {@link ByzantineBehavior}
+ * implements them.
+ */
 enum Misbehavior {
   EQUIVOCATE_VOTES("equivocate-votes"),
   EQUIVOCATE_PROPOSALS("equivocate-proposals"),
@@ -12,7 +15,7 @@ enum Misbehavior {
   OUTDATED("outdated"),
   SELECTIVE_DELIVERY("selective-delivery"),
   HIDDEN_LOCK("hidden-lock"),
-  /** Helps one victim to a polka that nobody else has, and says nothing else. */
+  /** Helps one victim to see a polka that no other validator sees, and is otherwise silent. */
   LONE_POLKA("lone-polka"),
   FAKE_POLKA("fake-polka"),
   STALE_POLKA("stale-polka"),
@@ -27,7 +30,7 @@ enum Misbehavior {
     this.label = label;
   }
 
-  /** Whether a validator sends nothing but what its misdeed needs. */
+  /** Returns whether the validator sends only the messages that its attack needs. */
   boolean isSilent() {
     return this == MUTE || this == LONE_POLKA;
   }

@@ -9,20 +9,20 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * The disk of one operator with the files of all its chains: it may fail, and there may be an old
- * copy of it.
+ * One machine's simulated disk, which holds the files of all its chains. It supports injected
+ * faults and restoring from a backup.
  */
 final class NodeHome {
   static final Path HOME = Path.of("/home");
   static final HomeLayout LAYOUT = new HomeLayout(HOME);
 
-  /** A fault occurs within this many operations. */
+  /** A scheduled fault occurs within this many disk operations. */
   private static final int SOON = 30;
 
-  /** A power loss occurs within this many syncs of a file. */
+  /** A scheduled power loss occurs within this many syncs of a file. */
   private static final int SOON_SYNCED = 2;
 
-  /** One fault in this many is a power loss between two syncs. */
+  /** One in this many faults is a power loss right after a sync. */
   private static final int SYNCED_EVERY = 3;
 
   private final SimWorld world;
@@ -35,16 +35,16 @@ final class NodeHome {
     disk.mkdirs(LAYOUT.signing());
   }
 
-  /** The present disk; a crash replaces it. */
+  /** Returns the current disk. Do not keep the result, because a crash replaces it. */
   FaultyDisk disk() {
     return disk;
   }
 
   /** Schedules a fault at one of the next operations on the disk. */
-  void strikeSoon() {
+  void scheduleFault() {
     Random random = world.random;
     List<Path> files = disk.files();
-    if (!files.isEmpty() && (world.plan.darkness() || random.nextInt(SYNCED_EVERY) == 0)) {
+    if (!files.isEmpty() && (world.plan.hidesLocks() || random.nextInt(SYNCED_EVERY) == 0)) {
       disk.strikeAfterSync(
           files.get(random.nextInt(files.size())), 1 + random.nextInt(SOON_SYNCED));
       return;
@@ -56,7 +56,7 @@ final class NodeHome {
     disk.strike(disk.operations() + 1 + random.nextInt(SOON), kinds[kind]);
   }
 
-  /** The power fails when this key's next signature on a chain is durable, and nothing after it. */
+  /** Schedules a power loss for right after this key's next signature on the chain is synced. */
   void strikeAfterSignature(ChainId chain, PublicKey key) {
     disk.strikeAfterSync(LAYOUT.signState(chain, key), 1);
   }
@@ -66,7 +66,7 @@ final class NodeHome {
     disk.strike(-1, FaultyDisk.Fault.CRASH_BEFORE);
   }
 
-  /** Whether a failure of this disk was scheduled since the last call. */
+  /** Returns whether an I/O error or a full disk was scheduled since the last call. */
   boolean mayHaveFailed() {
     boolean asked = mayFail;
     mayFail = false;
@@ -74,19 +74,19 @@ final class NodeHome {
   }
 
   /**
-   * The process ends. The disk keeps what was synced, or, when only the process dies, what was
-   * written.
+   * Simulates a crash. After a power loss only synced data is certain to survive. After a kill, all
+   * written data survives.
    */
   void crash(boolean powerLoss) {
     disk = powerLoss ? disk.afterPowerLoss(world.random) : disk.afterKill();
   }
 
-  /** Copies the disk, to be restored later. */
+  /** Takes a backup of the disk for {@link #restore}. */
   void backUp() {
     backup = Optional.of(disk.copy());
   }
 
-  /** Replaces the disk by the copy; false when there is none. */
+  /** Replaces the disk with the backup. Returns false if there is no backup. */
   boolean restore() {
     backup.ifPresent(copy -> disk = copy);
     boolean restored = backup.isPresent();

@@ -20,8 +20,8 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * All validly signed votes that were on the wire at one height, whoever carried them. Contradicting
- * votes of one key are all kept, because each receiver may have counted another one.
+ * All correctly signed votes and proposals that any node sent at one height. Conflicting votes from
+ * one key are all kept, because different receivers may have counted different ones.
  */
 final class ObservedVotes {
   private final ChainId chain;
@@ -76,21 +76,21 @@ final class ObservedVotes {
     return rounds.containsKey(round) ? rounds.get(round).proposals : List.of();
   }
 
-  /** Validators that prevoted this value in this round. */
+  /** Returns the validators that prevoted this value in this round. */
   SortedSet<PublicKey> prevoters(int round, Hash value) {
     return rounds.containsKey(round)
         ? rounds.get(round).prevotes.getOrDefault(value, Collections.emptySortedSet())
         : Collections.emptySortedSet();
   }
 
-  /** Validators that precommitted a value or nil in this round. */
+  /** Returns the validators that precommitted a value or nil in this round. */
   SortedSet<PublicKey> precommitters(int round) {
     return rounds.containsKey(round)
         ? rounds.get(round).precommitters
         : Collections.emptySortedSet();
   }
 
-  /** Validators that prevoted or precommitted in this round. */
+  /** Returns the validators that prevoted or precommitted in this round. */
   SortedSet<PublicKey> voters(int round) {
     return rounds.containsKey(round) ? rounds.get(round).voters : Collections.emptySortedSet();
   }

@@ -21,8 +21,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 
 /**
- * Observes a run from outside: messages on the wire and files on disks, never a node's memory. It
- * checks invariants and records violations.
+ * Checks the safety invariants of one chain and records violations. It sees only network messages
+ * and files on disk, never a node's memory.
  */
 public final class Observer {
   private final BlockOracle oracle;
@@ -38,7 +38,7 @@ public final class Observer {
   private int doubleSignatures;
 
   /**
-   * @param keys the key of each node
+   * @param keys maps a node's index to its validator key
    */
   public Observer(
       BlockOracle oracle,
@@ -61,7 +61,7 @@ public final class Observer {
     return violations.isEmpty();
   }
 
-  /** The height that a node has stored. */
+  /** Returns the highest block that a node has stored. */
   long height(int node) {
     return heights.getOrDefault(node, 0L);
   }
@@ -74,13 +74,13 @@ public final class Observer {
     violations.add(what);
   }
 
-  /** A message leaves the node of {@code author}. */
+  /** Checks a message as it leaves the node of {@code author}. */
   public void onWire(PublicKey author, ConsensusMessage message) {
     conductOracle.onWire(message);
     if (!honest.contains(author)) {
       return;
     }
-    conductOracle.says(author, message);
+    conductOracle.sent(author, message);
     switch (message) {
       case ConsensusMessage.VoteMessage m -> onVote(author, m.vote());
       case ConsensusMessage.ProposalMessage m -> onProposal(author, m.proposal());
@@ -102,7 +102,7 @@ public final class Observer {
     }
   }
 
-  /** A message of another node reaches a running one. */
+  /** Records that a message was delivered to a node. */
   public void onDelivered(PublicKey to, PublicKey from, ConsensusMessage message) {
     if (honest.contains(to)) {
       conductOracle.delivered(to, from, message);
@@ -121,41 +121,43 @@ public final class Observer {
     }
   }
 
-  /** A signature of an honest key, on the wire or in a sign-state. */
+  /** Checks an honest validator's signature that was seen in a message or in a signing state. */
   void onSignature(OwnMessage message) {
     Bytes bytes = message.signingBytes(oracle.chain());
     SortedMap<Position, Bytes> of = signed.computeIfAbsent(message.author(), k -> new TreeMap<>());
     if (message.position().height() > marks.getOrDefault(message.author(), Long.MAX_VALUE)) {
-      violation(message.author().brief() + " signs past its mark at " + message.position());
+      violation(
+          message.author().brief() + " signed above its terminal mark, at " + message.position());
     }
     Optional<Bytes> before = Optional.ofNullable(of.putIfAbsent(message.position(), bytes));
     if (before.filter(b -> !b.equals(bytes)).isPresent()) {
       doubleSignatures++;
-      violation("two signatures of " + message.author().brief() + " at " + message.position());
+      violation(
+          "conflicting signatures from " + message.author().brief() + " at " + message.position());
     }
     if (before.isEmpty() && !verifier.verify(message.author(), bytes, message.signature())) {
-      violation("an honest node shows a signature that does not verify at " + message.position());
+      violation("an honest node sent an invalid signature at " + message.position());
     }
     conductOracle.signed(message, before.isEmpty());
   }
 
-  /** From here on this honest key signs nothing above the height. */
+  /** Records a terminal mark: this honest key must never sign above {@code height}. */
   void onMark(PublicKey key, long height) {
     marks.put(key, height);
     if (signed.getOrDefault(key, new TreeMap<>()).keySet().stream()
         .anyMatch(p -> p.height() > height)) {
-      violation(key.brief() + " had signed above its mark " + height);
+      violation(key.brief() + " had already signed above its terminal mark at height " + height);
     }
   }
 
-  /** A block is durable at a node. */
+  /** Checks a block that a node has stored durably. */
   public void onStored(int node, StoredBlock block) {
     long height = block.certificate().height();
     Optional<Hash> before =
         Optional.ofNullable(blocks.putIfAbsent(height, block.certificate().value()));
     if (before.filter(b -> !b.equals(block.certificate().value())).isPresent()) {
       violation(
-          "two blocks at height "
+          "conflicting blocks at height "
               + height
               + ": "
               + before.get().brief()
@@ -167,7 +169,9 @@ public final class Observer {
     oracle
         .judge(block)
         .ifPresent(
-            what -> violation("node " + node + " stored height " + height + " with " + what));
+            what ->
+                violation(
+                    "node " + node + " stored an invalid block at height " + height + ": " + what));
     long expected = heights.getOrDefault(node, 0L) + 1;
     if (height != expected) {
       violation("node " + node + " stored height " + height + ", expected " + expected);
@@ -176,12 +180,15 @@ public final class Observer {
     conductOracle.stored(keys.apply(node), height);
   }
 
-  /** A node was started on an old copy of its disk: its lost blocks are no violation. */
+  /**
+   * Records that a node was restored from a backup, so that its missing blocks are not reported as
+   * lost.
+   */
   void onRestored(int node, int found) {
     heights.put(node, (long) found);
   }
 
-  /** The blocks that a node finds on its disk after a crash. */
+  /** Checks the blocks and the last signature that a node finds on its disk when it starts. */
   void onRecovered(int node, List<StoredBlock> found, Optional<OwnMessage> last) {
     long before = heights.getOrDefault(node, 0L);
     if (found.size() < before) {
@@ -193,7 +200,10 @@ public final class Observer {
           .value()
           .equals(blocks.getOrDefault(block.certificate().height(), block.certificate().value()))) {
         violation(
-            "node " + node + " found another block at height " + block.certificate().height());
+            "node "
+                + node
+                + " recovered a block that differs from the decided one at height "
+                + block.certificate().height());
       }
     }
     if (found.size() > before) {
@@ -208,7 +218,7 @@ public final class Observer {
       violation(
           "node "
               + node
-              + " accuses the honest "
+              + " has evidence against honest validator "
               + evidence.offender().brief()
               + " at "
               + evidence.height()

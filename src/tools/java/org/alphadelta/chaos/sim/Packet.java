@@ -10,24 +10,30 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.wire.Envelope;
 import org.alphadelta.wire.PeerMessage;
 
-/** A message on the simulated network: bytes, and the value that the wire's decoder returned. */
+/**
+ * A message on the simulated network. It holds the decoded message and the hash of its encoding.
+ */
 sealed interface Packet {
   Hash digest();
 
   record Consensus(ConsensusMessage message, Hash digest) implements Packet {}
 
-  /** Block sync: a peer's status, its requests, its answers. */
+  /** A block sync message: a status, a request or a response. */
   record Sync(PeerMessage message, Hash digest) implements Packet {}
 
   /**
-   * Encodes and decodes a message with the wire's codecs, once; empty when the decoder refuses it.
+   * Passes a message through the real wire encoder and decoder. Returns empty if the decoder
+   * rejects it.
    */
   static Optional<Consensus> of(ConsensusMessage message) {
     Bytes bytes = message.canonical();
     return decoded(message, bytes).toOptional().map(m -> new Consensus(m, Sha256.plain(bytes)));
   }
 
-  /** Like {@link #of(ConsensusMessage)}. */
+  /**
+   * Passes a block sync message through the real wire encoder and decoder. Returns empty if the
+   * decoder rejects it.
+   */
   static Optional<Sync> of(PeerMessage message) {
     Bytes bytes = new Envelope(message).canonical();
     return Envelope.decode(message.frameKind(), bytes)
@@ -36,7 +42,7 @@ sealed interface Packet {
         .map(m -> new Sync((PeerMessage) m, Sha256.plain(bytes)));
   }
 
-  /** The block that a proposal carries. */
+  /** Returns the block in the message, if it is a proposal with a body. */
   static Optional<Block> block(ConsensusMessage message, VerificationCache cache) {
     return message instanceof ConsensusMessage.ProposalMessage m
         ? m.body().flatMap(cache::block)

@@ -7,9 +7,9 @@ import java.util.Random;
 import org.alphadelta.consensus.engine.Engine;
 
 /**
- * Repeats on one chain, unchanged, what a Byzantine operator received on another: at once, or long
- * after, when the same height is decided there. Chain identity is in all signed bytes, so nobody
- * may count any of it.
+ * Mounts a cross-chain replay attack. It resends messages that a Byzantine node received on one
+ * chain to peers on other chains, either at once or much later. Signed bytes include the chain's
+ * identity, so honest nodes must reject them all.
  */
 final class Replayer implements SimPeer {
   private static final int REMEMBERED = 200;
@@ -17,44 +17,45 @@ final class Replayer implements SimPeer {
 
   private final SimWorld from;
   private final int index;
-  private final SimPeer liar;
+  private final SimPeer byzantine;
   private final List<SimWorld> others;
   private final Random random;
   private final List<Packet> memory = new ArrayList<>();
 
   /**
-   * @param others the chains on which it repeats what it receives
+   * @param others the chains on which messages are replayed
    */
-  Replayer(SimWorld from, int index, SimPeer liar, List<SimWorld> others) {
+  Replayer(SimWorld from, int index, SimPeer byzantine, List<SimWorld> others) {
     this.from = from;
     this.index = index;
-    this.liar = liar;
+    this.byzantine = byzantine;
     this.others = List.copyOf(others);
     this.random = new Random(from.random.nextLong());
   }
 
   @Override
   public void linked(int peer) {
-    liar.linked(peer);
+    byzantine.linked(peer);
   }
 
   @Override
   public boolean runs() {
-    return liar.runs();
+    return byzantine.runs();
   }
 
   @Override
   public Optional<Engine.View> view() {
-    return liar.view();
+    return byzantine.view();
   }
 
   @Override
   public void deliver(int sender, Packet packet) {
-    liar.deliver(sender, packet);
+    byzantine.deliver(sender, packet);
     if (memory.size() < REMEMBERED) {
       memory.add(packet);
     } else if (random.nextInt(EVERY) == 0) {
-      // Keep the first half: it concerns the heights at which another chain begins.
+      // Keep the older half. It covers the low heights, which a newly started chain will reach
+      // too.
       memory.set(REMEMBERED / 2 + random.nextInt(REMEMBERED / 2), packet);
     }
     int to = random.nextInt(from.plan.validators());

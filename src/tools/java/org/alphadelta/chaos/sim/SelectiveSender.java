@@ -3,7 +3,7 @@ package org.alphadelta.chaos.sim;
 import java.util.Random;
 import org.alphadelta.consensus.message.ConsensusMessage;
 
-/** Sends a Byzantine validator's messages to some peers only, and at chosen times. */
+/** Sends a Byzantine validator's messages to selected peers at selected times. */
 final class SelectiveSender {
   private final SimWorld world;
   private final int index;
@@ -17,7 +17,10 @@ final class SelectiveSender {
     this.random = random;
   }
 
-  /** Sends different messages to disjoint sets of peers, which change from time to time. */
+  /**
+   * Sends one message to a random subset of the peers and the other message to the rest. The subset
+   * changes occasionally.
+   */
   void split(ConsensusMessage one, ConsensusMessage two) {
     side = random.nextInt(8) == 0 ? random.nextLong() : side;
     for (int to = 0; to < world.plan.validators(); to++) {
@@ -27,12 +30,15 @@ final class SelectiveSender {
     }
   }
 
-  /** Exchanges the sets from here on. */
+  /** Picks a new subset for {@link #split}. */
   void changeSides() {
     side = random.nextLong();
   }
 
-  /** Sends one message to one victim at the last moment, the other to other honest peers. */
+  /**
+   * Sends {@code one} to the Byzantine peers and, just before the timeout, to a random victim. All
+   * other peers get {@code other}.
+   */
   void toOneVictim(ConsensusMessage one, ConsensusMessage other) {
     int victim = random.nextInt(world.plan.validators());
     for (int to = 0; to < world.plan.validators(); to++) {
@@ -45,31 +51,30 @@ final class SelectiveSender {
     }
   }
 
-  /** Sends to one victim at the last moment, and nothing to anybody else. */
+  /** Sends the message only to the chosen victim, just before the prevote timeout. */
   void toVictim(ConsensusMessage message) {
     int to = victim;
     world.time.after(lastMoment(), () -> world.send(index, to, message));
   }
 
   /**
-   * Chooses a victim, and sends to so many peers, the victim among them, that our own vote alone is
-   * missing in their quorum.
+   * Chooses a victim and sends the message to it and to enough other peers that their votes are one
+   * short of a quorum.
    */
   void toVictimAndNotToAll(ConsensusMessage message) {
-    int others = world.plan.validators() - 1;
-    int first = random.nextInt(others);
-    int enough = 2 * world.plan.validators() / 3;
+    int first = random.nextInt(world.plan.validators() - 1);
     victim = (index + 1 + first) % world.plan.validators();
-    for (int i = 0; i < enough; i++) {
-      world.send(index, (index + 1 + (first + i) % others) % world.plan.validators(), message);
-    }
+    toTwoThirds(first, message);
   }
 
   private static long lastMoment() {
     return SimWorld.TIMEOUTS.prevoteMillis() * 4 / 5;
   }
 
-  /** Sends to just enough peers, as late as possible. */
+  /**
+   * Sends the message to just enough peers for a quorum, each after a random part of the prevote
+   * timeout.
+   */
   void toJustEnough(ConsensusMessage message) {
     int enough = 2 * world.plan.validators() / 3;
     int first = random.nextInt(world.plan.validators());
@@ -82,11 +87,14 @@ final class SelectiveSender {
     }
   }
 
-  /** Sends to so many peers that their votes and our own withheld one are a quorum. */
+  /** Sends the message to so many peers that their votes are one short of a quorum. */
   void toAlmostEnough(ConsensusMessage message) {
+    toTwoThirds(random.nextInt(world.plan.validators()), message);
+  }
+
+  private void toTwoThirds(int first, ConsensusMessage message) {
     int others = world.plan.validators() - 1;
     int enough = 2 * world.plan.validators() / 3;
-    int first = random.nextInt(world.plan.validators());
     for (int i = 0; i < enough; i++) {
       int to = (index + 1 + (first + i) % others) % world.plan.validators();
       world.send(index, to, message);

@@ -7,8 +7,8 @@ import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.core.PublicKey;
 
 /**
- * Removes one key's signatures from a message, so that a Byzantine engine does not see its own
- * lies.
+ * Removes one key's signatures from a message. A Byzantine node's engine would stop if it saw its
+ * own key on a message that it did not sign.
  */
 public final class SelfFilter {
   private SelfFilter() {}

@@ -14,17 +14,18 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Checks one signature of an honest validator against the messages on the wire. It counts
- * independently, because the product's thresholds are under test.
+ * Checks that one signature of an honest validator is justified by the observed messages. It
+ * computes quorums itself, because the node's thresholds are under test. "L14" refers to a line of
+ * the algorithm in the Tendermint paper.
  *
- * @param proposer of the round
+ * @param proposer the proposer of the signature's round
  */
 record SignatureClaim(
     OwnMessage message,
     PublicKey proposer,
     ValidatorHistory history,
     Committee committee,
-    ObservedVotes heard) {
+    ObservedVotes observed) {
   Position at() {
     return message.position();
   }
@@ -33,12 +34,15 @@ record SignatureClaim(
     return message.author();
   }
 
-  /** More than two thirds; the author may have counted a vote of its own that was never sent. */
+  /**
+   * Returns whether the keys and the author together are more than two thirds. The author always
+   * counts, because it may have counted a vote of its own that it never sent.
+   */
   private boolean quorum(SortedSet<PublicKey> of) {
     return 3 * (weight(of) + 1) > 2L * committee.size();
   }
 
-  /** More than a third, without the author. */
+  /** Returns whether the keys, not counting the author, are more than a third of the committee. */
   boolean oneHonest(SortedSet<PublicKey> of) {
     return 3 * weight(of) > committee.size();
   }
@@ -48,13 +52,15 @@ record SignatureClaim(
   }
 
   private boolean polka(int round, Hash value) {
-    return quorum(heard.prevoters(round, value));
+    return quorum(observed.prevoters(round, value));
   }
 
   void check(Consumer<String> wrong) {
     int round = at().round();
-    if (round > 0 && !quorum(heard.precommitters(round - 1)) && !oneHonest(heard.voters(round))) {
-      wrong.accept("had no reason to be in this round"); // L47, L65; L55
+    if (round > 0
+        && !quorum(observed.precommitters(round - 1))
+        && !oneHonest(observed.voters(round))) {
+      wrong.accept("too few votes justify entering this round"); // L47, L65; L55
     }
     switch (message) {
       case OwnMessage.OfProposal m -> checkProposal(m.proposal(), wrong);
@@ -66,7 +72,7 @@ record SignatureClaim(
 
   private void checkProposal(BlockProposal proposal, Consumer<String> wrong) {
     if (!proposer.equals(author())) {
-      wrong.accept("it is not its turn"); // L14
+      wrong.accept("it is not the proposer of this round"); // L14
     }
     proposal
         .validRound()
@@ -80,7 +86,7 @@ record SignatureClaim(
 
   private void checkPrevote(Hash value, Consumer<String> wrong) {
     List<BlockProposal> proposals =
-        heard.proposals(at().round()).stream()
+        observed.proposals(at().round()).stream()
             .filter(p -> p.proposer().equals(proposer) && p.value().equals(value))
             .toList();
     if (proposals.isEmpty()) {
@@ -92,7 +98,7 @@ record SignatureClaim(
     Optional<ValidatorHistory.Lock> lock = history.lock(at().height(), at().round());
     if (proposals.stream().noneMatch(p -> entitles(p, lock))) {
       wrong.accept(
-          "nothing frees it for "
+          "no polka allows a prevote for "
               + value.brief()
               + " with valid round "
               + proposals.getFirst().validRound().orElse(-1)

@@ -11,16 +11,17 @@ import org.alphadelta.cluster.SharedHome;
 import org.alphadelta.store.disk.DiskFailure;
 
 /**
- * The two or three machines of one honest operator over one database, and what befalls them. The
- * validator runs on whichever has taken the seat.
+ * A simulated clustered validator: two or three machines that share one database. The validator
+ * runs on the machine that holds the seat, which is the exclusive right to sign. This class also
+ * injects the cluster's faults.
  */
 final class SimCluster {
-  private static final int LOOK_MILLIS = 200;
+  private static final int POLL_MILLIS = 200;
   private static final int AWAY_MILLIS = 1_000;
   private static final int PAUSE_MILLIS = 600;
   private static final int LOST_MILLIS = 10_000;
 
-  /** More than the writes of one height, so that a fault meets each of them. */
+  /** Exceeds the number of database writes in one height, so that a fault can hit any of them. */
   private static final int SOON_WRITES = 12;
 
   private final SimWorld world;
@@ -43,7 +44,7 @@ final class SimCluster {
     machines.forEach(this::tick);
   }
 
-  /** Of the machine that signs, or did so last. */
+  /** Returns the home of the current or most recent seat holder. */
   NodeHome home() {
     return last.map(SimMachine.Taken::machine).orElse(machines.getFirst()).home();
   }
@@ -69,10 +70,10 @@ final class SimCluster {
   }
 
   private void tick(SimMachine machine) {
-    world.time.after(1 + world.random.nextInt(LOOK_MILLIS), () -> tick(machine));
+    world.time.after(1 + world.random.nextInt(POLL_MILLIS), () -> tick(machine));
     if (node.runs() && !holds()) {
-      machine.note("finds that the seat has moved");
-      pause(world.random.nextInt(LOOK_MILLIS));
+      machine.note("notices that it has lost the seat");
+      pause(world.random.nextInt(POLL_MILLIS));
     }
     if (machine.runs()) {
       guarded(machine, () -> work(machine));
@@ -84,7 +85,7 @@ final class SimCluster {
     try {
       call = machine.look();
     } catch (SQLException e) {
-      throw new IllegalStateException("a simulated database speaks no SQL", e);
+      throw new IllegalStateException("unexpected SQL error from the simulated database", e);
     }
     if (signs(machine)) {
       node.chains().forEach(chain -> forgetStored(chain.world()));
@@ -126,13 +127,15 @@ final class SimCluster {
     }
   }
 
-  /** The machine on which the validator ran has ended. */
+  /** Handles a crash of the machine that was running the validator. */
   void crashed(boolean powerLoss) {
     last.orElseThrow().session().close();
     fail(last.orElseThrow().machine(), powerLoss);
   }
 
-  /** In a storm nothing reaches a machine that follows. */
+  /**
+   * Returns the highest block that a follower can fetch. During a storm, followers receive nothing.
+   */
   private long served(SimWorld chain) {
     if (world.network.storming()) {
       return 0;
@@ -153,34 +156,41 @@ final class SimCluster {
     database.tables().decided(chain.chain).headMap(everywhere, true).clear();
   }
 
-  /** Brings one fault, or schedules it. */
+  /** Injects or schedules one random fault. */
   void strike() {
     switch (world.random.nextInt(8)) {
       case 0 -> database.restart(world.random.nextInt(AWAY_MILLIS), 0, false);
       case 1 -> forget(world.random.nextBoolean());
       case 2, 3 -> world.time.after(1, () -> pause(world.random.nextInt(PAUSE_MILLIS)));
-      case 4 -> machines.get(world.random.nextInt(machines.size())).home().strikeSoon();
+      case 4 -> machines.get(world.random.nextInt(machines.size())).home().scheduleFault();
       default -> database.strike(1 + world.random.nextInt(SOON_WRITES));
     }
   }
 
   private void forget(boolean failover) {
-    // Without a new timeline only the machine that signed can know of the very last writes.
+    // Without a new WAL timeline, only the last seat holder can notice that the latest writes were
+    // lost.
     boolean witnessed = machines.stream().allMatch(SimMachine::runs);
     int writes = 1 + world.random.nextInt(SimDatabase.HISTORY);
-    world.note(node.index(), () -> "has a database that forgets " + writes + " writes");
-    database.restart(world.random.nextInt(LOOK_MILLIS), writes, failover || !witnessed);
+    world.note(node.index(), () -> "has its database rolled back by " + writes + " writes");
+    database.restart(world.random.nextInt(POLL_MILLIS), writes, failover || !witnessed);
     node.chains().forEach(HonestChain::mayLackBlocks);
   }
 
-  /** The holder is lost for long, and the database's last writes with it. */
+  /**
+   * Takes the seat holder down for a long time, and fails over to a database that lacks the latest
+   * writes.
+   */
   void loseHolderAndPrimary() {
     node.die(true);
-    last.orElseThrow().machine().standStill(LOST_MILLIS);
+    last.orElseThrow().machine().pause(LOST_MILLIS);
     forget(true);
   }
 
-  /** The holder stands still, and then goes on beside its successor as if nothing had happened. */
+  /**
+   * Pauses the seat holder. When it resumes it tries to carry on signing, although another machine
+   * may hold the seat by then.
+   */
   private void pause(long millis) {
     if (!node.runs()) {
       return;
@@ -190,11 +200,11 @@ final class SimCluster {
         node.chains().stream().flatMap(chain -> chain.voter().stream()).toList();
     node.end();
     paused.session().fallSilent();
-    paused.machine().standStill(millis + 1);
+    paused.machine().pause(millis + 1);
     world.time.after(
         millis,
         () -> {
-          paused.machine().note("wakes up");
+          paused.machine().note("resumes after a pause");
           guarded(paused.machine(), () -> voters.forEach(HonestVoter::wakeUp));
           paused.session().close();
         });

@@ -24,21 +24,24 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 
 /**
- * One operator's database in memory: transactions are serial, writes are fenced by the seat, and it
- * loses connections, commits late, goes away and forgets.
+ * An in-memory model of a clustered validator's database. Transactions run serially, and only the
+ * seat holder may write. The database can drop connections, commit late, restart and roll back.
  */
 final class SimDatabase {
-  /** A server that has just started waits so long for every machine's look. */
+  /**
+   * After a restart, the seat is not offered until every machine has polled or this time has
+   * passed.
+   */
   private static final long GRACE_MILLIS = 3_000;
 
-  /** The most writes that it forgets at once. */
+  /** The maximum number of writes that one rollback loses. */
   static final int HISTORY = 40;
 
-  /** What may happen to a write; each ends the session. */
+  /** The faults that can hit a write. Each of them closes the session. */
   enum Fault {
     LOST_BEFORE_COMMIT,
     LOST_AFTER_COMMIT,
-    /** It is slow, and reaches the fence when its sender has long given up. */
+    /** The write is delayed, and reaches the database after its sender has given up. */
     GHOST
   }
 
@@ -46,7 +49,7 @@ final class SimDatabase {
 
   private record Told(long doubt, int server, List<String> signed) {}
 
-  /** All that is durable. */
+  /** The database's durable state. */
   static final class Tables {
     Seat seat = new Seat("", 0, "", "", "", new Seat.Doubt("", 0, false, 0), "");
     final SortedMap<String, File> files = new TreeMap<>();
@@ -58,7 +61,7 @@ final class SimDatabase {
       return decided.computeIfAbsent(chain, any -> new TreeMap<>());
     }
 
-    /** The seat's next epoch. */
+    /** Advances the seat to its next epoch. */
     void raise(String holder, String token, Seat.Doubt doubt) {
       seat = new Seat("", Math.max(seat.epoch() + 1, doubt.since()), token, holder, "", doubt, "");
     }
@@ -102,7 +105,7 @@ final class SimDatabase {
     return tables;
   }
 
-  /** Counts its starts; a session belongs to one. */
+  /** Returns the number of restarts. A session is only valid until the next restart. */
   int server() {
     return server;
   }
@@ -120,7 +123,7 @@ final class SimDatabase {
     tables.log++;
   }
 
-  /** A fault occurs at this write from now on; 0: at none. */
+  /** Schedules a fault for the given write, counted from now. Zero cancels it. */
   void strike(int writes) {
     writesToFault = writes;
   }
@@ -132,8 +135,8 @@ final class SimDatabase {
   }
 
   /**
-   * Is gone for some time and comes back without its last writes, after a failover on another
-   * timeline.
+   * Takes the database down for {@code millis} and rolls back its last writes. A failover also
+   * starts a new WAL timeline.
    */
   void restart(long millis, int forgotten, boolean failover) {
     for (int i = 0; i < forgotten && !history.isEmpty(); i++) {
@@ -180,7 +183,7 @@ final class SimDatabase {
         looked.add(machine);
         boolean waits =
             looked.size() < machines.size() && world.time.now() < startsAt + GRACE_MILLIS;
-        boolean free = !waits && holder.filter(SimSession::isHeard).isEmpty();
+        boolean free = !waits && holder.filter(SimSession::looksAlive).isEmpty();
         return new SeatPoll(
             tables.seat,
             new RollbackDetector(

@@ -21,8 +21,8 @@ import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.StoredAlphaView;
 
 /**
- * One node's ledger of one chain: the product's block rules over the blocks that this node has
- * stored.
+ * One simulated node's ledger for one chain. It applies the real block rules to the blocks that the
+ * node has stored.
  */
 final class SimLedger {
   private final SimWorld world;
@@ -33,8 +33,8 @@ final class SimLedger {
   private ChainHead head;
 
   /**
-   * @param index of the node, whose wall clock tells the time of blocks
-   * @param alpha the current ledger of the same operator's Alpha; empty for Alpha itself
+   * @param index the node's index, which selects the clock for block timestamps
+   * @param alpha supplies the same node's current Alpha ledger; empty for Alpha itself
    */
   SimLedger(SimWorld world, int index, Optional<Supplier<SimLedger>> alpha) {
     this.world = world;
@@ -70,18 +70,21 @@ final class SimLedger {
     return world.clocks.millis(index);
   }
 
-  /** An honest proposer's block, if this ledger can make one now. */
+  /** Builds the block that an honest proposer would, or returns empty if none can be built yet. */
   Optional<Block> build(PublicKey self) {
     return built(
         executor.build(head, self, world.genesis.candidates(world.kind, head.nextHeight()), now()));
   }
 
-  /** A block without transactions, on the oldest anchor that is still valid. */
+  /** Builds an empty block on the oldest permitted anchor. */
   Optional<Block> buildOld(PublicKey self) {
     return buildOn(world.kind == ChainKind.ALPHA ? alpha : new Old(alpha, head), self);
   }
 
-  /** Like {@link #buildOld}, but anchored at Alpha's newest block, even above H. */
+  /**
+   * Builds an empty block that is anchored at Alpha's newest block, even if that is above the
+   * activation height.
+   */
   Optional<Block> buildPassing(PublicKey self) {
     return buildOn(world.kind == ChainKind.ALPHA ? alpha : new Uncapped(alpha), self);
   }
@@ -95,7 +98,9 @@ final class SimLedger {
     return result instanceof BuiltBlock.Built built ? Optional.of(built.block()) : Optional.empty();
   }
 
-  /** A block that claims to continue the old committee after its end. */
+  /**
+   * Builds an invalid block that claims the source committee is still in charge after the split.
+   */
   Block pretend(PublicKey self, Committee old) {
     return new Block(
         new Header(
@@ -117,7 +122,9 @@ final class SimLedger {
     return Ledger.apply(head, block, alpha, world.cache);
   }
 
-  /** Like {@link #step}, for a block that was decided here. */
+  /**
+   * Executes a block that this node decided, reusing the result of its validation if there is one.
+   */
   LedgerStep decided(Block block, CommitCertificate certificate) {
     return executor
         .known(head, certificate)
@@ -131,7 +138,7 @@ final class SimLedger {
     world.cache.remember(head);
   }
 
-  /** Restores a block found on the disk after a start. */
+  /** Applies a block that was read from disk at startup. */
   void restore(CertifiedBlock block) {
     Optional<ChainHead> known = world.cache.head(block.block().hash());
     if (known.isPresent()) {
@@ -142,15 +149,22 @@ final class SimLedger {
     switch (step(block)) {
       case LedgerStep.Applied applied -> advance(applied);
       case LedgerStep.Refused refused ->
-          throw new IllegalStateException("stored: " + refused.rejection().sentence());
+          throw new IllegalStateException(
+              "cannot replay a stored block: " + refused.rejection().sentence());
       case LedgerStep.Contradicted wrong ->
-          throw new IllegalStateException("stored: " + wrong.rejection().sentence());
+          throw new IllegalStateException(
+              "cannot replay a stored block: " + wrong.rejection().sentence());
       case LedgerStep.Waits waits ->
-          throw new IllegalStateException("stored before alpha height " + waits.alphaHeight());
+          throw new IllegalStateException(
+              "a stored delta block is anchored at the missing alpha height "
+                  + waits.alphaHeight());
     }
   }
 
-  /** Alpha of the same operator, which may be restarted at any time. */
+  /**
+   * A view of the same node's Alpha ledger. It looks the ledger up on each call, because a restart
+   * replaces it.
+   */
   private record Following(Supplier<SimLedger> ledger) implements AlphaView {
     @Override
     public Optional<AlphaBlock> at(long height) {
@@ -173,7 +187,7 @@ final class SimLedger {
     }
   }
 
-  /** A view of Alpha that ignores H. */
+  /** A view of Alpha that ignores the activation height. */
   private record Uncapped(AlphaView alpha) implements AlphaView {
     @Override
     public Optional<AlphaBlock> at(long height) {
@@ -196,7 +210,7 @@ final class SimLedger {
     }
   }
 
-  /** A view of Alpha that chooses the oldest anchor. */
+  /** A view of Alpha that presents the oldest permitted anchor as its newest block. */
   private record Old(AlphaView alpha, ChainHead head) implements AlphaView {
     @Override
     public Optional<AlphaBlock> at(long height) {

@@ -18,11 +18,13 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.store.disk.DiskFailure;
 
 /**
- * One machine of a simulated operator: a disk of its own, and a process that follows the chains and
- * asks for the seat by the product's rules.
+ * One machine of a simulated clustered validator. It has its own disk, follows the chains, and
+ * competes for the seat with the node's real rules.
  */
 final class SimMachine {
-  /** The seat, and the files of the machine that has it. */
+  /**
+   * A machine that has taken the seat, with its database session and its view of the shared files.
+   */
   record Taken(SimMachine machine, SimSession session, SharedHome shared) {}
 
   private final SimWorld world;
@@ -57,8 +59,8 @@ final class SimMachine {
     return world.time.now() >= backAt;
   }
 
-  /** Does nothing for some time. */
-  void standStill(long millis) {
+  /** Pauses the machine for the given time. */
+  void pause(long millis) {
     backAt = world.time.now() + millis;
   }
 
@@ -66,10 +68,10 @@ final class SimMachine {
     home.crash(powerLoss);
     watch = Optional.empty();
     askedAt = -1;
-    standStill(millis);
+    pause(millis);
   }
 
-  /** The height that it has last told of a chain. */
+  /** Returns the height of a chain that this machine has stored. */
   long stored(SimWorld chain) {
     return stored.getOrDefault(chain, 0L);
   }
@@ -78,7 +80,10 @@ final class SimMachine {
     stored.put(chain, height);
   }
 
-  /** Looks at the database, after reading its disk if it has just started. */
+  /**
+   * Polls the database and returns the action that it calls for, if any. After a start, reads the
+   * stored heights from disk first.
+   */
   Optional<SeatWatch.Call> look() throws SQLException {
     if (watch.isEmpty()) {
       for (HonestChain chain : node.chains()) {
@@ -90,7 +95,10 @@ final class SimMachine {
     return database.answers() ? watch.get().look(database.view(name)).call() : Optional.empty();
   }
 
-  /** Stores the final blocks that the validator needs, up to a height that somebody serves. */
+  /**
+   * Stores decided blocks up to height {@code served}, as long as the validator is a committee
+   * member.
+   */
   void follow(HonestChain chain, long served) {
     SimWorld of = chain.world();
     for (long height = stored(of) + 1; height <= served && isMember(of, height); height++) {
@@ -114,7 +122,10 @@ final class SimMachine {
         .isPresent();
   }
 
-  /** Does what it is called to; returns the seat when the validator can start here. */
+  /**
+   * Carries out the action that a poll called for. Returns the seat if the validator can now start
+   * on this machine.
+   */
   Optional<Taken> answer(SeatWatch.Call call) throws IOException {
     Optional<Map<ChainId, Long>> last =
         call instanceof SeatWatch.Doubted doubted ? askMembers(doubted) : Optional.of(Map.of());
@@ -129,11 +140,11 @@ final class SimMachine {
         case SeatWatch.Free free -> {
           shared.copyHere();
           signs = shared.hasBlocks(this::storedBeside, true);
-          note(signs ? "takes the seat" : "lacks blocks, and leaves the seat");
+          note(signs ? "takes the seat" : "gives up the seat because it lacks blocks");
         }
         case SeatWatch.Remind remind -> {
           shared.remind();
-          note("has told the database what it forgot");
+          note("has restored the signing state that the database lost");
         }
         case SeatWatch.Doubted doubted -> {
           shared.forbid(world.key(node.index()), last.get());
@@ -159,7 +170,10 @@ final class SimMachine {
         .sum();
   }
 
-  /** Some of the running members answer each time; Byzantine ones say that they have nothing. */
+  /**
+   * Collects heights from a random subset of the running members. Returns the highest height at
+   * which this validator may have signed on each chain, once enough members have responded.
+   */
   private Optional<Map<ChainId, Long>> askMembers(SeatWatch.Doubted doubted) {
     if (askedAt != doubted.sinceMillis()) {
       askedAt = doubted.sinceMillis();

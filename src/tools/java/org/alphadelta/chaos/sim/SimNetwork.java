@@ -10,13 +10,15 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Links between simulated nodes. In a calm a link delays by a few milliseconds. In a storm it
- * loses, duplicates, and delays by up to a hundred timeouts, and partitions cut it, also in one
- * direction; in some storms Byzantine messages are never lost.
+ * The links between simulated nodes. The network alternates between calms and storms.
+ *
+ * <p>During a calm, messages arrive within 20 ms. During a storm they may be lost, duplicated or
+ * delayed by up to a hundred timeouts, and partitions cut links in one or both directions. In some
+ * storms, messages from Byzantine nodes always get through.
  */
 final class SimNetwork {
   static final int CALM_DELAY_MILLIS = 20;
-  private static final int PICKY_LOSS_PERCENT = 85;
+  private static final int TARGETED_LOSS_PERCENT = 85;
   private static final int NOBODY = -1;
   static final int LONG_DELAY_MILLIS = 100 * 300;
 
@@ -26,26 +28,29 @@ final class SimNetwork {
   private final EventLog events;
   private final boolean[][] cut;
   private boolean storm;
-  private Hated hated = Hated.NOTHING;
+  private LossTarget lossTarget = LossTarget.NOTHING;
   private IntPredicate ahead = node -> false;
   private boolean hiding;
   private boolean colluding;
   private int favourite = NOBODY;
 
   /**
-   * Messages that a storm prefers to lose, which determines the locks and certificates that nodes
-   * lack.
+   * The kinds of message that a storm drops most often. This determines which locks and
+   * certificates the nodes miss.
    */
-  private enum Hated {
+  private enum LossTarget {
     NOTHING,
     PROPOSALS,
     PREVOTES,
     PRECOMMITS,
     PRECOMMITS_AND_ANSWERS,
     ANSWERS,
-    /** Few nodes see a polka, and those they tell of it do not receive it: hidden locks. */
+    /**
+     * Few nodes see a polka, and they cannot pass it on. This produces locks that other nodes do
+     * not know about.
+     */
     PREVOTES_AND_POLKAS,
-    /** Many nodes see a polka, none a decision, and no round has a proposal. */
+    /** Many nodes see a polka, but proposals are lost and no node sees a decision. */
     PROPOSALS_AND_PRECOMMITS;
 
     boolean hits(Packet packet) {
@@ -91,13 +96,16 @@ final class SimNetwork {
 
   void storm() {
     storm = true;
-    boolean favouring = !plan.darkness() && random.nextInt(3) == 0;
+    boolean favouring = !plan.hidesLocks() && random.nextInt(3) == 0;
     favourite = favouring ? random.nextInt(plan.validators()) : NOBODY;
     colluding = random.nextInt(3) == 0;
     repartition();
   }
 
-  /** The nodes that have decided what others have not; some storms silence exactly them. */
+  /**
+   * Sets the test for nodes that have decided more heights than others. Some storms isolate exactly
+   * these nodes.
+   */
   void watch(IntPredicate nodesAhead) {
     ahead = nodesAhead;
   }
@@ -110,10 +118,13 @@ final class SimNetwork {
     }
   }
 
-  /** Draws new partitions: none, two sides, one isolated node, or single directions. */
+  /** Picks a new random partition: none, two sides, one isolated node, or one-way cuts. */
   void repartition() {
-    hated = plan.darkness() ? Hated.NOTHING : Hated.values()[random.nextInt(Hated.values().length)];
-    hiding = !plan.darkness() && random.nextInt(3) == 0;
+    lossTarget =
+        plan.hidesLocks()
+            ? LossTarget.NOTHING
+            : LossTarget.values()[random.nextInt(LossTarget.values().length)];
+    hiding = !plan.hidesLocks() && random.nextInt(3) == 0;
     int kind = plan.partitions() && favourite == NOBODY ? random.nextInt(4) : 0;
     int alone = random.nextInt(plan.validators());
     boolean[] side = new boolean[plan.validators()];
@@ -137,16 +148,16 @@ final class SimNetwork {
   private String describe(int kind, int alone, boolean[] side) {
     String links =
         switch (kind) {
-          case 1 -> "cut between " + nodes(side, true) + " and " + nodes(side, false);
-          case 2 -> "n" + alone + " cut off";
-          case 3 -> "single directions cut";
-          default -> "no link cut";
+          case 1 -> "partition between " + nodes(side, true) + " and " + nodes(side, false);
+          case 2 -> "n" + alone + " is isolated";
+          case 3 -> "some links are cut in one direction";
+          default -> "no partition";
         };
     return links
-        + ", loses "
-        + hated.name().toLowerCase(Locale.ROOT)
-        + (hiding ? ", and what those ahead say and hear" : "")
-        + (favourite == NOBODY ? "" : ", precommits reach n" + favourite + " alone");
+        + ", mostly drops "
+        + lossTarget.name().toLowerCase(Locale.ROOT)
+        + (hiding ? ", isolates nodes that are ahead" : "")
+        + (favourite == NOBODY ? "" : ", round 0 precommits reach n" + favourite + " only");
   }
 
   private static List<String> nodes(boolean[] side, boolean which) {
@@ -157,8 +168,8 @@ final class SimNetwork {
   }
 
   /**
-   * The worst storm: only one node receives the precommits of round 0 and decides, all others keep
-   * their locks.
+   * Returns whether to drop a packet in the harshest kind of storm. Only one node receives the
+   * precommits of round 0 and decides, while all others stay locked.
    */
   private boolean unfavoured(int to, Packet packet) {
     if (favourite == NOBODY || favourite == to || !(packet instanceof Packet.Consensus p)) {
@@ -170,13 +181,13 @@ final class SimNetwork {
             && m.vote().vote().round() == 0;
   }
 
-  /** Sends; false when the packet is lost. */
+  /** Schedules the delivery of a packet. Returns false if the packet is lost. */
   boolean send(int from, int to, Packet packet, Runnable delivery) {
     if (!storm || colluding && plan.byzantine(from)) {
       time.after(1 + random.nextInt(CALM_DELAY_MILLIS), delivery);
       return true;
     }
-    boolean picked = hated.hits(packet) && random.nextInt(100) < PICKY_LOSS_PERCENT;
+    boolean picked = lossTarget.hits(packet) && random.nextInt(100) < TARGETED_LOSS_PERCENT;
     boolean hidden = (hiding || favourite != NOBODY) && (ahead.test(from) || ahead.test(to));
     if (cut[from][to]
         || hidden

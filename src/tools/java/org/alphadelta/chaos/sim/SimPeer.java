@@ -3,16 +3,16 @@ package org.alphadelta.chaos.sim;
 import java.util.Optional;
 import org.alphadelta.consensus.engine.Engine;
 
-/** One node of the simulated network. */
+/** One node's instance of one chain on the simulated network. */
 interface SimPeer {
   void deliver(int from, Packet packet);
 
-  /** A new connection to this peer: both sides send their status. */
+  /** Called when a connection to {@code peer} is established. Both sides then send their status. */
   void linked(int peer);
 
-  /** Whether it accepts messages. */
+  /** Returns whether the node is running this chain and accepts messages. */
   boolean runs();
 
-  /** The position of its engine; empty before its first height. */
+  /** Returns the engine's height, round and step, or empty before its first height. */
   Optional<Engine.View> view();
 }

@@ -13,9 +13,9 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 
-/** The session of a machine that has taken the seat of a {@link SimDatabase}. */
+/** The database session of a machine that has taken the seat in a {@link SimDatabase}. */
 final class SimSession implements SharedStore {
-  private static final int GHOST_MILLIS = 300;
+  private static final int LATE_COMMIT_MILLIS = 300;
 
   private final SimWorld world;
   private final SimDatabase database;
@@ -35,12 +35,12 @@ final class SimSession implements SharedStore {
     return !closed && passesFence();
   }
 
-  /** Whether the other machines have reason to leave it the seat. */
-  boolean isHeard() {
+  /** Returns whether this session holds the seat and looks alive to the other machines. */
+  boolean looksAlive() {
     return holds() && !silent;
   }
 
-  /** Its process stands still; the session stays open. */
+  /** Marks the session's process as paused. The session stays open. */
   void fallSilent() {
     silent = true;
   }
@@ -73,7 +73,7 @@ final class SimSession implements SharedStore {
       case LOST_AFTER_COMMIT -> database.commit(change);
       case GHOST ->
           world.time.after(
-              world.random.nextInt(GHOST_MILLIS),
+              world.random.nextInt(LATE_COMMIT_MILLIS),
               () -> {
                 if (passesFence()) {
                   database.commit(change);

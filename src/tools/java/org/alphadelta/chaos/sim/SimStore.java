@@ -16,8 +16,8 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.TransactionLocation;
 
 /**
- * A simulated node's index of a chain's final blocks, which are on the simulated disk as {@link
- * StoredBlock}; a crash destroys it. State is executed again from the blocks, so none is stored.
+ * An in-memory block store for a simulated node. A crash destroys it, and the node rebuilds it from
+ * the {@link StoredBlock} records on its disk. It stores no chain state.
  */
 public class SimStore implements BlockStore {
   private final List<CertifiedBlock> blocks = new ArrayList<>();
@@ -70,12 +70,13 @@ public class SimStore implements BlockStore {
 
   @Override
   public Optional<TransactionLocation> transaction(Hash id) {
-    throw new IllegalStateException("nobody in a simulation looks for a transaction");
+    throw new IllegalStateException("the simulated store has no transaction index");
   }
 
   @Override
   public ChainState state() {
-    throw new IllegalStateException("state is executed again from the blocks");
+    throw new IllegalStateException(
+        "the simulated store keeps no state; replay its blocks instead");
   }
 
   @Override

@@ -6,15 +6,15 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 
 /**
- * A block of the simplified model: its height, its parent, a number that makes it unique, and
- * whether it is valid.
+ * A minimal block for the Twins test. It has a height, a parent, a nonce that makes it unique, and
+ * a validity flag.
  */
 public record SimValue(long height, Hash parent, long nonce, long anchor, boolean valid) {
   private static final int HEADER = 1 + Long.BYTES + Hash.LENGTH + Long.BYTES + Long.BYTES;
 
   public static final Hash GENESIS = Sha256.tagged("sim/genesis");
 
-  /** Without an anchor. */
+  /** Creates a value with no anchor. */
   public SimValue(long height, Hash parent, long nonce, boolean valid) {
     this(height, parent, nonce, 0, valid);
   }
@@ -54,10 +54,7 @@ public record SimValue(long height, Hash parent, long nonce, long anchor, boolea
     return Optional.of(new SimValue(height, Hash.of(parent), in.getLong(), in.getLong(), valid));
   }
 
-  /**
-   * Whether the bytes are a valid child of this parent at this height; every node gets the same
-   * result.
-   */
+  /** Returns whether the bytes encode a valid child of this parent at this height. */
   static boolean valid(Bytes body, long height, Hash parent) {
     return parse(body)
         .filter(v -> v.valid && v.height == height && v.parent.equals(parent))

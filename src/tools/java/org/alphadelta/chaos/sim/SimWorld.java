@@ -27,8 +27,8 @@ import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * State shared by all nodes of one chain in a simulated run: time, clocks, links, keys, random
- * choices, the trace and the observer.
+ * The environment of one simulated chain: virtual time, clocks, network, keys, random source, trace
+ * and observer. All nodes of the chain share it.
  */
 final class SimWorld {
   static final Timeouts TIMEOUTS = new Timeouts(300, 150, 150, 700, 150);
@@ -52,19 +52,19 @@ final class SimWorld {
   final List<SimPeer> peers = new ArrayList<>();
   final Engines engines;
 
-  /** No node agrees on a height here before this; virtual milliseconds. */
+  /** The virtual time before which no honest node starts consensus on this chain. */
   long opensAtMillis;
 
-  /** Called with every message of agreement as it leaves a node. */
+  /** Called with every consensus message as it leaves a node. */
   BiConsumer<PublicKey, ConsensusMessage> tap = (author, message) -> {};
 
-  /** What a run is made with, whatever its seed. */
+  /** The parts of a run that do not depend on its seed. */
   record Instruments(VerificationCache cache, Engines engines, EventLog events) {}
 
   /**
-   * A world with Alpha alone.
+   * Creates the world of a run's first Alpha chain.
    *
-   * @param enough the head after which no node needs another block
+   * @param enough tests whether a node with this head has all the blocks that the run requires
    */
   SimWorld(
       SimulationPlan plan,
@@ -89,10 +89,10 @@ final class SimWorld {
   }
 
   /**
-   * Another chain among the same nodes: it shares time, links, random choices and trace with the
-   * first.
+   * Creates the world of another chain on the same nodes. It shares time, network, random source
+   * and trace with {@code first}.
    *
-   * @param alpha for a Delta, the Alpha of its pair
+   * @param alpha for a Delta chain, the Alpha chain of the same pair
    */
   SimWorld(
       SimWorld first,
@@ -116,17 +116,17 @@ final class SimWorld {
     this.observer = new Observer(oracle, honest(), this::key, Proposers.ROTATING, cache);
   }
 
-  /** Name of this chain in reports. */
+  /** Returns this chain's name for reports. */
   String label() {
     return (chain.generation() > 0 ? "new " : "") + kind.label();
   }
 
-  /** Writes an event of a node of this chain. */
+  /** Writes a node's event on this chain to the event log. */
   void note(int node, Supplier<String> what) {
     events.add(time.now(), name(node), () -> text.position(peers.get(node).view()), what);
   }
 
-  /** A node in the event log; a Byzantine one is marked. */
+  /** Returns a node's name in the event log. An asterisk marks a Byzantine node. */
   private String name(int node) {
     return "n" + node + (byzantine(node) ? "*" : "");
   }
@@ -143,7 +143,7 @@ final class SimWorld {
     return new Member(KEYS.get(index).publicKey(), role);
   }
 
-  /** A committee of the first {@code size} keys. */
+  /** Returns a committee of the first {@code size} keys. */
   static Committee committee(int size) {
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < size; i++) {
@@ -189,7 +189,7 @@ final class SimWorld {
 
   void broadcast(int from, ConsensusMessage message) {
     Optional<Packet.Consensus> packet = packet(from, message);
-    packet.ifPresent(p -> note(from, () -> "sends all: " + text.packet(p)));
+    packet.ifPresent(p -> note(from, () -> "broadcasts " + text.packet(p)));
     for (int to = 0; to < plan.validators(); to++) {
       if (to != from && packet.isPresent()) {
         post(from, to, packet.get());
@@ -199,11 +199,11 @@ final class SimWorld {
 
   void send(int from, int to, ConsensusMessage message) {
     Optional<Packet.Consensus> packet = packet(from, message);
-    packet.ifPresent(p -> note(from, () -> "sends n" + to + ": " + text.packet(p)));
+    packet.ifPresent(p -> note(from, () -> "sends to n" + to + ": " + text.packet(p)));
     packet.ifPresent(p -> post(from, to, p));
   }
 
-  /** Sends to the members other than the sender. */
+  /** Sends a message to the given members, except the sender. */
   void sendToMembers(int from, Collection<PublicKey> members, ConsensusMessage message) {
     members.stream()
         .map(this::index)
@@ -216,7 +216,7 @@ final class SimWorld {
     packet.ifPresent(p -> observer.onWire(key(from), p.message()));
     packet.ifPresent(p -> tap.accept(key(from), p.message()));
     if (packet.isEmpty() && !byzantine(from)) {
-      observer.violation("node " + from + " sends what no decoder takes: " + message);
+      observer.violation("node " + from + " sent a message that cannot be decoded: " + message);
     }
     return packet;
   }
@@ -238,7 +238,7 @@ final class SimWorld {
     }
   }
 
-  /** Renews every connection of this node, as after a start or when the network is back. */
+  /** Reconnects a node to all its peers, as happens after a start. */
   void link(int node) {
     for (int other = 0; other < plan.validators(); other++) {
       if (other != node) {
@@ -248,7 +248,7 @@ final class SimWorld {
     }
   }
 
-  /** Renews all connections. */
+  /** Reconnects all nodes to each other. */
   void relink() {
     for (int node = 0; node < plan.validators(); node++) {
       for (int other = 0; other < plan.validators(); other++) {
@@ -270,7 +270,9 @@ final class SimWorld {
               note(
                   to,
                   () ->
-                      (peers.get(to).runs() ? "hears n" : "is down, misses n")
+                      (peers.get(to).runs()
+                              ? "receives from n"
+                              : "is down and misses a message from n")
                           + from
                           + ": "
                           + text.packet(packet));
@@ -280,7 +282,7 @@ final class SimWorld {
               peers.get(to).deliver(from, packet);
             });
     if (!sent) {
-      note(from, () -> "does not reach n" + to + ": " + text.packet(packet));
+      note(from, () -> "loses a message to n" + to + ": " + text.packet(packet));
     }
   }
 

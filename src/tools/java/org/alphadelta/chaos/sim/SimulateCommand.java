@@ -15,36 +15,37 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code adn chaos simulate}: runs many seeds on virtual time. */
+/** The {@code adn chaos simulate} command, which runs seeded simulations in virtual time. */
 @Command(
     name = "simulate",
     description =
-        "Runs real engines on virtual time through storms, crashes and Byzantine validators.",
+        "Simulates networks of real consensus engines with network faults, crashes "
+            + "and Byzantine validators, and checks safety and liveness. A seed always "
+            + "produces the same run.",
     mixinStandardHelpOptions = true)
 public final class SimulateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--seeds",
-      description = "How many seeds (default ${DEFAULT-VALUE}).",
+      description = "Number of seeds to run (default ${DEFAULT-VALUE}).",
       defaultValue = "100")
   private int seeds;
 
   @Option(
       names = "--heights",
       description =
-          "Heights of each seed (default ${DEFAULT-VALUE}); with --split they follow from the"
-              + " seed.",
+          "Heights to decide in each run (default ${DEFAULT-VALUE}). Ignored with --split.",
       defaultValue = "100")
   private int heights;
 
   @Option(
       names = "--first-seed",
-      description = "Where the seeds begin (default ${DEFAULT-VALUE}).",
+      description = "The first seed to run (default ${DEFAULT-VALUE}).",
       defaultValue = "1")
   private long firstSeed;
 
-  @Option(names = "--seed", description = "Repeats this one seed.")
+  @Option(names = "--seed", description = "Run only this seed, for example to reproduce a failure.")
   private Optional<Long> seed = Optional.empty();
 
   @Mixin private final OutputOption output = new OutputOption();
@@ -52,39 +53,41 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(
       names = "--split",
       description =
-          "The two-chain case: Alpha and Delta through an approved activation height, and the pair"
-              + " of chains that begins then.")
+          "Simulate an upgrade: Alpha and Delta pass the activation height, and the "
+              + "departing validators start the target chains.")
   private boolean split;
 
   @Option(
       names = "--cluster",
       description =
-          "Every honest operator has two or three machines over one database that fails and"
-              + " forgets.")
+          "Run each honest validator on two or three machines that share a database, "
+              + "which can fail and roll back.")
   private boolean cluster;
 
   @Option(
       names = "--log",
       paramLabel = "FILE",
       description =
-          "With --seed: writes what happens into this file, one line an event: virtual time, node,"
-              + " chain, height/round and step, event.")
+          "Write every event to this file, with its virtual time, node, chain, height, "
+              + "round and step. Requires --seed.")
   private Optional<Path> log = Optional.empty();
 
   @Override
   public Integer call() {
     if (seeds < 1 || heights < 1) {
-      return refuse("--seeds and --heights: expected 1 or more");
+      return refuse("--seeds and --heights must be at least 1.");
     }
     if (log.isPresent() && seed.isEmpty()) {
-      return refuse("--log: expected --seed with it, since events of several seeds would mix");
+      return refuse("--log needs --seed, because the events of several seeds would be mixed.");
     }
     if (log.isEmpty()) {
       return run(EventLog.NONE);
     }
     try (EventLog events = EventLog.to(Files.newBufferedWriter(log.get()))) {
       int code = run(events);
-      return events.failed() ? refuse("--log: could not write all of " + log.get()) : code;
+      return events.failed()
+          ? refuse("--log: some events could not be written to " + log.get())
+          : code;
     } catch (IOException e) {
       return refuse("--log: cannot write " + log.get() + ": " + e.getMessage());
     }
@@ -92,7 +95,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private int refuse(String why) {
     spec.commandLine().getErr().println(why);
-    return 2;
+    return ExitCode.USAGE;
   }
 
   private int run(EventLog events) {
@@ -122,7 +125,7 @@ public final class SimulateCommand implements Callable<Integer> {
                 + bad.seed()
                 + (split ? " --split" : " --heights " + heights)
                 + (cluster ? " --cluster" : "")
-                + "; --log FILE writes its events");
+                + " (add --log FILE to record its events)");
   }
 
   private String json(Campaign.Result r) {
@@ -150,9 +153,9 @@ public final class SimulateCommand implements Callable<Integer> {
   private String text(Campaign.Result r) {
     return String.format(
         Locale.ROOT,
-        "%d seeds, %d heights, %d events in %.1f s: %d violations, %d undecided, %d double"
-            + " signatures%ntrace hash %s (%d seeds also without the cache), %d upgrades, %d old"
-            + " disks of which %d ended a node, %d take-overs",
+        "%d seeds, %d heights, %d events in %.1f s: %d violations, %d undecided, %d "
+            + "double signatures%ntrace hash %s (%d seeds repeated without the cache), %d "
+            + "upgrades, %d restored backups (%d stopped their node), %d seat takeovers",
         r.seeds(),
         r.heights(),
         r.events(),

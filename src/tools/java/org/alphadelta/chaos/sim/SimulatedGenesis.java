@@ -24,8 +24,8 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * Both genesis blocks of a simulated network, and the transactions of its operators: none, or a
- * proposal and its votes. Made by the product's own generator and rules.
+ * The genesis pair of a simulated network, created by the real genesis generator. For an upgrade it
+ * also holds the proposal, the votes and the target genesis pair.
  */
 record SimulatedGenesis(
     GenesisPair pair,
@@ -38,7 +38,7 @@ record SimulatedGenesis(
   private static final int VOTING = 8;
   private static final int FREEZE = 1;
 
-  /** A transaction that its sender offers to all proposers from this height on. */
+  /** A transaction that is available to all proposers from {@code fromHeight} on. */
   record PlannedTransaction(SignedTransaction transaction, long fromHeight) {}
 
   SimulatedGenesis {
@@ -58,12 +58,12 @@ record SimulatedGenesis(
             .toList();
   }
 
-  /** A network of these members on both chains, without transactions. */
+  /** Returns a network with this committee on both chains and no transactions. */
   static SimulatedGenesis quiet(Committee members, long deltaMin) {
     return of(pair(0, members, deltaMin, Optional.empty()));
   }
 
-  /** The pair that the proposal's terms name, without transactions. */
+  /** Returns the target network of the upgrade, with no transactions. */
   SimulatedGenesis next() {
     return of(successor.orElseThrow());
   }
@@ -77,15 +77,17 @@ record SimulatedGenesis(
         Optional.empty());
   }
 
-  /** The least number of blocks between the inclusion of a proposal and its activation. */
+  /** Returns the minimum number of blocks from a proposal's inclusion to its activation height. */
   static long leastNotice(int members) {
     return VOTING + FREEZE + members;
   }
 
   /**
-   * An upgrade to a network of exactly the voters, with a Delta gate of its own: the first voter
-   * proposes it, all vote Yes. Vote {@code i} is sent when the height {@code fromHeights.get(i)} is
-   * proposed.
+   * Adds an upgrade whose target committee consists of the voters. The first voter proposes it and
+   * all vote Yes.
+   *
+   * @param fromHeights the height from which each voter's vote is available to proposers
+   * @param nextMin the lowest Alpha height at which the target Delta's first block may be anchored
    */
   static SimulatedGenesis upgrade(
       SimulatedGenesis quiet,

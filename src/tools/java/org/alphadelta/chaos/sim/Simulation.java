@@ -10,31 +10,38 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.PublicKey;
 
 /**
- * Runs one seed: storms and calms alternate until every honest node has all heights. After each
- * storm it checks that honest nodes decide within 2f + 2 rounds; the observer checks the invariants
- * after every event.
+ * Simulates one chain for one seed. Storms (periods with faults) alternate with calms until every
+ * honest node has decided all heights.
+ *
+ * <p>After each storm, honest nodes must decide within 2f + 2 rounds. The {@link Observer} checks
+ * safety after every event.
  */
 public final class Simulation implements Listener {
-  /** A run that takes longer than this without deciding is undecided. Virtual milliseconds. */
-  private static final long PATIENCE_MILLIS = 20 * 60 * 1_000;
+  /** A run that decides nothing for this long in virtual time is reported as undecided. */
+  private static final long TIMEOUT_MILLIS = 20 * 60 * 1_000;
 
   private static final int FAULTS_MILLIS = 400;
   private static final int CALM_AFTER_RESTORE = 10;
 
-  /** A power loss of all nodes is this many times rarer than that of one. */
+  /** A power loss on all nodes at once is this many times rarer than a crash of one node. */
   private static final int BLACKOUT_RARER = 4;
 
-  /** In the dark, one prevote for a value in so many is followed by a power loss. */
-  private static final int DARK_EVERY = 2;
+  /** In the hidden-lock scenario, one in this many prevotes for a value schedules a power loss. */
+  private static final int HIDDEN_LOCK_EVERY = 2;
 
   /**
-   * Ten times what a rough height takes; more means that nodes exchange messages without progress.
+   * Ten times the events that a height needs under heavy faults. A run that exceeds it is
+   * livelocked.
    */
   private static final long EVENTS_PER_HEIGHT = 20_000;
 
   /**
-   * Result of one seed; {@code splits} is 1 when an upgrade was approved, {@code restored} when a
-   * node got an old disk, {@code stopped} when that ended it.
+   * The result of one seed.
+   *
+   * @param undecided the liveness failures
+   * @param splits 1 if an upgrade was approved, otherwise 0
+   * @param restored the number of nodes that were restored from a backup
+   * @param stopped the number of restored nodes that refused to continue
    */
   public record Outcome(
       long seed,
@@ -67,7 +74,7 @@ public final class Simulation implements Listener {
           traceHash);
     }
 
-    /** Writes the last lines of the event log. */
+    /** Writes the result to the end of the event log. */
     void end(EventLog log, long millis) {
       violations.forEach(v -> log.add(millis, () -> "violation: " + v));
       undecided.forEach(u -> log.add(millis, () -> "undecided: " + u));
@@ -99,8 +106,8 @@ public final class Simulation implements Listener {
             genesis,
             head -> head.height() >= plan.heights(),
             new SimWorld.Instruments(cache, engines, events));
-    if (plan.darkness()) {
-      world.tap = this::darken;
+    if (plan.hidesLocks()) {
+      world.tap = this::losePowerAfterLocking;
     }
     world.network.watch(
         i -> honest.stream().anyMatch(n -> n.index() == i && n.height() > lowest()));
@@ -115,30 +122,29 @@ public final class Simulation implements Listener {
   }
 
   /**
-   * In the dark, power likes to fail when a validator has signed its next message after a prevote
-   * for a value: with a polka that is a lock.
+   * Schedules a power loss for right after a validator's next signature, when it has just prevoted
+   * a value. If the validator sees a polka, that signature is the precommit that locks it.
    */
-  private void darken(PublicKey author, ConsensusMessage message) {
+  private void losePowerAfterLocking(PublicKey author, ConsensusMessage message) {
     boolean prevoted =
         message instanceof ConsensusMessage.VoteMessage(SignedVote signed)
             && signed.vote().type() == VoteType.PREVOTE
             && signed.vote().value().isPresent();
-    if (prevoted && world.network.storming() && world.random.nextInt(DARK_EVERY) == 0) {
+    if (prevoted && world.network.storming() && world.random.nextInt(HIDDEN_LOCK_EVERY) == 0) {
       honest.stream()
           .filter(node -> world.key(node.index()).equals(author))
           .forEach(node -> node.home().strikeAfterSignature(world.chain, author));
     }
   }
 
-  public static Outcome run(SimulationPlan plan, boolean remembering, Engines engines) {
-    return run(plan, remembering, engines, EventLog.NONE);
+  public static Outcome run(SimulationPlan plan, boolean caching, Engines engines) {
+    return run(plan, caching, engines, EventLog.NONE);
   }
 
-  /** Runs one seed, and writes its events. */
-  static Outcome run(SimulationPlan plan, boolean remembering, Engines engines, EventLog events) {
+  /** Runs one seed and writes its events to the log. */
+  static Outcome run(SimulationPlan plan, boolean caching, Engines engines, EventLog events) {
     events.add(0, () -> "seed " + plan.seed() + ": " + plan.describe());
-    Simulation simulation =
-        new Simulation(plan, new VerificationCache(remembering), engines, events);
+    Simulation simulation = new Simulation(plan, new VerificationCache(caching), engines, events);
     Outcome outcome = simulation.run();
     outcome.end(events, simulation.world.time.now());
     return outcome;
@@ -150,15 +156,16 @@ public final class Simulation implements Listener {
         .filter(p -> p instanceof ByzantineNode)
         .forEach(p -> world.time.after(world.random.nextInt(50), ((ByzantineNode) p)::boot));
     calmUntilHeight = world.random.nextInt(3);
-    deadline = PATIENCE_MILLIS;
+    deadline = TIMEOUT_MILLIS;
     world.time.after(FAULTS_MILLIS, this::changeFaults);
     long events = 0;
     while (!done() && world.observer.clean() && world.time.step()) {
       events++;
       if (events > EVENTS_PER_HEIGHT * world.plan.heights()) {
-        undecided.add("more than " + events + " events, heights " + heights());
+        undecided.add("gave up after " + events + " events; the nodes are at heights " + heights());
       } else if (world.time.now() > deadline) {
-        undecided.add("no progress until " + world.time.now() + " ms, heights " + heights());
+        undecided.add(
+            "no progress until " + world.time.now() + " ms; the nodes are at heights " + heights());
       }
     }
     return new Outcome(
@@ -180,7 +187,10 @@ public final class Simulation implements Listener {
     return lowest() >= world.plan.heights() || !undecided.isEmpty();
   }
 
-  /** Asked after every event. */
+  /**
+   * Returns the lowest height of any honest node. It avoids streams because it runs after every
+   * event.
+   */
   private long lowest() {
     long lowest = Long.MAX_VALUE;
     for (HonestNode node : honest) {
@@ -197,7 +207,7 @@ public final class Simulation implements Listener {
     return honest.stream().map(HonestNode::height).toList();
   }
 
-  /** Periodic: changes the faults. */
+  /** Starts, changes or ends a storm. It runs periodically. */
   private void changeFaults() {
     if (world.network.storming()) {
       storming();
@@ -210,8 +220,8 @@ public final class Simulation implements Listener {
   }
 
   /**
-   * Copies one node's disk, and restores the copy a moment later. Only in a calm, because no peer
-   * could tell the node of its messages that were lost.
+   * Backs up one node's disk and restores it a moment later. This only happens during a calm. In a
+   * storm the node's messages could be lost, and then no peer could remind it of what it signed.
    */
   private void restore() {
     HonestNode node = honest.get(world.random.nextInt(honest.size()));
@@ -234,13 +244,13 @@ public final class Simulation implements Listener {
     }
     world.clocks.storm();
     boolean blackout =
-        !world.plan.darkness()
+        !world.plan.hidesLocks()
             && world.random.nextInt(100) < world.plan.crashPercent() / BLACKOUT_RARER;
     for (HonestNode node : honest) {
       if (blackout && node.runs() && !node.wasRestored()) {
         node.die(true);
       } else if (world.random.nextInt(100) < world.plan.crashPercent()) {
-        node.strikeSoon();
+        node.scheduleFault();
       }
     }
   }
@@ -254,12 +264,12 @@ public final class Simulation implements Listener {
     recoveryRound = honest.stream().mapToInt(n -> n.round(recoveryHeight)).max().orElse(0);
     recovering = true;
     calmUntilHeight = recoveryHeight + 2 + world.random.nextInt(6);
-    deadline = world.time.now() + PATIENCE_MILLIS;
+    deadline = world.time.now() + TIMEOUT_MILLIS;
   }
 
   @Override
   public void decided(HonestNode node, SimWorld in, CommitCertificate certificate) {
-    deadline = world.time.now() + PATIENCE_MILLIS;
+    deadline = world.time.now() + TIMEOUT_MILLIS;
     if (world.network.storming()) {
       return;
     }

@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Parameters of one seed: how many validators, which of them are Byzantine and how, how rough
- * storms are, and whether one honest validator is started on an old copy of its disk. The rest of
- * the run follows from the same seed.
+ * The scenario that a seed selects: the number of validators, the Byzantine behaviours, the fault
+ * rates during storms, and whether an honest validator is restored from an old backup.
  */
 public record SimulationPlan(
     long seed,
@@ -24,29 +23,35 @@ public record SimulationPlan(
     boolean clustered) {
   private static final int[] SIZES = {4, 5, 6, 7, 10, 13};
 
-  /** One in this many seeds has one, two or three validators, none of them Byzantine. */
+  /** One in this many seeds has only one to three validators, all of them honest. */
   private static final int SMALL_EVERY = 10;
 
-  /** One in this many seeds is about power losses between two syncs, and locks that they hide. */
-  private static final int DARK_EVERY = 12;
+  /** One in this many seeds runs the hidden-lock scenario; see {@link #hidesLocks}. */
+  private static final int HIDDEN_LOCK_EVERY = 12;
 
-  private static final int DARK_SEED = 6;
+  private static final int HIDDEN_LOCK_SEED = 6;
 
   public SimulationPlan {
     byzantine = List.copyOf(byzantine);
   }
 
-  /** Whether power fails between two syncs, more than in other ways. */
-  boolean darkness() {
+  /**
+   * Returns whether this is the hidden-lock scenario. It aims power losses between two syncs, to
+   * make a validator lose a lock that no other node knows about.
+   */
+  boolean hidesLocks() {
     return byzantine.contains(Misbehavior.LONE_POLKA);
   }
 
-  /** How many validators more may be faulty. */
+  /** Returns how many more faulty validators the committee could tolerate. */
   int spared() {
     return (validators - 1) / 3 - byzantine.size() - (restores ? 1 : 0);
   }
 
-  /** The last ones are Byzantine; keys are random, so their turns to propose are anywhere. */
+  /**
+   * Returns whether this validator is Byzantine. The last indices are, but proposer order follows
+   * the keys and is unrelated to the index.
+   */
   boolean byzantine(int index) {
     return index >= validators - byzantine.size();
   }
@@ -65,8 +70,8 @@ public record SimulationPlan(
     for (int i = 0; i < bad; i++) {
       byzantine.add(mixed ? all[random.nextInt(all.length)] : one);
     }
-    if (validators == SIZES[0] && Math.floorMod(seed, DARK_EVERY) == DARK_SEED) {
-      return dark(seed, heights);
+    if (validators == SIZES[0] && Math.floorMod(seed, HIDDEN_LOCK_EVERY) == HIDDEN_LOCK_SEED) {
+      return hiddenLockScenario(seed, heights);
     }
     return new SimulationPlan(
         seed,
@@ -83,7 +88,7 @@ public record SimulationPlan(
         false);
   }
 
-  private static SimulationPlan dark(long seed, int heights) {
+  private static SimulationPlan hiddenLockScenario(long seed, int heights) {
     return new SimulationPlan(
         seed,
         heights,
@@ -99,12 +104,12 @@ public record SimulationPlan(
         false);
   }
 
-  /** The same plan with at most this many Byzantine validators. */
-  SimulationPlan lying(int most) {
+  /** Returns this plan with only the first {@code most} Byzantine validators. */
+  SimulationPlan withByzantine(int most) {
     return changed(most, clustered);
   }
 
-  /** The same plan, in which every honest operator has several machines or has one. */
+  /** Returns this plan with the honest validators either clustered or on single machines. */
   SimulationPlan onMachines(boolean several) {
     return changed(byzantine.size(), several);
   }
@@ -147,7 +152,7 @@ public record SimulationPlan(
         + crashPercent
         + " %, disk errors "
         + diskErrorPercent
-        + " %, an old disk restored "
+        + " %, restores a backup "
         + restores;
   }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.ledger.ChainHead;
 
-/** The four chains of an upgrade among the same operators: the old pair and the new one. */
+/** The four chains of a simulated upgrade: the source pair and the target pair. */
 final class SplitChains {
   final SimWorld alpha;
   final SimWorld delta;
@@ -46,8 +46,8 @@ final class SplitChains {
   }
 
   /**
-   * Whether the faulty are under a third of those who go on; otherwise no honest validator goes on
-   * with them.
+   * Returns whether less than a third of the chain's next committee is faulty. Otherwise honest
+   * validators do not continue the chain.
    */
   private static boolean trusted(SplitPlan plan, ChainHead head) {
     return plan.sound(head.committee());

@@ -6,26 +6,31 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 
-/** The operators of an upgrade, honest and Byzantine, and which of the four chains they run. */
+/**
+ * Creates and starts the honest and Byzantine nodes of a simulated upgrade, and decides which of
+ * the four chains each runs.
+ */
 final class SplitOperators {
   private static final int LATE_MILLIS = 8_000;
   private static final int SOON_MILLIS = 50;
 
-  /** Within this time Alpha is often past H; in some seeds Delta begins later still. */
+  /**
+   * The scale of Delta's start delay. Alpha often passes the activation height within this time.
+   */
   private static final int LAG_MILLIS = 12_000;
 
   private final SplitPlan plan;
   private final SplitChains worlds;
   private final List<HonestNode> honest = new ArrayList<>();
-  private final List<ByzantineNode> liars = new ArrayList<>();
-  private final List<ByzantineNode> nextLiars = new ArrayList<>();
+  private final List<ByzantineNode> byzantineNodes = new ArrayList<>();
+  private final List<ByzantineNode> nextByzantineNodes = new ArrayList<>();
 
   SplitOperators(SplitPlan plan, SplitChains worlds, Listener listener) {
     this.plan = plan;
     this.worlds = worlds;
     for (int i = 0; i < plan.faults().validators(); i++) {
       if (worlds.alpha.byzantine(i)) {
-        addLiar(i);
+        addByzantine(i);
       } else {
         addHonest(i, listener);
       }
@@ -44,47 +49,47 @@ final class SplitOperators {
     }
   }
 
-  /** Stayers are bystanders on the new chains. */
+  /** Adds placeholders on the target chains for a validator that remains on the source chains. */
   private void sitsOut() {
     worlds.nextAlpha.peers.add(new Bystander());
     worlds.nextDelta.peers.add(new Bystander());
   }
 
-  private void addLiar(int i) {
+  private void addByzantine(int i) {
     int order = i - (plan.faults().validators() - plan.faults().byzantine().size());
-    Misbehavior misdeed = plan.faults().byzantine().get(order);
-    addLiar(i, misdeed, worlds.alpha, worlds.delta, liars);
+    Misbehavior misbehavior = plan.faults().byzantine().get(order);
+    addByzantine(i, misbehavior, worlds.alpha, worlds.delta, byzantineNodes);
     if (plan.stays(i)) {
       sitsOut();
     } else {
-      addLiar(i, misdeed, worlds.nextAlpha, worlds.nextDelta, nextLiars);
+      addByzantine(i, misbehavior, worlds.nextAlpha, worlds.nextDelta, nextByzantineNodes);
     }
   }
 
-  private void addLiar(
-      int i, Misbehavior misdeed, SimWorld alpha, SimWorld delta, List<ByzantineNode> among) {
-    ByzantineNode onAlpha = new ByzantineNode(alpha, i, misdeed, Optional.empty());
-    ByzantineNode onDelta = new ByzantineNode(delta, i, misdeed, Optional.of(onAlpha));
+  private void addByzantine(
+      int i, Misbehavior misbehavior, SimWorld alpha, SimWorld delta, List<ByzantineNode> among) {
+    ByzantineNode onAlpha = new ByzantineNode(alpha, i, misbehavior, Optional.empty());
+    ByzantineNode onDelta = new ByzantineNode(delta, i, misbehavior, Optional.of(onAlpha));
     among.addAll(List.of(onAlpha, onDelta));
     alpha.peers.add(replayer(alpha, i, onAlpha));
     delta.peers.add(replayer(delta, i, onDelta));
   }
 
-  private SimPeer replayer(SimWorld world, int i, ByzantineNode liar) {
+  private SimPeer replayer(SimWorld world, int i, ByzantineNode byzantine) {
     List<SimWorld> others = worlds.all().stream().filter(w -> w != world).toList();
-    return plan.replays() ? new Replayer(world, i, liar, others) : liar;
+    return plan.replays() ? new Replayer(world, i, byzantine, others) : byzantine;
   }
 
   List<HonestNode> honest() {
     return List.copyOf(honest);
   }
 
-  /** The honest nodes that have not stopped on an old disk. */
+  /** Returns the honest nodes, except those that stopped after being restored from a backup. */
   Stream<HonestNode> present() {
     return honest.stream().filter(n -> !n.gone());
   }
 
-  /** The honest nodes' chains of this world. */
+  /** Returns the honest nodes' instances of the given chain. */
   Stream<HonestChain> chains(SimWorld world) {
     return present().flatMap(n -> n.chain(world).stream());
   }
@@ -93,7 +98,10 @@ final class SplitOperators {
     return node.chain(world).filter(HonestChain::left).isPresent();
   }
 
-  /** Beside old Delta, or, when another build runs the new pair, after it. */
+  /**
+   * Returns whether the node may start the target Alpha. It must have left the source Alpha. With a
+   * handover to another build, it must have left the source Delta too.
+   */
   private boolean mayBegin(HonestNode node) {
     return left(node, worlds.alpha) && (!plan.handover() || left(node, worlds.delta));
   }
@@ -104,7 +112,10 @@ final class SplitOperators {
         .isPresent();
   }
 
-  /** Whether the terminal marks that the new pair waits for are on the disk of this honest key. */
+  /**
+   * Returns whether this honest validator has written the terminal marks that it needs before it
+   * signs on the target chains.
+   */
   boolean hasLeft(PublicKey key) {
     HonestNode node = honest.get(worlds.alpha.index(key));
     boolean atH = marked(node, worlds.alpha).filter(h -> h == plan.activation()).isPresent();
@@ -115,11 +126,13 @@ final class SplitOperators {
     return node.chain(world).flatMap(HonestChain::mark);
   }
 
-  /** Most start together, any may be late, and Delta may begin long after Alpha. */
+  /**
+   * Starts the nodes. Most start together, some start late, and Delta may start long after Alpha.
+   */
   void start() {
     SimWorld first = worlds.alpha;
     honest.forEach(n -> first.time.after(startMillis(), n::boot));
-    liars.forEach(n -> first.time.after(first.random.nextInt(SOON_MILLIS), n::boot));
+    byzantineNodes.forEach(n -> first.time.after(first.random.nextInt(SOON_MILLIS), n::boot));
     long lag =
         switch (first.random.nextInt(4)) {
           case 0 -> first.random.nextInt(LAG_MILLIS);
@@ -135,9 +148,12 @@ final class SplitOperators {
     return worlds.alpha.random.nextInt(late ? LATE_MILLIS : SOON_MILLIS);
   }
 
-  /** Byzantine leavers do not wait for a mark. */
-  void startNextLiars() {
-    nextLiars.forEach(ByzantineNode::boot);
-    nextLiars.clear();
+  /**
+   * Starts the Byzantine nodes on the target chains. They do not wait until they have left the
+   * source chains.
+   */
+  void startNextByzantineNodes() {
+    nextByzantineNodes.forEach(ByzantineNode::boot);
+    nextByzantineNodes.clear();
   }
 }

@@ -16,9 +16,15 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 
 /**
- * Checks two chains around an activation from final blocks alone, without the product's rules: Yes
- * voters are gone after H and after D, nobody else is; anchors never fall; none passes H before one
- * is exactly at H; and that happens once.
+ * Checks the source chains of an upgrade, without using the node's own rules.
+ *
+ * <ul>
+ *   <li>Exactly the Yes voters leave the committee: on Alpha after the activation height, and on
+ *       Delta after the closing block.
+ *   <li>Delta's anchors never decrease.
+ *   <li>Exactly one Delta block, the closing block, is the first to be anchored at the activation
+ *       height. No earlier block is anchored above it.
+ * </ul>
  */
 final class SplitOracle {
   private final Committee founders;
@@ -49,7 +55,7 @@ final class SplitOracle {
     return approved;
   }
 
-  /** D, once it exists. */
+  /** Returns the height of Delta's closing block, once it is decided. */
   OptionalLong closing() {
     return closing;
   }
@@ -58,16 +64,16 @@ final class SplitOracle {
     return founders.without(yes);
   }
 
-  /** An Alpha height, capped at what Delta may be anchored at. */
+  /** Returns the node's Alpha height, capped at the highest anchor that Delta may currently use. */
   long capped(HonestChain alpha) {
     return approved && closing.isEmpty() ? Math.min(alpha.height(), activation) : alpha.height();
   }
 
   /**
-   * A message of Delta leaves the node of {@code author}: before D no honest node proposes a block
-   * that passes H, or votes for one.
+   * Checks a Delta message as it leaves the node of {@code author}. Until the closing block, no
+   * honest node may propose or vote for a block that is anchored above the activation height.
    *
-   * @param body the block in a proposal, if it is one
+   * @param body the proposed block, if the message is a proposal
    */
   void onDelta(PublicKey author, boolean honest, ConsensusMessage message, Optional<Block> body) {
     if (message instanceof ConsensusMessage.ProposalMessage && body.isPresent()) {
@@ -86,12 +92,17 @@ final class SplitOracle {
   private void accuse(PublicKey author, boolean wrong, String does) {
     if (wrong) {
       violations.add(
-          author.brief() + " " + does + " a delta block that passes " + activation + " before D");
+          author.brief()
+              + " "
+              + does
+              + " a delta block anchored above activation height "
+              + activation
+              + " before the closing block");
     }
   }
 
-  /** Checks the new blocks. */
-  void look(SimStore alpha, SimStore delta) {
+  /** Checks the blocks that were decided since the last call. */
+  void poll(SimStore alpha, SimStore delta) {
     while (alphaSeen < alpha.height()) {
       alphaSeen++;
       onAlpha(alpha.block(alphaSeen).orElseThrow());
@@ -110,12 +121,20 @@ final class SplitOracle {
         .forEach(t -> yes.add(t.sender()));
     boolean names = block.block().header().upgrade().isPresent();
     if (names && (approved || alphaSeen != activation)) {
-      violations.add("alpha names an upgrade at " + alphaSeen + ", expected only " + activation);
+      violations.add(
+          "alpha activates an upgrade at height "
+              + alphaSeen
+              + ", expected only at height "
+              + activation);
     }
     approved = approved || names;
     Committee next = approved ? stayers() : founders;
     if (!block.block().header().nextCommittee().equals(next.hash())) {
-      violations.add("alpha " + alphaSeen + " is not followed by the committee of " + next.size());
+      violations.add(
+          "alpha block "
+              + alphaSeen
+              + " has the wrong next committee; expected one of size "
+              + next.size());
     }
   }
 
@@ -123,14 +142,30 @@ final class SplitOracle {
     checkSigners("delta", block, closing.isPresent());
     long anchor = block.block().header().anchor().orElseThrow().height();
     if (anchor < anchored) {
-      violations.add("delta " + deltaSeen + " is anchored at " + anchor + " after " + anchored);
+      violations.add(
+          "delta block "
+              + deltaSeen
+              + " is anchored at "
+              + anchor
+              + ", below the previous anchor "
+              + anchored);
     }
     if (approved && anchored < activation && anchor > activation) {
-      violations.add("delta " + deltaSeen + " passes " + activation + " with " + anchor);
+      violations.add(
+          "delta block "
+              + deltaSeen
+              + " skips activation height "
+              + activation
+              + " with anchor "
+              + anchor);
     }
     if (approved && anchored < activation && anchor == activation) {
       if (closing.isPresent()) {
-        violations.add("delta " + deltaSeen + " closes after " + closing.getAsLong());
+        violations.add(
+            "delta block "
+                + deltaSeen
+                + " is a second closing block after block "
+                + closing.getAsLong());
       }
       closing = OptionalLong.of(deltaSeen);
     }
@@ -139,26 +174,33 @@ final class SplitOracle {
 
   private void checkSigners(String chain, CertifiedBlock block, boolean split) {
     Committee committee = split ? stayers() : founders;
-    long strangers =
+    long nonMembers =
         block.certificate().signatures().stream()
             .filter(s -> !committee.contains(s.validator()))
             .count();
-    if (strangers > 0) {
+    if (nonMembers > 0) {
       violations.add(
-          chain + " " + block.block().height() + " is signed by " + strangers + " who had left");
+          chain
+              + " "
+              + block.block().height()
+              + " is signed by "
+              + nonMembers
+              + " departed validators");
     }
   }
 
   /**
-   * Checks the end: leavers are at H and D, stayers went on, and without stayers nothing follows.
+   * Checks the final heights. Departing validators must have stopped at the activation height and
+   * the closing block, and remaining validators must have continued. If no validator remains, both
+   * chains must have ended.
    *
-   * @param arrived the honest nodes that did not stop on an old disk
-   * @param goesOn whether the stayers can be trusted to go on
+   * @param arrived the honest nodes that are still running
+   * @param goesOn whether less than a third of the remaining validators are faulty
    */
   void end(SimWorld alpha, SimWorld delta, List<Integer> arrived, boolean goesOn) {
     if (!approved) {
       if (closing.isPresent()) {
-        violations.add("delta closed without an approved upgrade");
+        violations.add("delta has a closing block although no upgrade was approved");
       }
       return;
     }
@@ -175,7 +217,11 @@ final class SplitOracle {
       check("delta", node, delta.observer.height(node), last + more, exact);
     }
     if (stayers().isEmpty() && (alphaSeen != activation || deltaSeen != last)) {
-      violations.add("nobody stayed, and blocks follow: " + alphaSeen + ", " + deltaSeen);
+      violations.add(
+          "no validator remained, but alpha and delta continued to heights "
+              + alphaSeen
+              + ", "
+              + deltaSeen);
     }
   }
 

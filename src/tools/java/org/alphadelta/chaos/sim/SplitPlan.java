@@ -13,17 +13,21 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 
 /**
- * Parameters of one two-chain seed: the plan of faults, which validators vote Yes and when, which
- * stay and which of them govern, the activation height, and how the new pair begins. Up to a third
- * of the validators stay; in one seed of eight most of them, who then do not govern. In three seeds
- * of four the faulty are under a third of the stayers and of the leavers; in all seeds they are
- * under a third of the old committee.
+ * The upgrade scenario that a seed selects.
  *
- * @param nextMin Delta gate of the new pair
- * @param restored the validator whose disk is replaced by an old copy; -1 for none
- * @param handover another build runs the new pair, and only when both old chains are over;
- *     otherwise it begins beside old Delta
- * @param replays Byzantine operators repeat on one chain what they receive on another
+ * <p>Usually at most a third of the validators remain on the source chains. In one seed of eight,
+ * half or more remain. Less than a third of the source committee is always faulty. In three seeds
+ * of four, this also holds for the remaining and for the departing validators.
+ *
+ * @param deltaMin the lowest Alpha height at which the source Delta's first block may be anchored
+ * @param nextMin the same limit for the target Delta
+ * @param stayers the validators that do not vote Yes and remain on the source chains
+ * @param publics the remaining validators that are not governors
+ * @param voteHeights the height from which each Yes vote is available to proposers
+ * @param restored the validator that is restored from an old backup, or -1 for none
+ * @param handover whether another build runs the target chains, so that they start only after both
+ *     source chains have ended
+ * @param replays whether Byzantine nodes replay messages from one chain on the others
  */
 record SplitPlan(
     SimulationPlan faults,
@@ -55,7 +59,7 @@ record SplitPlan(
     for (int bad = drawn.byzantine().size() - 1;
         bad >= 0 && !careless && !sound(faults, stayers, restored);
         bad--) {
-      faults = drawn.lying(bad);
+      faults = drawn.withByzantine(bad);
       stayers = stayers(faults, staying, restored, careless, random);
     }
     if (!careless && !sound(faults, stayers, restored)) {
@@ -101,7 +105,10 @@ record SplitPlan(
     return node >= faults.validators() - faults.byzantine().size() || node == restored;
   }
 
-  /** Whether the faulty are under a third of the stayers and of the leavers. */
+  /**
+   * Returns whether less than a third of the remaining validators, and of the departing validators,
+   * are faulty.
+   */
   private static boolean sound(SimulationPlan faults, SortedSet<Integer> stayers, int restored) {
     int bad = 0;
     int badStayers = 0;
@@ -113,7 +120,7 @@ record SplitPlan(
     return staying && 3 * (bad - badStayers) < faults.validators() - stayers.size();
   }
 
-  /** Whether the faulty are under a third of a committee. */
+  /** Returns whether less than a third of the committee is faulty. */
   boolean sound(Committee committee) {
     long bad =
         committee.keys().stream()
@@ -131,7 +138,10 @@ record SplitPlan(
     return index;
   }
 
-  /** Some stayers do not govern: at least as many as it takes for 67 % of governors to leave. */
+  /**
+   * Picks the remaining validators that are not governors. It picks enough of them that 67% of the
+   * governors vote Yes.
+   */
   private static SortedSet<Integer> publics(
       int validators, SortedSet<Integer> stayers, Random random) {
     SortedSet<Integer> publics = new TreeSet<>();
@@ -157,7 +167,7 @@ record SplitPlan(
     return Committee.of(members);
   }
 
-  /** The committee of the new pair. */
+  /** Returns the target committee. */
   Committee leavers() {
     SortedSet<PublicKey> staying = new TreeSet<>();
     stayers.forEach(i -> staying.add(SimWorld.pair(i).publicKey()));
@@ -179,9 +189,9 @@ record SplitPlan(
     return faults.describe()
         + ", activation "
         + activation
-        + ", stayers "
+        + ", remaining validators "
         + stayers
-        + ", old disk of "
+        + ", restored node "
         + restored
         + ", handover "
         + handover

@@ -18,8 +18,8 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.Block;
 
 /**
- * The valid polkas of one height that a Byzantine validator could show, with its own prevote added:
- * most of them nobody else can assemble.
+ * Collects the prevotes of one height for a Byzantine validator. By adding its own withheld
+ * prevote, it can assemble valid polkas that honest validators have not seen.
  */
 final class StalePolkas {
   private final SimWorld world;
@@ -29,7 +29,7 @@ final class StalePolkas {
   private final SortedMap<Hash, Block> blocks = new TreeMap<>();
   private long height;
 
-  /** A block and the polka that allows to propose it again. */
+  /** A block and the polka that justifies proposing it again. */
   record Stale(Block block, PolkaCertificate polka) {}
 
   StalePolkas(SimWorld world, ForgingSigner forger) {
@@ -46,7 +46,9 @@ final class StalePolkas {
     }
   }
 
-  /** Enters a later height whose committee the observer knows; forgets the one before. */
+  /**
+   * Moves to a later height, if its committee is known, and discards the previous height's data.
+   */
   private void enter(long next) {
     if (next > height && world.oracle.committee(next).isPresent()) {
       height = next;
@@ -69,7 +71,7 @@ final class StalePolkas {
     }
   }
 
-  /** The oldest polka before a round. */
+  /** Returns the oldest polka from a round below {@code before}. */
   Optional<Stale> oldest(int before) {
     return prevotes.headMap(before).entrySet().stream()
         .flatMap(
@@ -79,9 +81,9 @@ final class StalePolkas {
         .findFirst();
   }
 
-  private Optional<Stale> stale(int round, Hash value, SortedMap<PublicKey, Signature> heard) {
+  private Optional<Stale> stale(int round, Hash value, SortedMap<PublicKey, Signature> observed) {
     Committee committee = world.oracle.committee(height).orElse(Committee.EMPTY);
-    SortedMap<PublicKey, Signature> signers = new TreeMap<>(heard);
+    SortedMap<PublicKey, Signature> signers = new TreeMap<>(observed);
     SignedVote mine = forger.vote(VoteType.PREVOTE, height, round, Optional.of(value)).vote();
     signers.put(mine.vote().validator(), mine.signature());
     List<VoteSignature> members = new ArrayList<>();

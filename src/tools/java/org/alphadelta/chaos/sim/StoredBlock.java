@@ -12,8 +12,8 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 
 /**
- * A block and its certificate on a simulated node's disk: records with length and checksum in one
- * file.
+ * A block and its certificate on a simulated disk. A chain's blocks are kept in one file, each with
+ * its length and a checksum.
  */
 public record StoredBlock(Bytes body, CommitCertificate certificate) {
   private static final int HEADER = 3 * Integer.BYTES;
@@ -22,12 +22,12 @@ public record StoredBlock(Bytes body, CommitCertificate certificate) {
     return new StoredBlock(block.block().canonical(), block.certificate());
   }
 
-  /** Height and the first digits of its hash. */
+  /** Returns the height and a short form of the block hash. */
   String brief() {
     return certificate.height() + " " + certificate.value().brief();
   }
 
-  /** Appends durably. */
+  /** Appends a block to the file and syncs it. */
   static void append(Disk disk, Path path, StoredBlock block) {
     if (!disk.exists(path)) {
       disk.create(path).close();
@@ -44,7 +44,7 @@ public record StoredBlock(Bytes body, CommitCertificate certificate) {
     }
   }
 
-  /** Reads every whole record; cuts off a torn tail. */
+  /** Reads all complete records and truncates a torn record at the end. */
   static List<StoredBlock> load(Disk disk, Path path) {
     List<StoredBlock> found = new ArrayList<>();
     if (!disk.exists(path)) {

@@ -11,9 +11,13 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.CertifiedBlock;
 
 /**
- * Checks the new pair of chains from wire and final blocks alone: no honest key signs there before
- * its part of the old ones is over, only the new committee signs, Delta begins above its gate, its
- * anchors never fall, and nobody leaves.
+ * Checks the target chains of an upgrade, using only messages and decided blocks.
+ *
+ * <ul>
+ *   <li>No honest validator signs on them before it has left the source chains.
+ *   <li>Only the target committee signs, and that committee does not change.
+ *   <li>Delta's first anchor is high enough, and its anchors never decrease.
+ * </ul>
  */
 final class SuccessorOracle {
   private final Committee members;
@@ -27,8 +31,8 @@ final class SuccessorOracle {
   private long anchored;
 
   /**
-   * @param gate least first anchor of the new Delta
-   * @param mayBegin whether a key's terminal marks for the old chains are on its disk
+   * @param gate the lowest permitted anchor of the target Delta's first block
+   * @param mayBegin tests whether a validator has written its terminal marks for the source chains
    */
   SuccessorOracle(
       Committee members, SortedSet<PublicKey> honest, long gate, Predicate<PublicKey> mayBegin) {
@@ -46,7 +50,7 @@ final class SuccessorOracle {
     return violations.isEmpty();
   }
 
-  /** A message of a new chain leaves the node of {@code author}. */
+  /** Checks a message on a target chain as it leaves the node of {@code author}. */
   void onWire(PublicKey author, ConsensusMessage message) {
     boolean signs =
         message instanceof ConsensusMessage.VoteMessage v
@@ -58,14 +62,15 @@ final class SuccessorOracle {
     }
     begun.add(author);
     if (!members.contains(author)) {
-      violations.add(author.brief() + " signs on the new chains, and stayed");
+      violations.add(
+          author.brief() + " signed on a target chain but is not in the target committee");
     } else if (!mayBegin.test(author)) {
-      violations.add(author.brief() + " signs on the new chains before it left the old ones");
+      violations.add(author.brief() + " signed on a target chain before it left the source chains");
     }
   }
 
-  /** Checks the new blocks. */
-  void look(SimStore alpha, SimStore delta) {
+  /** Checks the blocks that were decided since the last call. */
+  void poll(SimStore alpha, SimStore delta) {
     while (alphaSeen < alpha.height()) {
       alphaSeen++;
       check("new alpha", alpha.block(alphaSeen).orElseThrow());
@@ -78,12 +83,14 @@ final class SuccessorOracle {
     }
   }
 
-  /** In the end every honest member has gone on. */
+  /**
+   * Checks at the end of the run that every honest member has made progress on both target chains.
+   */
   void end(SimWorld alpha, SimWorld delta, List<Integer> arrived) {
     for (int node : arrived) {
       long least = Math.min(alpha.observer.height(node), delta.observer.height(node));
       if (members.contains(alpha.key(node)) && least < SplitPlan.HEIGHTS_AFTER) {
-        violations.add("node " + node + " ended at " + least + " of a new chain");
+        violations.add("node " + node + " only reached height " + least + " on a target chain");
       }
     }
   }
@@ -93,23 +100,29 @@ final class SuccessorOracle {
       violations.add("new delta begins at anchor " + anchor + ", expected at least " + gate);
     }
     if (anchor < anchored) {
-      violations.add("new delta " + deltaSeen + " is anchored at " + anchor + " after " + anchored);
+      violations.add(
+          "new delta block "
+              + deltaSeen
+              + " is anchored at "
+              + anchor
+              + ", below the previous anchor "
+              + anchored);
     }
     anchored = anchor;
   }
 
   private void check(String chain, CertifiedBlock block) {
     long height = block.block().height();
-    long strangers =
+    long nonMembers =
         block.certificate().signatures().stream()
             .filter(s -> !members.contains(s.validator()))
             .count();
-    if (strangers > 0) {
-      violations.add(chain + " " + height + " is signed by " + strangers + " who are no members");
+    if (nonMembers > 0) {
+      violations.add(chain + " " + height + " is signed by " + nonMembers + " non-members");
     }
     if (!block.block().header().nextCommittee().equals(members.hash())
         || block.block().header().upgrade().isPresent()) {
-      violations.add(chain + " " + height + " ends the new committee");
+      violations.add(chain + " " + height + " changes the target committee");
     }
   }
 }

@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.alphadelta.core.Hash;
 
-/** A running hash over all events; two runs are the same when their hashes are. */
+/** A running hash over the events of a run. Two runs with the same hash behaved identically. */
 final class Trace {
   private final MessageDigest digest;
   private final ByteBuffer line = ByteBuffer.allocate(4 * Long.BYTES + Hash.LENGTH);
@@ -15,7 +15,7 @@ final class Trace {
     try {
       digest = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("this JDK does not provide SHA-256", e);
     }
   }
 

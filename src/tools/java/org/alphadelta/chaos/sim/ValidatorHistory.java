@@ -1,7 +1,8 @@
 package org.alphadelta.chaos.sim;
 
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -14,14 +15,16 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 
 /**
- * The external history of one honest validator: its signatures and certificates on the wire, its
- * stored blocks, the start of its process and the messages received since. It checks whether the
- * next signature may come now; {@link SignatureClaim} checks whether it may come at all.
+ * The observable history of one honest validator: its signatures, polkas, stored blocks and
+ * restarts.
+ *
+ * <p>This class checks that signatures come in the right order. {@link SignatureClaim} checks that
+ * the votes of others justify them.
  */
 final class ValidatorHistory {
   private final SortedMap<Position, Optional<Hash>> signed = new TreeMap<>();
-  private final SortedSet<Round> shown = new TreeSet<>();
-  private final SortedSet<Answer> answers = new TreeSet<>();
+  private final Set<Round> shown = new HashSet<>();
+  private final Set<Answer> answers = new HashSet<>();
   private Optional<Round> toShow = Optional.empty();
   private long stored;
   private boolean ran;
@@ -30,7 +33,7 @@ final class ValidatorHistory {
   private Position newestBefore = Position.NONE;
   private boolean exchanged;
 
-  /** A precommit for a value. */
+  /** A lock, which a validator takes by precommitting a value. */
   record Lock(int round, Hash value) {
     @Override
     public String toString() {
@@ -38,27 +41,14 @@ final class ValidatorHistory {
     }
   }
 
-  private record Round(long height, int round) implements Comparable<Round> {
-    private static final Comparator<Round> ORDER =
-        Comparator.comparingLong(Round::height).thenComparingInt(Round::round);
+  private record Round(long height, int round) {}
 
-    @Override
-    public int compareTo(Round other) {
-      return ORDER.compare(this, other);
-    }
-  }
+  private record Answer(long height, PublicKey from) {}
 
-  private record Answer(long height, PublicKey from) implements Comparable<Answer> {
-    private static final Comparator<Answer> ORDER =
-        Comparator.comparingLong(Answer::height).thenComparing(Answer::from);
-
-    @Override
-    public int compareTo(Answer other) {
-      return ORDER.compare(this, other);
-    }
-  }
-
-  /** The process starts, with this many blocks on its disk and {@code last} in its sign-state. */
+  /**
+   * Records a process start with this many blocks on disk and {@code last} as the signing state's
+   * last signature.
+   */
   void starts(long blocks, Optional<OwnMessage> last) {
     newestBefore = signed.isEmpty() ? Position.NONE : signed.lastKey();
     signState = last.map(OwnMessage::position).orElse(Position.NONE);
@@ -77,7 +67,7 @@ final class ValidatorHistory {
     stored = height;
   }
 
-  /** It sends a polka. */
+  /** Records that the validator sent the polka of this round. */
   void shows(long height, int round) {
     shown.add(new Round(height, round));
   }
@@ -97,7 +87,7 @@ final class ValidatorHistory {
             : Optional.empty();
   }
 
-  /** The newest precommit for a value before a round. */
+  /** Returns the validator's latest precommit for a value in a round below {@code before}. */
   Optional<Lock> lock(long height, int before) {
     return signed
         .subMap(
@@ -110,44 +100,49 @@ final class ValidatorHistory {
         .reduce((earlier, later) -> later);
   }
 
-  /** Whether it prevoted in this round, or may have without sending the prevote. */
+  /**
+   * Returns whether the validator prevoted in this round. At the height of a restart it may have
+   * done so without sending the vote.
+   */
   boolean hasPrevoted(Position at) {
     return at.height() == startedAt
         || signed.containsKey(new Position(at.height(), at.round(), SigningStep.PREVOTE));
   }
 
   /**
-   * A signature is sent, perhaps again. A validator started on an old sign-state must notice before
-   * it reaches its former position.
+   * Checks that a validator with an outdated signing state does not sign again at a position it had
+   * already reached.
    */
   void checkShown(Position at, Consumer<String> wrong) {
     if (at.compareTo(signState) > 0 && at.compareTo(newestBefore) <= 0) {
-      wrong.accept("had signed " + newestBefore + " before its start");
+      wrong.accept("it had already signed " + newestBefore + " before its restart");
     }
   }
 
-  /** Checks whether a new signature may come now. */
+  /** Checks that a new signature comes in the right order. */
   void checkOrder(SignatureClaim claim, Consumer<String> wrong) {
     Position at = claim.at();
     if (at.compareTo(signState) <= 0) {
       return;
     }
-    SortedSet<PublicKey> heard = new TreeSet<>();
-    answers.stream().filter(a -> a.height() == at.height()).forEach(a -> heard.add(a.from()));
-    if (!exchanged && claim.committee().size() > 1 && !claim.oneHonest(heard)) {
-      wrong.accept("has heard from " + heard.size() + " since its start"); // rule 25
+    SortedSet<PublicKey> observed = new TreeSet<>();
+    answers.stream().filter(a -> a.height() == at.height()).forEach(a -> observed.add(a.from()));
+    if (!exchanged && claim.committee().size() > 1 && !claim.oneHonest(observed)) {
+      wrong.accept(
+          "it has responses from only " + observed.size() + " members since its start"); // rule 25
     }
     if (at.height() == startedAt) {
       return;
     }
     if (at.height() <= stored) {
-      wrong.accept("has stored " + stored); // rule 12
+      wrong.accept("it has already stored height " + stored); // rule 12
     }
     if (!signed.isEmpty() && signed.lastKey().compareTo(at) > 0) {
-      wrong.accept("had signed " + signed.lastKey()); // rule 21
+      wrong.accept("it had already signed " + signed.lastKey()); // rule 21
     }
     toShow
         .filter(r -> r.height() == at.height() && !shown.contains(r))
-        .ifPresent(r -> wrong.accept("has not shown the polka of round " + r.round())); // (b)
+        .ifPresent(
+            r -> wrong.accept("it has not sent the polka of round " + r.round())); // addition (b)
   }
 }

@@ -14,31 +14,34 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.ChainHead;
 
 /**
- * Verified signatures, decoded blocks and executed heads, each computed once per run and shared by
- * all simulated validators. Signatures are keyed on key, bytes and signature together (rule 17).
- * Switched off it computes everything, and the run must not change.
+ * Caches signatures, decoded blocks and executed chain heads for all simulated validators of a run,
+ * to save time.
+ *
+ * <p>A verification result is keyed by public key, message and signature together (rule 17). A run
+ * must behave identically with the cache disabled.
  */
 public final class VerificationCache implements SignatureVerifier {
-  private record Question(PublicKey key, Bytes message, Signature signature) {}
+  private record Verification(PublicKey key, Bytes message, Signature signature) {}
 
   private record SigningRequest(PublicKey key, Bytes message) {}
 
-  private final boolean remembering;
+  private final boolean caching;
   private final SignatureVerifier verifier = Ed25519.verifier();
-  private final Map<Question, Boolean> verdicts = new HashMap<>();
+  private final Map<Verification, Boolean> verdicts = new HashMap<>();
   private final Map<SigningRequest, Signature> signatures = new HashMap<>();
   private final Map<Bytes, Optional<Block>> blocks = new HashMap<>();
   private final Map<Hash, ChainHead> heads = new HashMap<>();
 
-  public VerificationCache(boolean remembering) {
-    this.remembering = remembering;
+  public VerificationCache(boolean caching) {
+    this.caching = caching;
   }
 
   @Override
   public boolean verify(PublicKey key, Bytes message, Signature signature) {
-    return remembering
+    return caching
         ? verdicts.computeIfAbsent(
-            new Question(key, message, signature), q -> verifier.verify(key, message, signature))
+            new Verification(key, message, signature),
+            q -> verifier.verify(key, message, signature))
         : verifier.verify(key, message, signature);
   }
 
@@ -51,7 +54,7 @@ public final class VerificationCache implements SignatureVerifier {
 
       @Override
       public Signature sign(Bytes message) {
-        return remembering ? remembered(real, message) : real.sign(message);
+        return caching ? remembered(real, message) : real.sign(message);
       }
     };
   }
@@ -60,36 +63,36 @@ public final class VerificationCache implements SignatureVerifier {
     Signature signature =
         signatures.computeIfAbsent(
             new SigningRequest(real.publicKey(), message), w -> real.sign(message));
-    verdicts.put(new Question(real.publicKey(), message, signature), true);
+    verdicts.put(new Verification(real.publicKey(), message, signature), true);
     return signature;
   }
 
-  /** Decodes a block. */
+  /** Decodes a block, or returns empty if the bytes are malformed. */
   Optional<Block> block(Bytes body) {
-    return remembering ? blocks.computeIfAbsent(body, VerificationCache::decoded) : decoded(body);
+    return caching ? blocks.computeIfAbsent(body, VerificationCache::decoded) : decoded(body);
   }
 
   private static Optional<Block> decoded(Bytes body) {
     return Block.CODEC.decode(body).toOptional();
   }
 
-  /** Whether these bytes are the block of this hash, by the product's rule. */
+  /** Returns whether the bytes encode the block with this hash. */
   boolean names(Hash value, Bytes body) {
     return block(body).filter(b -> b.hash().equals(value)).isPresent();
   }
 
   void remember(ChainHead head) {
-    if (remembering) {
+    if (caching) {
       heads.put(head.hash(), head);
     }
   }
 
-  /** The head after the block of this hash, if it was executed. */
+  /** Returns the chain head after the block with this hash, if any node has executed it. */
   Optional<ChainHead> head(Hash block) {
     return Optional.ofNullable(heads.get(block));
   }
 
-  /** Empties the cache; allowed at any time. */
+  /** Empties the cache. This is safe at any time. */
   void forget() {
     verdicts.clear();
     signatures.clear();

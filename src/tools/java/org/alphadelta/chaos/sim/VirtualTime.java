@@ -1,20 +1,17 @@
 package org.alphadelta.chaos.sim;
 
+import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * A clock that jumps to the next event: events in order of time, then of scheduling. Milliseconds.
+ * A virtual clock in milliseconds that jumps from one event to the next. Events with the same time
+ * run in the order in which they were scheduled.
  */
 final class VirtualTime {
-  private record Event(long at, long order, Runnable action) implements Comparable<Event> {
-    @Override
-    public int compareTo(Event other) {
-      int byTime = Long.compare(at, other.at);
-      return byTime != 0 ? byTime : Long.compare(order, other.order);
-    }
-  }
+  private record Event(long at, long order, Runnable action) {}
 
-  private final PriorityQueue<Event> events = new PriorityQueue<>();
+  private final PriorityQueue<Event> events =
+      new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
   private long now;
   private long scheduled;
 
@@ -26,7 +23,7 @@ final class VirtualTime {
     events.add(new Event(now + millis, scheduled++, action));
   }
 
-  /** Runs the next event; false when there is none. */
+  /** Runs the next event. Returns false if there is none. */
   boolean step() {
     Event next = events.poll();
     if (next == null) {

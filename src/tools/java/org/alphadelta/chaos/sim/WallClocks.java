@@ -4,25 +4,26 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * The wall clocks of the simulated machines: no two agree, each runs at a speed of its own, and
- * storms set them an hour ahead or back. Those of Byzantine validators are wrong in calms too.
- * Intervals are measured in {@link VirtualTime}, which no operator can set.
+ * The wall clocks of the simulated machines. Each has its own offset and drift, and storms move
+ * them an hour ahead or back. The clocks of Byzantine validators stay wrong during calms.
+ *
+ * <p>Timeouts use {@link VirtualTime}, which is monotonic.
  */
 final class WallClocks {
-  /** The right time at virtual time zero. */
+  /** The true time at virtual time zero. */
   private static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
   private static final long HOUR_MILLIS = 3_600_000;
 
-  /** A clock that is right is at most this much ahead or behind. */
+  /** The maximum offset of a correctly set clock. */
   private static final int APART_MILLIS = 2_000;
 
-  /** Seconds that a clock gains or loses in a million, at most. */
+  /** The maximum drift, in parts per million. */
   private static final int MOST_PPM = 500;
 
   private static final int PPM = 1_000_000;
 
-  /** In a storm, one look in this many sets a clock. */
+  /** One in this many calls of {@link #storm} changes a clock. */
   private static final int SET_EVERY = 5;
 
   private final SimulationPlan plan;
@@ -49,7 +50,7 @@ final class WallClocks {
     return random.nextInt(2 * most + 1) - most;
   }
 
-  /** What a machine's clock shows. */
+  /** Returns the time on a machine's clock, in milliseconds since the Unix epoch. */
   long millis(int machine) {
     return EPOCH_MILLIS + time.now() + gained(machine) + aheadMillis[machine];
   }
@@ -58,13 +59,16 @@ final class WallClocks {
     return time.now() * ppm[machine] / PPM;
   }
 
-  /** Called from time to time in a storm: sets one clock wrong, or all, or all of them right. */
+  /**
+   * Occasionally sets one clock wrong, sets all clocks wrong, or corrects all clocks. It is called
+   * periodically during a storm.
+   */
   void storm() {
     if (random.nextInt(SET_EVERY) > 0) {
       return;
     }
     long together = wrong();
-    switch (random.nextInt(plan.darkness() ? 2 : 6)) {
+    switch (random.nextInt(plan.hidesLocks() ? 2 : 6)) {
       case 0 -> machines().forEach(i -> set(i, together));
       case 1 -> machines().forEach(i -> set(i, 0));
       case 2 -> machines().forEach(i -> set(i, wrong()));
@@ -72,7 +76,7 @@ final class WallClocks {
     }
   }
 
-  /** The storm is over: clocks of honest validators are right again, but for so many of them. */
+  /** Corrects the honest validators' clocks after a storm, except for {@code faulty} of them. */
   void calm(int faulty) {
     int left = faulty;
     for (int i : machines().toArray()) {

@@ -7,18 +7,19 @@ import org.alphadelta.chaos.sim.Simulation;
 import org.alphadelta.chaos.sim.SimulationPlan;
 
 /**
- * Runs simulation and twins for tests with engines of their own, and returns the first violation.
+ * Lets tests run the simulation or the Twins schedules with their own engines and get the first
+ * failure.
  */
 public final class Trial {
   private Trial() {}
 
-  /** Runs one seed; empty when everything held. */
+  /** Runs one seed and returns its first failure, if any. */
   public static Optional<String> simulate(long seed, int heights, Engines engines) {
     Simulation.Outcome outcome = Simulation.run(SimulationPlan.of(seed, heights), true, engines);
     return first(outcome.violations()).or(() -> first(outcome.undecided()));
   }
 
-  /** Runs every {@code step}th schedule until one fails; empty when all held. */
+  /** Runs every {@code step}th schedule and returns the first failure, if any. */
   public static Optional<String> twins(int step, Engines engines) {
     Twins.World world = new Twins.World(engines);
     int tried = 0;

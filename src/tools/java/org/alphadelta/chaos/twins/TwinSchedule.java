@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One schedule of twins: for each of three rounds the leader and the partition of the five nodes in
- * two. Node 4 is the twin of node 0. A side is a set of bits; the side of node 4 is implied, so
- * that each partition counts once: 16 partitions times 4 leaders a round, 262,144 schedules.
+ * One Twins schedule. For each of three rounds it names the proposer and splits the five nodes into
+ * two partitions. Node 4 is the twin of node 0.
+ *
+ * <p>A partition is a bit set of nodes. Node 4's bit is always zero, so each partition is counted
+ * once. With 16 partitions and 4 proposers per round, there are 262,144 schedules.
  */
 record TwinSchedule(List<Integer> leaders, List<Integer> sides) {
   static final int ROUNDS = 3;

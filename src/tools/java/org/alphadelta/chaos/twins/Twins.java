@@ -41,30 +41,33 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 
 /**
- * Four validators, one of them twice: two correct processes with one key that do not know of each
- * other, which together equivocate in every way that correct code can. Runs one schedule of real
- * engines, then heals the network and expects one decision.
+ * Runs one schedule of the Twins test with real engines. There are four validators, and one of them
+ * runs as two correct processes with the same key, which makes it equivocate. After the schedule,
+ * the network heals and all honest nodes must decide the same block.
  */
 final class Twins {
-  /** Rounds after healing within which every node must decide: 2f + 2 and the current one. */
+  /**
+   * The number of rounds after healing within which every honest node must decide. It covers the
+   * current round and 2f + 2 more.
+   */
   private static final int ROUNDS_TO_HEAL = 6;
 
-  /** Result of one schedule. */
+  /** The result of one schedule. */
   record Outcome(List<String> violations, boolean decided) {}
 
-  private record Letter(int from, int to, ConsensusMessage message) {}
+  private record Delivery(int from, int to, ConsensusMessage message) {}
 
   private final World world;
   private final TwinSchedule schedule;
   private final Engine[] engines = new Engine[TwinSchedule.NODES];
   private final List<Map<TimeoutKind, Timeout>> timers = new ArrayList<>();
-  private final Deque<Letter> mail = new ArrayDeque<>();
-  private final Deque<Letter> held = new ArrayDeque<>();
+  private final Deque<Delivery> mail = new ArrayDeque<>();
+  private final Deque<Delivery> held = new ArrayDeque<>();
   private final Observer observer;
   private final List<Optional<StoredBlock>> blocks = new ArrayList<>();
   private int round = -1;
 
-  /** Shared by all schedules of one thread. */
+  /** The keys and the cache that all schedules on one thread share. */
   static final class World {
     private final ChainId chain =
         new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.tagged("twins/chain"));
@@ -141,9 +144,9 @@ final class Twins {
   }
 
   /**
-   * Runs one round under one partition. Precommits of the previous round arrive first: the
-   * partition changes between prevotes and precommits, so that locks without decisions are reached.
-   * Timers fire when nothing else is left.
+   * Runs one round under one partition. Precommits are held back until the next round's partition
+   * applies, so that nodes can lock without deciding. Timers fire when no message is left to
+   * deliver.
    */
   private void play() {
     mail.addAll(held);
@@ -161,8 +164,8 @@ final class Twins {
   }
 
   /**
-   * Block sync: a node that has decided serves block and certificate. It is required, not only
-   * faster: an equivocator's first vote may hide a quorum of precommits from one node for ever.
+   * Simulates block sync by giving a decided block to the nodes that lack it. Liveness needs this:
+   * a node that counted the equivocator's other vote may never see a quorum of precommits.
    */
   private void synchronize() {
     Optional<StoredBlock> block = blocks.stream().flatMap(Optional::stream).findFirst();
@@ -194,19 +197,19 @@ final class Twins {
 
   private void deliver() {
     while (!mail.isEmpty()) {
-      Letter letter = mail.removeFirst();
+      Delivery delivery = mail.removeFirst();
       boolean open =
           round < 0
               || round >= TwinSchedule.ROUNDS
-              || schedule.connected(round, letter.from(), letter.to());
+              || schedule.connected(round, delivery.from(), delivery.to());
       if (open) {
         EngineInput.Receive input =
-            new EngineInput.Receive(world.peers.get(letter.from()), letter.message());
+            new EngineInput.Receive(world.peers.get(delivery.from()), delivery.message());
         observer.onDelivered(
-            world.signers.get(letter.to()).publicKey(),
+            world.signers.get(delivery.to()).publicKey(),
             input.peer().validator().orElseThrow(),
-            letter.message());
-        handle(letter.to(), input);
+            delivery.message());
+        handle(delivery.to(), input);
       }
     }
   }
@@ -264,8 +267,8 @@ final class Twins {
   }
 
   /**
-   * A twin never receives its sibling's signatures: it would detect another process with its key,
-   * and stop.
+   * Queues a message. A twin never receives the other twin's signatures, because it would notice
+   * that its key is in use elsewhere and stop.
    */
   private void post(int from, int to, ConsensusMessage message) {
     if (from == to) {
@@ -273,13 +276,13 @@ final class Twins {
     }
     PublicKey author = world.signers.get(from).publicKey();
     observer.onWire(author, message);
-    Optional<ConsensusMessage> heard =
+    Optional<ConsensusMessage> observed =
         twin(to)
             ? SelfFilter.without(message, world.signers.get(to).publicKey())
             : Optional.of(message);
     boolean late =
         message instanceof ConsensusMessage.VoteMessage m
             && m.vote().vote().type() == VoteType.PRECOMMIT;
-    heard.ifPresent(m -> (late ? held : mail).addLast(new Letter(from, to, m)));
+    observed.ifPresent(m -> (late ? held : mail).addLast(new Delivery(from, to, m)));
   }
 }

@@ -2,13 +2,10 @@ package org.alphadelta.chaos.twins;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.alphadelta.chaos.sim.Engines;
+import org.alphadelta.chaos.sim.Parallel;
 
-/** Runs a range of twins schedules on all processors; {@code step} 1 runs each. */
+/** Runs every {@code step}th Twins schedule of a range, in parallel on all cores. */
 final class TwinsCampaign {
   private static final int MAX_REPORTED = 20;
 
@@ -33,14 +30,7 @@ final class TwinsCampaign {
   Result run() {
     long start = System.nanoTime();
     int threads = Runtime.getRuntime().availableProcessors();
-    List<Future<Part>> parts = new ArrayList<>();
-    try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
-      for (int i = 0; i < threads; i++) {
-        int offset = i;
-        parts.add(pool.submit(() -> part(first + offset * step, step * threads)));
-      }
-    }
-    List<Part> done = parts.stream().map(TwinsCampaign::get).toList();
+    List<Part> done = Parallel.map(threads, i -> part(first + i * step, step * threads));
     return new Result(
         done.stream().mapToInt(Part::schedules).sum(),
         done.stream().mapToInt(Part::violations).sum(),
@@ -70,16 +60,5 @@ final class TwinsCampaign {
       }
     }
     return new Part(schedules, violations, undecided, bad);
-  }
-
-  private static Part get(Future<Part> part) {
-    try {
-      return part.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a schedule failed in itself", e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
   }
 }

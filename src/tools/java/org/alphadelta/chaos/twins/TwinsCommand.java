@@ -13,18 +13,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * {@code adn chaos twins}: runs every schedule of four validators, one of them twice, for three
- * rounds.
- */
+/** The {@code adn chaos twins} command, which runs every Twins schedule. */
 @Command(
     name = "twins",
-    description = "Runs all 262,144 schedules of four validators, one doubled, three rounds.",
+    description =
+        "Runs the Twins test: four validators, one of which runs twice with the same "
+            + "key, under all 262,144 combinations of proposers and partitions in three "
+            + "rounds.",
     mixinStandardHelpOptions = true)
 public final class TwinsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Option(names = "--schedule", description = "Repeats this one schedule.")
+  @Option(
+      names = "--schedule",
+      description = "Run only the schedule with this number, for example to reproduce a failure.")
   private Optional<Integer> schedule = Optional.empty();
 
   @Mixin private final OutputOption output = new OutputOption();
