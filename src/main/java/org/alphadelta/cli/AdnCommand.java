@@ -7,8 +7,9 @@ import org.alphadelta.core.Printable;
 import picocli.CommandLine.Option;
 
 /**
- * Base of all commands: help, output as text or JSON, exit code 0 unless {@link #run} returns
- * another. {@link Failures} turns exceptions into exit codes.
+ * Base class of all commands. It provides {@code --help} and prints results as text or JSON.
+ *
+ * <p>{@link Failures} turns the exceptions of a command into messages and exit codes.
  */
 public abstract class AdnCommand extends HelpOptions implements Callable<Integer> {
   private final Shell shell;
@@ -17,7 +18,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   @Option(
       names = {"-o", "--output"},
       paramLabel = "text|json",
-      description = "How to print (default: text).")
+      description = "Output format (default: text).")
   private OutputFormat format = OutputFormat.TEXT;
 
   protected AdnCommand(Shell shell) {
@@ -25,7 +26,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
     this.progress = new ProgressLine(shell);
   }
 
-  /** Executes the command. Anything thrown becomes one line and an exit code. */
+  /** Runs the command and returns its exit code. {@link Failures} reports any exception. */
   protected abstract int run() throws Exception;
 
   @Override
@@ -50,13 +51,15 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
     return format;
   }
 
-  /** Prints one line, or the document, as requested. */
+  /** Prints {@code line} under {@code -o text}, or {@code json} under {@code -o json}. */
   protected final void print(String line, JsonNode json) {
     print(List.of(line), json);
   }
 
   /**
-   * Prints a line of data that is too much to hold in memory; returns whether anybody still reads.
+   * Prints one line of a result that is too large to hold in memory.
+   *
+   * @return false if standard output is closed, so that the caller can stop
    */
   protected final boolean printLine(String line) {
     progress.beforeOutput();
@@ -65,8 +68,10 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   }
 
   /**
-   * Prints lines or the document, as requested. Nothing in them reaches the terminal as anything
-   * but visible text; a line break inside a line neither.
+   * Prints {@code lines} under {@code -o text}, or {@code json} under {@code -o json}.
+   *
+   * <p>Control characters and line breaks within a line are escaped, because the text may come from
+   * an untrusted node.
    */
   protected final void print(List<String> lines, JsonNode json) {
     progress.erase();

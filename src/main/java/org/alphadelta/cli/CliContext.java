@@ -10,8 +10,11 @@ import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodecs;
 
 /**
- * Supplied by the composition root: the shell, the build, and its additional configuration keys,
- * event codecs, journal checks, and event-sourced actors before their first event.
+ * The dependencies of the commands, supplied by the application at start-up.
+ *
+ * @param settings the configuration keys that this build adds to the common keys
+ * @param checks the semantic checks that {@code adn journal verify} runs
+ * @param actors the initial state of each event-sourced actor, for {@code adn journal replay}
  */
 public record CliContext(
     Shell shell,
@@ -26,12 +29,12 @@ public record CliContext(
     actors = List.copyOf(actors);
   }
 
-  /** Whether this build runs a network. */
+  /** Returns whether this build can run the given network. */
   public boolean runs(NetworkId network) {
     return build.kind().runs(network);
   }
 
-  /** The same context in another shell. */
+  /** Returns a copy of this context that uses another shell. */
   public CliContext in(Shell other) {
     return new CliContext(other, build, settings, codecs, checks, actors);
   }

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.config.ConfigException;
@@ -23,7 +22,7 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Turns a failure into lines on stderr and an exit code; nothing else does. */
+/** Turns the exceptions of all commands into messages on stderr and an exit code. */
 public final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
   private static final String PREFIX = "adn: ";
 
@@ -48,7 +47,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     return report(failure, command.getErr());
   }
 
-  /** Prints a failure's lines and returns its exit code. */
+  /** Prints the failure, with a stack trace if it is unexpected, and returns its exit code. */
   public static int report(Throwable failure, PrintWriter err) {
     OperatorError told = told(failure);
     told.lines().forEach(line -> err.println(PREFIX + Printable.line(line)));
@@ -59,7 +58,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     return told.exitCode();
   }
 
-  /** As the JDK prints it, but with each message on one line. */
+  /** Prints a stack trace in the JDK's format, but escapes control characters in the messages. */
   private static void trace(Throwable failure, PrintWriter err) {
     String begin = "";
     for (Throwable at = failure; at != null; at = at.getCause()) {
@@ -71,7 +70,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     }
   }
 
-  /** Converts a failure: the operator's mistakes keep their lines, a bug gets all details. */
+  /** Returns the message and exit code for an exception. An unknown exception gets exit code 1. */
   public static OperatorError told(Throwable failure) {
     return switch (failure) {
       case OperatorError told -> told;
@@ -88,7 +87,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     };
   }
 
-  /** Another process holds the home's lock; exit code 10. */
+  /** Returns the error (exit code 10) for a home that another process has locked. */
   public static OperatorError inUse(HomeLock.InUse use) {
     return OperatorError.of(ExitCode.SAFETY_STOP, use);
   }
@@ -103,14 +102,13 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   private static OperatorError told(Throwable cause, Throwable shown) {
     return switch (cause) {
       case NoSuchFileException missing ->
-          OperatorError.usage(String.valueOf(missing.getFile()), "no file", "a readable file");
+          OperatorError.usage(missing.getFile() + ": no such file. Check the path.");
       case AccessDeniedException denied ->
           OperatorError.usage(
-              String.valueOf(denied.getFile()), "permission denied", "a file this user may use");
+              denied.getFile() + ": permission denied. Check the file's owner and permissions.");
       case FileSystemException file ->
           new OperatorError(
-              ExitCode.FAILURE,
-              List.of(file.getFile() + ": found " + file.getReason() + ", expected to use it"));
+              ExitCode.FAILURE, "Cannot access " + file.getFile() + ": " + file.getReason());
       default -> new OperatorError(ExitCode.FAILURE, "unexpected failure: " + shown.getMessage());
     };
   }

@@ -2,12 +2,12 @@ package org.alphadelta.cli;
 
 import picocli.CommandLine.Option;
 
-/** What every command and group of commands takes. */
+/** The {@code --help} option, which every command and command group accepts. */
 abstract class HelpOptions {
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Show this and exit.")
+      description = "Show this help and exit.")
   @SuppressWarnings("UnusedVariable") // picocli prints help and returns when it is set
   private boolean help;
 }

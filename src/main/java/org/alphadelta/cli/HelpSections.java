@@ -8,11 +8,16 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The sections of every command's help: examples first, and the same in every locale. */
+/**
+ * Lays out the {@code --help} text of a command, with the examples first and in the same way in
+ * every locale.
+ */
 public final class HelpSections {
   private HelpSections() {}
 
-  /** Puts the examples, which are each command's footer, at the top of its help. */
+  /**
+   * Moves the examples, which each command declares as its picocli footer, to the top of the help.
+   */
   public static void arrange(CommandLine command) {
     List<String> keys = new ArrayList<>(command.getHelpSectionKeys());
     List<String> footer =
@@ -22,7 +27,7 @@ public final class HelpSections {
     command.setHelpSectionKeys(keys);
     Map<String, CommandLine.IHelpSectionRenderer> sections =
         new LinkedHashMap<>(command.getHelpSectionMap());
-    // Unwrapped, because a wrapped example cannot be copied.
+    // Do not wrap the examples, because a wrapped command cannot be copied into a shell.
     sections.put(
         UsageMessageSpec.SECTION_KEY_FOOTER,
         help -> String.join("\n", help.commandSpec().usageMessage().footer()) + "\n");
@@ -30,7 +35,10 @@ public final class HelpSections {
     command.setHelpSectionMap(sections);
   }
 
-  /** picocli sorts options by their capitals in the default locale, where i may come after t. */
+  /**
+   * Renders a section in the root locale. picocli sorts options by upper-casing them in the default
+   * locale, which changes their order in Turkish.
+   */
   private static String render(CommandLine.IHelpSectionRenderer section, CommandLine.Help help) {
     Locale before = Locale.getDefault();
     Locale.setDefault(Locale.ROOT);

@@ -35,32 +35,37 @@ import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
 import org.jspecify.annotations.Nullable;
 
-/** Access of commands to an operator's home. Existing files are never overwritten. */
+/** Reads and creates the files in a node's home directory. It never overwrites an existing file. */
 public final class HomeFiles {
   private HomeFiles() {}
 
-  /** A home made by {@code init}; exit code 2 otherwise. */
+  /**
+   * Returns the home at {@code root}. Fails with exit code 2 if {@code adn init} has not created
+   * it.
+   */
   public static Home existing(Path root) {
     Home home = new Home(root);
     if (!home.exists()) {
       throw OperatorError.usage(
-          home.root().toString(), "no config/adn.conf", "a home made by 'adn init'");
+          home.root()
+              + " is not a node's home: it has no config/adn.conf. Check the path, or "
+              + "create a home with 'adn init'.");
     }
     return home;
   }
 
-  /** Requires a directory that is absent or empty; exit code 2 otherwise. */
+  /** Fails with exit code 2 unless {@code root} is an empty directory or does not exist. */
   public static void requireFree(Path root) throws IOException {
     if (!Files.exists(root)) {
       return;
     }
     if (!Files.isDirectory(root)) {
-      throw OperatorError.usage(root.toString(), "a file", "a directory that is new or empty");
+      throw OperatorError.usage(root + " is a file. Choose a new or empty directory.");
     }
     try (Stream<Path> entries = Files.list(root)) {
       if (entries.findAny().isPresent()) {
-        String found = new Home(root).exists() ? "an existing home" : "a directory with content";
-        throw OperatorError.usage(root.toString(), found, "a directory that is new or empty");
+        String found = new Home(root).exists() ? " is already a node's home." : " is not empty.";
+        throw OperatorError.usage(root + found + " Choose a new or empty directory.");
       }
     }
   }
@@ -74,43 +79,53 @@ public final class HomeFiles {
   }
 
   /**
-   * The effective configuration of a home; {@code options} are full keys and values from the
-   * command line.
+   * Loads the effective configuration of a home.
+   *
+   * @param options overrides from the command line, by full configuration key
    */
   public static NodeConfig config(Home home, Map<String, String> options, CliContext context)
       throws ConfigException {
     return ConfigLoader.load(home, options, context.shell().environment(), context.settings());
   }
 
-  /** Exit code 11 when this build does not run the network. */
+  /** Fails with exit code 11 if this build cannot run the network. */
   public static void requireBuildRuns(NetworkId network, BuildInfo build) {
     if (!build.kind().runs(network)) {
       throw new OperatorError(
           ExitCode.WRONG_BUILD,
           "refused by this build ("
               + build.kind()
-              + "): found network "
+              + "): it runs "
+              + build.kind().networks()
+              + ", but not "
               + network
-              + ", expected "
-              + build.kind().networks());
+              + ". Use a build for "
+              + network
+              + ".");
     }
   }
 
-  /** The pins of a home, for the network of its configuration; exit code 2 otherwise. */
+  /**
+   * Reads the home's pin file. Fails with exit code 2 if the file is for a different network than
+   * the configuration.
+   */
   public static Pins pins(NodeConfig config) throws ConfigException {
     Pins pins = PinFile.read(config.home().pinFile());
     if (pins.network() != config.network()) {
       throw OperatorError.usage(
-          config.home().pinFile().toString(),
-          "pins of " + pins.network(),
-          "pins of " + config.network());
+          config.home().pinFile()
+              + " is a pin file for "
+              + pins.network()
+              + ", but this home is configured for "
+              + config.network()
+              + ". Replace the pin file, or correct adn.network.");
     }
     return pins;
   }
 
   /**
-   * The network of the pair that a home runs, which an upgrade may have changed; the configured one
-   * until there is a pair.
+   * Returns the network of the chains that the home runs, or the configured network if it has no
+   * chains yet. The two can differ after an upgrade.
    */
   public static NetworkId network(NodeConfig config) {
     try {
@@ -119,12 +134,13 @@ public final class HomeFiles {
           .map(GenesisPairId::network)
           .orElse(config.network());
     } catch (StoreDamage damage) {
-      return config.network(); // the next start repairs the pointer
+      return config.network(); // the node repairs the pointer file at its next start
     }
   }
 
   /**
-   * Takes the lock of a home while a command changes it; exit code 10 when another process has it.
+   * Locks a home so that a command can change it. Fails with exit code 10 if another process holds
+   * the lock.
    */
   public static HomeLock lock(Home home) {
     return HomeLock.require(layout(home));
@@ -138,7 +154,7 @@ public final class HomeFiles {
     return KeyFile.read(config.home().validatorKey(), Passphrase.read(config.passphraseFile()));
   }
 
-  /** Writes a new file durably; readable by its owner alone if {@code secret}. */
+  /** Creates a file and syncs it to disk. If {@code secret} is set, only its owner can read it. */
   public static void write(Path file, String text, boolean secret) throws IOException {
     write(file, text.getBytes(StandardCharsets.UTF_8), secret);
   }
@@ -158,7 +174,7 @@ public final class HomeFiles {
     sync(file.toAbsolutePath().getParent());
   }
 
-  /** Creates a directory with its parents; the last one is accessible to its owner alone. */
+  /** Creates a directory that only its owner can access, and any missing parents. */
   public static void privateDirectory(Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
     if (parent != null) {

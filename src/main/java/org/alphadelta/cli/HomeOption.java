@@ -4,16 +4,20 @@ import java.nio.file.Path;
 import org.alphadelta.config.Home;
 import picocli.CommandLine.Option;
 
-/** {@code --home}: the node's home. A mixin. */
+/** A picocli mixin for the required {@code --home} option. */
 public final class HomeOption {
-  @Option(names = "--home", required = true, paramLabel = "DIR", description = "Home of the node.")
+  @Option(
+      names = "--home",
+      required = true,
+      paramLabel = "DIR",
+      description = "Home directory of the node.")
   private Path home = Path.of("");
 
   public Path path() {
     return home;
   }
 
-  /** Exit code 2 when the directory is no home. */
+  /** Returns the home. Fails with exit code 2 if the directory is not a home. */
   public Home existing() {
     return HomeFiles.existing(home);
   }

@@ -10,33 +10,42 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
 
-/** Reads a canonical file named by the operator. */
+/** Reads an input file that is named on the command line. */
 public final class InputFile {
   private InputFile() {}
 
-  /** Decodes a file. Damage of any kind is exit code 3, because the file exists and is wrong. */
+  /** Decodes a file of canonical bytes. Fails with exit code 3 if its content is malformed. */
   public static <T extends Canonical> T read(Path file, Codec<T> codec) throws IOException {
     return switch (codec.decode(bytes(file, codec.cap()))) {
       case Decoded.Ok<T>(T value) -> value;
       case Decoded.Malformed<T>(var rejection) ->
           throw OperatorError.no(
-              file.toString(),
-              "no " + codec.type() + " (" + rejection.sentence() + ")",
-              "an undamaged " + codec.type());
+              file
+                  + " is damaged or is not a "
+                  + codec.type()
+                  + " file ("
+                  + rejection.sentence()
+                  + ").");
     };
   }
 
-  /** A whole file of at most {@code cap} bytes; {@code -} is standard input. */
+  /**
+   * Reads a whole file, or standard input for {@code -}. Fails with exit code 3 if it has more than
+   * {@code cap} bytes.
+   */
   public static Bytes bytes(Path file, long cap) throws IOException {
     if (Files.isDirectory(file)) {
-      throw OperatorError.usage(file.toString(), "a directory", "a file");
+      throw OperatorError.usage(file + " is a directory. Give the path of a file.");
     }
     int limit = (int) Math.min(Integer.MAX_VALUE - 16L, cap);
     try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file)) {
       byte[] content = in.readNBytes(limit + 1);
       if (content.length > limit) {
         throw OperatorError.no(
-            file.toString(), "more than " + limit + " bytes", "at most " + limit);
+            file
+                + " is larger than the limit of "
+                + limit
+                + " bytes. Check that it is the right file.");
       }
       return Bytes.of(content);
     }

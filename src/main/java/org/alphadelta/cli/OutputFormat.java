@@ -2,7 +2,7 @@ package org.alphadelta.cli;
 
 import java.util.Locale;
 
-/** Format of printed data: for people or for programs. */
+/** The output format that {@code -o} selects. */
 public enum OutputFormat {
   TEXT,
   JSON;

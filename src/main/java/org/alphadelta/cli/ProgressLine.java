@@ -4,23 +4,23 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.alphadelta.core.MonotonicClock;
 
-/** A line on the terminal that says how far a command is, once it takes longer than a second. */
+/** Shows a progress line on the terminal once a command has run for more than a second. */
 public final class ProgressLine implements AutoCloseable {
-  /** Set by the launcher where output goes to a file, and messages still reach a terminal. */
+  /** The launcher sets this system property when stdout is redirected but stderr is a terminal. */
   private static final String WATCHED = "progress.watched";
 
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
   private static final String ERASE = "\r\u001b[K";
 
   private final Shell shell;
   private final boolean isWatched;
   private final MonotonicClock clock = MonotonicClock.system();
-  private long due = clock.nanos() + PAUSE.toNanos();
+  private long due = clock.nanos() + REFRESH_INTERVAL.toNanos();
   private boolean isShown;
 
   public ProgressLine(Shell shell) {
     this.shell = shell;
-    this.isWatched = shell.person().isPresent() || Boolean.getBoolean(WATCHED);
+    this.isWatched = shell.terminal().isPresent() || Boolean.getBoolean(WATCHED);
   }
 
   public boolean isWatched() {
@@ -33,7 +33,7 @@ public final class ProgressLine implements AutoCloseable {
     }
   }
 
-  /** Shows a number and what it counts, if somebody watches. */
+  /** Shows a count followed by its label, if there is a terminal. */
   public void count(long number, String what) {
     if (isWatched) {
       show(() -> number + " " + what);
@@ -45,9 +45,9 @@ public final class ProgressLine implements AutoCloseable {
     erase();
   }
 
-  /** Makes room for output, if that goes to the terminal too. */
+  /** Erases the progress line if the command's output goes to the same terminal. */
   void beforeOutput() {
-    if (shell.person().isPresent()) {
+    if (shell.terminal().isPresent()) {
       erase();
     }
   }
@@ -59,7 +59,7 @@ public final class ProgressLine implements AutoCloseable {
   }
 
   private void write(String text) {
-    due = clock.nanos() + PAUSE.toNanos();
+    due = clock.nanos() + REFRESH_INTERVAL.toNanos();
     isShown = !text.isEmpty();
     shell.err().print(ERASE + text);
     shell.err().flush();

@@ -7,7 +7,9 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A folder for what a command prepares, on the disk where it will be; deleted with its content. */
+/**
+ * A temporary directory for a command's intermediate files. Closing it deletes it with its content.
+ */
 public record ScratchFolder(Path path) implements AutoCloseable {
   static ScratchFolder beside(Path directory) throws IOException {
     Path parent = Objects.requireNonNullElse(directory.toAbsolutePath().getParent(), directory);
@@ -15,7 +17,11 @@ public record ScratchFolder(Path path) implements AutoCloseable {
     return new ScratchFolder(Files.createTempDirectory(parent, ".adn"));
   }
 
-  /** A directory that exists may be a mount point. */
+  /**
+   * Creates a temporary directory on the file system of {@code directory}, so that files can be
+   * moved there. If {@code directory} exists, it may be a mount point, so the temporary directory
+   * is created inside it.
+   */
   public static ScratchFolder onTheDiskOf(Path directory) throws IOException {
     return Files.isDirectory(directory)
         ? new ScratchFolder(Files.createTempDirectory(directory, ".adn"))

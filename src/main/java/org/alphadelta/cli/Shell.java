@@ -17,20 +17,23 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
 
 /**
- * The environment of a command: data goes to {@code out}, messages to {@code err}; {@code person}
- * is present only when somebody at a terminal can be asked.
+ * The streams and environment of a command.
+ *
+ * @param out receives the command's result
+ * @param err receives messages and prompts
+ * @param terminal the user's input; empty unless the command runs in a terminal
  */
 public record Shell(
     PrintWriter out,
     PrintWriter err,
     Map<String, String> environment,
-    Optional<BufferedReader> person,
+    Optional<BufferedReader> terminal,
     SecureRandom random) {
   public Shell {
     environment = Map.copyOf(environment);
   }
 
-  /** The process's own streams and environment. */
+  /** Returns a shell with the standard streams and environment of this process. */
   public static Shell ofProcess() {
     return new Shell(
         new PrintWriter(System.out, true, StandardCharsets.UTF_8),
@@ -44,45 +47,46 @@ public record Shell(
   }
 
   /**
-   * Whether output may be coloured: it goes to a terminal, and NO_COLOR is not set (https://no-
-   * color.org).
+   * Returns whether output may be coloured, which requires a terminal and no {@code NO_COLOR}
+   * variable.
    */
   public boolean colours() {
-    return person.isPresent() && environment.getOrDefault("NO_COLOR", "").isEmpty();
+    return terminal.isPresent() && environment.getOrDefault("NO_COLOR", "").isEmpty();
   }
 
-  /** Prints a message on one line. */
+  /** Prints a message to stderr as one line, with control characters escaped. */
   public void say(String line) {
     err.println(Printable.line(line));
     err.flush();
   }
 
   /**
-   * Returns when {@code yes} was given or the person agrees.
+   * Prints a warning and asks the user to confirm, unless {@code yes} is set.
    *
-   * @throws CommandFailure exit code 6
+   * @throws OperatorError with exit code 6 if the user declines or there is no terminal
    */
   public void confirm(String whatWillHappen, boolean yes) {
     if (yes) {
       return;
     }
     say(whatWillHappen);
-    if (person.isEmpty()) {
+    if (terminal.isEmpty()) {
       throw new OperatorError(
-          ExitCode.NOT_CONFIRMED, "not confirmed: found no terminal to ask at, expected --yes");
+          ExitCode.NOT_CONFIRMED,
+          "Cannot ask for confirmation without a terminal. Add --yes to confirm.");
     }
-    err.print("Go on? [y/N] ");
+    err.print("Continue? [y/N] ");
     err.flush();
-    String answer = answer(person.get());
+    String answer = answer(terminal.get());
     if (!answer.equals("y") && !answer.equals("yes")) {
       throw new OperatorError(
-          ExitCode.NOT_CONFIRMED, "not confirmed: found '" + answer + "', expected y or --yes");
+          ExitCode.NOT_CONFIRMED, "Cancelled. To confirm, answer y or add --yes.");
     }
   }
 
-  private static String answer(BufferedReader person) {
+  private static String answer(BufferedReader terminal) {
     try {
-      String line = person.readLine();
+      String line = terminal.readLine();
       return line == null ? "" : line.strip().toLowerCase(Locale.ROOT);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -90,10 +94,10 @@ public record Shell(
   }
 
   /**
-   * From JDK 22 on a console may exist without a terminal and tells so; before, a console implied
-   * one.
+   * Returns whether the process runs in a terminal. On JDK 21, having a console implies that. From
+   * JDK 22 on, {@code Console.isTerminal} must be checked too.
    */
-  @SuppressWarnings("SystemConsoleNull") // it is null on JDK 21
+  @SuppressWarnings("SystemConsoleNull") // System.console() can be null on JDK 21
   private static boolean isTerminal() {
     Console console = System.console();
     if (console == null) {

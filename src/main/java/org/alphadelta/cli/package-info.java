@@ -1,10 +1,9 @@
 /**
- * The command line: commands, their output as text or JSON, their exit codes, and the client of a
- * running node.
+ * The base of the {@code adn} command line: output as text or JSON, error reporting, and access to
+ * a home directory. The commands themselves are in the subpackages.
  *
- * <p>Must not know: actors, serializers, HTTP servers; how a node runs. Commands need no actors and
- * start none. Read first: {@link org.alphadelta.cli.root.Commands}, {@link
- * org.alphadelta.core.ExitCode}, {@link org.alphadelta.cli.AdnCommand}.
+ * <p>Commands do not depend on actors or on the HTTP server. Read {@link
+ * org.alphadelta.cli.AdnCommand} first, then {@link org.alphadelta.cli.root.Commands}.
  */
 @NullMarked
 package org.alphadelta.cli;

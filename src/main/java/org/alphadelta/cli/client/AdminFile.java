@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonText;
 import org.alphadelta.config.Home;
@@ -16,15 +17,20 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 
 /**
- * Content of {@code run/admin.json}, written by a running node: admin port, token, process id and
- * the address of its public port. A dead node's file may remain.
+ * The content of {@code run/admin.json}, which tells commands how to reach the node that runs in a
+ * home. The file can remain after a crash.
+ *
+ * @param port the admin port on loopback
+ * @param token the bearer token for the admin port
+ * @param pid the node's process id
+ * @param rest the URL of the public port, or the empty string
  */
 public record AdminFile(int port, String token, long pid, String rest) {
   private static final long MAX_BYTES = 4096;
 
   /**
-   * Tells the commands of this home how to reach the node of this process; whoever reads meanwhile
-   * finds all of it or none.
+   * Writes the file for this process. The file is replaced atomically, so readers never see a
+   * partial file.
    */
   public static void write(Path file, int port, String token, URI rest) throws IOException {
     String json =
@@ -43,16 +49,22 @@ public record AdminFile(int port, String token, long pid, String rest) {
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Empty when there is no file, or its process is gone. */
+  /**
+   * Reads the home's admin file. Returns empty if the file is missing or its process has exited.
+   */
   public static Optional<AdminFile> ofRunning(Home home) throws IOException {
     try {
-      return read(home.adminFile()).filter(admin -> ProcessHandle.of(admin.pid()).isPresent());
+      return Optional.of(read(home.adminFile()))
+          .filter(admin -> ProcessHandle.of(admin.pid()).isPresent());
     } catch (NoSuchFileException stopped) {
       return Optional.empty();
     }
   }
 
-  /** A client of the admin port of the node that runs in a home; exit code 5 when none does. */
+  /**
+   * Returns a client for the admin port of the home's node. Fails with exit code 5 if the node is
+   * not running.
+   */
   public static NodeHttpClient node(Home home) throws IOException {
     AdminFile admin = ofRunning(home).orElseThrow(() -> notRunning(home));
     return NodeHttpClient.admin(admin.port(), admin.token());
@@ -61,30 +73,28 @@ public record AdminFile(int port, String token, long pid, String rest) {
   static OperatorError notRunning(Home home) {
     return new OperatorError(
         ExitCode.UNREACHABLE,
-        "node unreachable: found no running node in "
+        "node unreachable: no node is running in "
             + home
-            + ", expected one ('adn start --home "
+            + ". Start it with 'adn start --home "
             + home
-            + "')");
+            + "'.");
   }
 
-  private static Optional<AdminFile> read(Path file) throws IOException {
+  private static AdminFile read(Path file) throws IOException {
+    Supplier<OperatorError> malformed =
+        () ->
+            OperatorError.usage(
+                file + " is malformed. Restart the node, which rewrites this file.");
     if (Files.size(file) > MAX_BYTES) {
-      throw OperatorError.usage(
-          file.toString(), "more than " + MAX_BYTES + " bytes", "port, token and pid as JSON");
+      throw malformed.get();
     }
-    JsonNode json =
-        JsonText.read(Bytes.of(Files.readAllBytes(file)))
-            .filter(JsonNode::isObject)
-            .orElseThrow(
-                () ->
-                    OperatorError.usage(file.toString(), "malformed JSON", "port, token and pid"));
+    JsonNode json = JsonText.read(Bytes.of(Files.readAllBytes(file))).orElseThrow(malformed);
     int port = json.path("port").asInt(0);
     String token = json.path("token").asText("");
     long pid = json.path("pid").asLong(0);
     if (port < 1 || port > 65535 || token.isEmpty() || pid < 1) {
-      throw OperatorError.usage(file.toString(), "incomplete JSON", "port, token and pid");
+      throw malformed.get();
     }
-    return Optional.of(new AdminFile(port, token, pid, json.path("rest").asText("")));
+    return new AdminFile(port, token, pid, json.path("rest").asText(""));
   }
 }

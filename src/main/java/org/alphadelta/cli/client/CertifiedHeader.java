@@ -12,19 +12,22 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.VerifiedSignatures;
 
-/** Reads a block's header as a node serves it, and believes it on its committee's signatures. */
+/**
+ * Verifies the header of a block from an untrusted node against the committee's commit certificate.
+ */
 public final class CertifiedHeader {
   private CertifiedHeader() {}
 
-  /** The header that a block claims to have, unverified. */
+  /** Decodes the block's header without verifying it. */
   public static Header claimed(JsonNode block) {
     return RemoteGenesis.decoded(block.path("header").path("canonical"), Header.CODEC);
   }
 
   /**
-   * The header at a height of a chain; exit code 3 when this committee did not certify it.
+   * Returns the block's header. Fails with exit code 3 unless {@code committee} certified it for
+   * this chain and height.
    *
-   * @param source who or what says so, for the message
+   * @param source the node or file that supplied the block, for error messages
    */
   public static Header of(
       JsonNode block, long height, ChainId chain, Committee committee, Object source) {
@@ -36,9 +39,18 @@ public final class CertifiedHeader {
         || certificate.height() != height
         || !certificate.value().equals(header.hash())) {
       throw OperatorError.no(
-          source.toString(),
-          "a certificate of block " + certificate.value() + " at height " + certificate.height(),
-          "one of block " + header.hash() + " at height " + height + " of " + chain);
+          source
+              + ": the commit certificate is for block "
+              + certificate.value()
+              + " at height "
+              + certificate.height()
+              + ", but must be for block "
+              + header.hash()
+              + " at height "
+              + height
+              + " of "
+              + chain
+              + ".");
     }
     Optional<Rejection> uncertified =
         Certificates.verify(
@@ -46,18 +58,24 @@ public final class CertifiedHeader {
     uncertified.ifPresent(
         rejection -> {
           throw OperatorError.no(
-              source.toString(), rejection.sentence(), "a block that its committee certified");
+              source
+                  + ": the block's commit certificate is invalid ("
+                  + rejection.sentence()
+                  + ").");
         });
     return header;
   }
 
   /**
-   * Whether a header of the genesis committee hands the chain to those that a later one names. One
-   * upgrade is approved per chain, ever, so only block H of Alpha and block D of Delta do.
+   * Returns whether {@code last}, a header certified by the genesis committee, names {@code
+   * remaining} as the next committee, and {@code later} is a later block of that committee.
+   *
+   * <p>A chain has at most one approved upgrade. Its committee therefore changes only once: after
+   * the activation height on Alpha, and after the closing block on Delta.
    */
-  public static boolean handsOver(Header last, Committee stayers, Header later) {
+  public static boolean handsOver(Header last, Committee remaining, Header later) {
     return last.height() < later.height()
         && last.nextCommittee().equals(later.committee())
-        && stayers.hash().equals(later.committee());
+        && remaining.hash().equals(later.committee());
   }
 }

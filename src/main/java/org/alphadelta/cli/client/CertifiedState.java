@@ -13,9 +13,11 @@ import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.tree.StateKey;
 
 /**
- * Alpha's state as a node serves it, believed only when a Merkle proof leads to the state root of a
- * header that the chain's committee certified. The genesis names that committee; block H of an
- * approved upgrade names the one after it.
+ * Reads Alpha's state from an untrusted node. A value is accepted only with a Merkle proof against
+ * the state root of a certified header.
+ *
+ * <p>The genesis names the first committee. After an upgrade, the block at the activation height
+ * names the next committee.
  */
 public final class CertifiedState {
   private final NodeHttpClient node;
@@ -28,7 +30,7 @@ public final class CertifiedState {
     this.first = source.committee();
   }
 
-  /** The value at this key; exit code 3 when it is not proven. */
+  /** Returns the value of a key. Fails with exit code 3 if the node does not prove that value. */
   public Bytes value(StateKey at) {
     JsonNode json =
         node.get(
@@ -42,17 +44,18 @@ public final class CertifiedState {
             .path("proof");
     StateProof proof = RemoteGenesis.decoded(json.path("canonical"), StateProof.CODEC);
     if (!proof.at().equals(at)) {
-      throw no("a proof for " + proof.at(), "one for " + at);
+      throw no("the node sent a proof for " + proof.at() + " instead of " + at + ".");
     }
     Header header = header(json.path("height").asLong());
     if (!proof.verify(header.stateRoot())) {
       throw no(
-          "a proof that does not lead to the state root of block " + header.height(),
-          "one that leads to " + header.stateRoot());
+          "the proof does not match the state root of block "
+              + header.height()
+              + " ("
+              + header.stateRoot()
+              + ").");
     }
-    return proof
-        .value()
-        .orElseThrow(() -> no("a proof that there is no " + at, "one of its value"));
+    return proof.value().orElseThrow(() -> no("the state has no entry " + at + ". Check the id."));
   }
 
   private Header header(long height) {
@@ -60,30 +63,43 @@ public final class CertifiedState {
     Header header = CertifiedHeader.claimed(block);
     return header.committee().equals(first.hash())
         ? certified(block, height, first)
-        : certified(block, height, stayers(header, height));
+        : certified(block, height, remaining(header, height));
   }
 
-  /** One approved upgrade per chain, ever: only its block H can have named another committee. */
-  private Committee stayers(Header later, long height) {
+  /**
+   * Returns the committee that remains after the upgrade, verified against the block at the
+   * activation height. No other block can change the committee.
+   */
+  private Committee remaining(Header later, long height) {
     long split = activationHeight();
     Header activation = certified(block(split), split, first);
-    Committee stayers = committee(height);
-    if (activation.upgrade().isEmpty() || !CertifiedHeader.handsOver(activation, stayers, later)) {
+    Committee remaining = committee(height);
+    if (activation.upgrade().isEmpty()
+        || !CertifiedHeader.handsOver(activation, remaining, later)) {
       throw no(
-          "block " + height + " with committee " + later.committee(),
-          "the committee of the genesis, or the one that an upgrade's block names");
+          "block "
+              + height
+              + " has committee "
+              + later.committee()
+              + ", which is neither the genesis committee nor the committee named by an "
+              + "upgrade.");
     }
-    return stayers;
+    return remaining;
   }
 
-  /** A hint, which the certified block at this height has to confirm. */
+  /**
+   * Returns the activation height that the node reports. The caller verifies it against the
+   * certified block at that height.
+   */
   private long activationHeight() {
     for (JsonNode proposal : node.get("/v1/proposals").path("proposals")) {
       if (proposal.path("status").asText().equals(ProposalStatus.APPROVED.label())) {
         return proposal.path("activation_height").asLong();
       }
     }
-    throw no("no approved upgrade", "one that explains another committee than the genesis names");
+    throw no(
+        "the committee differs from the genesis committee, but the node reports no "
+            + "approved upgrade.");
   }
 
   private Committee committee(long height) {
@@ -99,7 +115,7 @@ public final class CertifiedState {
     return CertifiedHeader.of(block, height, chain, committee, node);
   }
 
-  private OperatorError no(String found, String expected) {
-    return OperatorError.no(node.toString(), found, expected);
+  private OperatorError no(String message) {
+    return OperatorError.no(node + ": " + message);
   }
 }

@@ -18,26 +18,26 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 
 /**
- * Client of one running node, over its public port or, with a token, its admin port. Every other
- * answer than the requested one becomes a {@link OperatorError}: exit code 3 when the node refuses,
- * 5 when it does not answer.
+ * An HTTP client for the public port or the admin port of one node.
+ *
+ * <p>A failed request throws an {@link OperatorError}. The exit code is 3 if the node refuses the
+ * request, 5 if the node is unreachable or not ready, and 1 if the node has an internal error.
  */
 public final class NodeHttpClient {
-  /** Larger answers are refused; a genesis of 200 members with its accounts is far smaller. */
-  private static final int MAX_ANSWER = 64 * 1024 * 1024;
+  /** The largest accepted response, in bytes. A genesis with 200 validators is far smaller. */
+  private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
-  private static final Duration CONNECT = Duration.ofSeconds(5);
-  private static final Duration ANSWER = Duration.ofSeconds(60);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
-  /** A complete answer. */
-  private record Answer(int status, Bytes body) {}
+  private record Response(int status, Bytes body) {}
 
   private final URI base;
   private final Optional<String> token;
   private final HttpClient client =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(CONNECT)
+          .connectTimeout(CONNECT_TIMEOUT)
           .followRedirects(HttpClient.Redirect.NEVER)
           .build();
 
@@ -46,31 +46,37 @@ public final class NodeHttpClient {
     this.token = token;
   }
 
-  /** A client of a node's public port, by an address like {@code http://127.0.0.1:4180}. */
+  /**
+   * Returns a client for a node's public port, given a URL such as {@code http://127.0.0.1:4180}.
+   */
   public static NodeHttpClient at(URI url) {
     boolean usable =
         url.getHost() != null
             && ("http".equals(url.getScheme()) || "https".equals(url.getScheme()));
     if (!usable) {
-      throw OperatorError.usage("--node", "'" + url + "'", "a URL like http://127.0.0.1:4180");
+      throw OperatorError.usage(
+          "--node: '" + url + "' is not an HTTP URL. Use a URL such as http://127.0.0.1:4180.");
     }
     return new NodeHttpClient(url, Optional.empty());
   }
 
-  /** A client of a node's admin port on loopback. */
+  /** Returns a client for a node's admin port on loopback. */
   public static NodeHttpClient admin(int port, String token) {
     return new NodeHttpClient(URI.create("http://127.0.0.1:" + port), Optional.of(token));
   }
 
-  /** Answers a GET; {@code path} is absolute and already encoded. */
+  /**
+   * Sends a GET request and returns the response body. {@code path} must be absolute and
+   * URL-encoded.
+   */
   public JsonNode get(String path) {
     return json(exchange(request(path).GET().build()));
   }
 
-  /** Like {@link #get}, but empty when the node answers 404. */
+  /** Sends a GET request like {@link #get}, but returns empty for status 404. */
   public Optional<JsonNode> find(String path) {
-    Answer answer = send(request(path).GET().build());
-    return answer.status() == 404 ? Optional.empty() : Optional.of(json(checked(answer)));
+    Response response = send(request(path).GET().build());
+    return response.status() == 404 ? Optional.empty() : Optional.of(json(checked(response)));
   }
 
   public JsonNode post(String path, JsonNode body) {
@@ -88,58 +94,62 @@ public final class NodeHttpClient {
     try {
       target = base.resolve(path);
     } catch (IllegalArgumentException e) {
-      // A part of the path came from an earlier answer.
-      throw unreachable("an answer with '" + path + "' in it", "names that fit a URL");
+      // Part of the path came from an earlier response of this node.
+      throw unreachable("the node sent a name that is not valid in a URL: '" + path + "'.");
     }
     HttpRequest.Builder builder =
         HttpRequest.newBuilder(target)
-            .timeout(ANSWER)
+            .timeout(RESPONSE_TIMEOUT)
             .header("Accept", "application/json, application/problem+json");
     token.ifPresent(t -> builder.header("Authorization", "Bearer " + t));
     return builder;
   }
 
-  private Answer exchange(HttpRequest request) {
+  private Response exchange(HttpRequest request) {
     return checked(send(request));
   }
 
-  private Answer send(HttpRequest request) {
+  private Response send(HttpRequest request) {
     try {
-      HttpResponse<InputStream> answer = client.send(request, BodyHandlers.ofInputStream());
-      try (InputStream body = answer.body()) {
-        byte[] content = body.readNBytes(MAX_ANSWER + 1);
-        if (content.length > MAX_ANSWER) {
-          throw unreachable("an answer of more than " + MAX_ANSWER + " bytes", "a smaller one");
+      HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());
+      try (InputStream body = response.body()) {
+        byte[] content = body.readNBytes(MAX_RESPONSE_BYTES + 1);
+        if (content.length > MAX_RESPONSE_BYTES) {
+          throw unreachable(
+              "the response is larger than the limit of " + MAX_RESPONSE_BYTES + " bytes.");
         }
-        return new Answer(answer.statusCode(), Bytes.of(content));
+        return new Response(response.statusCode(), Bytes.of(content));
       }
     } catch (IOException e) {
-      throw unreachable(reason(e), "a running node");
+      throw unreachable(reason(e) + ". Check the address, and that the node is running.");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw unreachable("an interruption", "an answer");
+      throw unreachable("the request was interrupted.");
     }
   }
 
-  private Answer checked(Answer answer) {
-    int status = answer.status();
+  private Response checked(Response response) {
+    int status = response.status();
     if (status >= 200 && status < 300) {
-      return answer;
+      return response;
     }
-    String told =
-        JsonText.read(answer.body())
+    String detail =
+        JsonText.read(response.body())
             .filter(JsonNode::isObject)
             .map(NodeHttpClient::problem)
             .orElse("status " + status);
     throw switch (status) {
-      case 401, 403 -> unreachable("a process that refuses the token", "the node that wrote it");
-      case 502, 503, 504 -> new OperatorError(ExitCode.UNREACHABLE, "node not ready: " + told);
-      case 500 -> new OperatorError(ExitCode.FAILURE, "the node failed: " + told);
-      default -> new OperatorError(ExitCode.NO, "refused by the node: " + told);
+      case 401, 403 ->
+          unreachable(
+              "the server rejected the admin token. Check that no other process uses this "
+                  + "port.");
+      case 502, 503, 504 -> new OperatorError(ExitCode.UNREACHABLE, "node not ready: " + detail);
+      case 500 -> new OperatorError(ExitCode.FAILURE, "internal error in the node: " + detail);
+      default -> new OperatorError(ExitCode.NO, "refused by the node: " + detail);
     };
   }
 
-  /** Formats RFC 9457's problem details as one line. */
+  /** Formats an RFC 9457 problem document as one line. */
   private static String problem(JsonNode problem) {
     String code = problem.path("code").asText("");
     String detail = problem.path("detail").asText(problem.path("title").asText(""));
@@ -149,21 +159,22 @@ public final class NodeHttpClient {
         + (hint.isEmpty() || hint.equals("null") ? "" : " (" + hint + ")");
   }
 
-  private JsonNode json(Answer answer) {
-    return JsonText.read(answer.body())
-        .orElseThrow(() -> unreachable("an answer that is no JSON", "an adn node"));
+  private JsonNode json(Response response) {
+    return JsonText.read(response.body())
+        .orElseThrow(
+            () ->
+                unreachable(
+                    "the response is not JSON. Check that this is the HTTP port of an adn node."));
   }
 
-  private OperatorError unreachable(String found, String expected) {
-    return new OperatorError(
-        ExitCode.UNREACHABLE,
-        "node unreachable at " + base + ": found " + found + ", expected " + expected);
+  private OperatorError unreachable(String reason) {
+    return new OperatorError(ExitCode.UNREACHABLE, "node unreachable at " + base + ": " + reason);
   }
 
   private static String reason(IOException failure) {
     return switch (failure) {
-      case java.net.http.HttpTimeoutException timeout -> "no answer in time";
-      case java.net.ConnectException refused -> "no connection";
+      case java.net.http.HttpTimeoutException timeout -> "the request timed out";
+      case java.net.ConnectException refused -> "the connection failed";
       default ->
           failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     };

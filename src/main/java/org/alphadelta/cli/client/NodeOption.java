@@ -13,15 +13,20 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Option;
 
-/** The node to ask: by URL, or the one that runs in a home. A mixin. */
+/**
+ * A picocli mixin that selects the node to query, either by {@code --node} or by {@code --home}.
+ */
 public final class NodeOption {
   @Option(
       names = "--node",
       paramLabel = "URL",
-      description = "Public port of a node, like http://127.0.0.1:4180.")
+      description = "URL of a node's public port, such as http://127.0.0.1:4180.")
   private Optional<URI> node = Optional.empty();
 
-  @Option(names = "--home", paramLabel = "DIR", description = "Home of a node on this machine.")
+  @Option(
+      names = "--home",
+      paramLabel = "DIR",
+      description = "Home directory of a node on this machine.")
   private Optional<Path> home = Optional.empty();
 
   public Optional<Path> home() {
@@ -29,7 +34,7 @@ public final class NodeOption {
     return home;
   }
 
-  /** The public port; for a home, from its configuration. */
+  /** Returns a client for the public port of the selected node. */
   public NodeHttpClient publicPort(CliContext context) throws ConfigException, IOException {
     requireOne(node, home);
     if (node.isPresent()) {
@@ -39,8 +44,11 @@ public final class NodeOption {
   }
 
   /**
-   * The public port of a home's node: as the running node wrote it, which may have it from its
-   * environment or from the system; else as configured.
+   * Returns a client for the public port of a home's node.
+   *
+   * <p>The address in the running node's admin file takes precedence over the configuration,
+   * because the node may have taken its port from an environment variable or from the operating
+   * system.
    */
   public static NodeHttpClient publicPort(Path home, CliContext context)
       throws ConfigException, IOException {
@@ -60,7 +68,10 @@ public final class NodeOption {
     return NodeHttpClient.at(config.rest().local(port));
   }
 
-  /** The admin port when a home was named, else the public port. */
+  /**
+   * Returns a client for the admin port under {@code --home}, or for the public port under {@code
+   * --node}.
+   */
   public NodeHttpClient adminOrPublic() throws IOException {
     requireOne(node, home);
     return home.isPresent()
@@ -68,11 +79,10 @@ public final class NodeOption {
         : NodeHttpClient.at(node.orElseThrow());
   }
 
-  /** Exit code 2 unless exactly one of them is given. */
+  /** Fails with exit code 2 unless exactly one of {@code --node} and {@code --home} is given. */
   public static void requireOne(Optional<?> node, Optional<?> home) {
     if (node.isPresent() == home.isPresent()) {
-      throw OperatorError.usage(
-          "--node, --home", node.isPresent() ? "both" : "neither", "one of them");
+      throw OperatorError.usage("Give exactly one of --node and --home.");
     }
   }
 }

@@ -25,13 +25,16 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 
 /**
- * Fetches a genesis from a node's public port. Only canonical bytes count; the node's JSON is for
- * people.
+ * Fetches a genesis pair from a node's public port. Only the canonical bytes in the response are
+ * used, and its other fields are ignored.
  */
 public final class RemoteGenesis {
   private RemoteGenesis() {}
 
-  /** The pair a node runs; exit code 3 when it contradicts itself. */
+  /**
+   * Returns the genesis pair that the node runs. Fails with exit code 3 if the pair is
+   * inconsistent.
+   */
   public static GenesisPair pair(NodeHttpClient node) {
     JsonNode json = node.get("/network/genesis");
     GenesisPair pair =
@@ -42,7 +45,10 @@ public final class RemoteGenesis {
     return pair;
   }
 
-  /** The pair a node runs; with a pin file only if enough of its governors attest that pair. */
+  /**
+   * Returns the genesis pair that the node runs. With a pin file, fails with exit code 3 unless
+   * enough of the pinned governors have attested the pair.
+   */
   public static GenesisPair pair(NodeHttpClient node, Optional<Path> pins, Shell shell)
       throws IOException, ConfigException {
     GenesisPair pair = pair(node);
@@ -52,8 +58,8 @@ public final class RemoteGenesis {
       requireAttested(node, pair, pinned);
     } else {
       shell.say(
-          "note: the genesis is this node's claim; with --pins FILE the pinned governors must"
-              + " attest it");
+          "note: the genesis from this node is not verified. Add --pins FILE to "
+              + "require attestations from the governors that you trust.");
     }
     return pair;
   }
@@ -63,15 +69,14 @@ public final class RemoteGenesis {
     for (JsonNode one : node.get("/network/genesis/certificate").path("attestations")) {
       attestations.add(decoded(one.path("canonical"), SignedAttestation.CODEC));
     }
-    AttestationTally agreement =
-        AttestationTally.of(pins).withAll(attestations, Ed25519.verifier());
+    AttestationTally tally = AttestationTally.of(pins).withAll(attestations, Ed25519.verifier());
     String found =
-        switch (agreement.result()) {
+        switch (tally.result()) {
           case AttestationTally.Result.Agreed agreed when isOf(agreed, pair) -> "";
-          case AttestationTally.Result.Agreed agreed -> "attestations of " + agreed.pair();
-          case AttestationTally.Result.Short tooFew -> "attestations of " + tooFew.words();
+          case AttestationTally.Result.Agreed agreed -> "they attest " + agreed.pair();
+          case AttestationTally.Result.Short tooFew -> "attestations: " + tooFew.words();
           case AttestationTally.Result.Disputed disputed ->
-              "governors that disagree: at most "
+              "they disagree, so no genesis can get more than "
                   + disputed.have()
                   + " of "
                   + disputed.needed()
@@ -79,9 +84,12 @@ public final class RemoteGenesis {
         };
     if (!found.isEmpty()) {
       throw OperatorError.no(
-          node.toString(),
-          found,
-          pins.needed() + " attestations of pinned governors for " + pair.id());
+          node
+              + ": the pinned governors do not confirm "
+              + pair.id()
+              + " ("
+              + found
+              + "). Check the pin file, or try another node.");
     }
   }
 
@@ -93,7 +101,12 @@ public final class RemoteGenesis {
     return switch (codec.decode(bytes)) {
       case Decoded.Ok<T>(T value) -> value;
       case Decoded.Malformed<T>(var rejection) ->
-          throw OperatorError.no("the node's answer", rejection.sentence(), "a " + codec.type());
+          throw OperatorError.no(
+              "The node's response does not contain a valid "
+                  + codec.type()
+                  + " ("
+                  + rejection.sentence()
+                  + ").");
     };
   }
 
@@ -101,7 +114,8 @@ public final class RemoteGenesis {
     try {
       return Bytes.ofHex(hex.asText(""));
     } catch (IllegalArgumentException e) {
-      throw OperatorError.no("the node's answer", "'" + hex.asText("") + "'", "hexadecimal digits");
+      throw OperatorError.no(
+          "The node's response has '" + hex.asText("") + "' in place of hexadecimal digits.");
     }
   }
 

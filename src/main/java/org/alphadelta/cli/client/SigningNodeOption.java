@@ -9,20 +9,20 @@ import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 import picocli.CommandLine.Option;
 
-/** The running node whose key signs, by its home. A mixin. */
+/** A picocli mixin for {@code --home} in commands that ask a running node to sign. */
 public final class SigningNodeOption {
   @Option(
       names = "--home",
       required = true,
       paramLabel = "DIR",
-      description = "Home of the running node that signs.")
+      description = "Home directory of the running node that signs the transaction.")
   private Path home = Path.of("");
 
   public NodeHttpClient admin() throws IOException {
     return AdminFile.node(HomeFiles.existing(home));
   }
 
-  /** Where that node has accounts that do not stand in a genesis. */
+  /** Returns the node's store for genesis accounts that are kept outside the genesis file. */
   public StateFiles state() {
     return new StateFiles(new FileDisk(), HomeFiles.layout(HomeFiles.existing(home)).state());
   }

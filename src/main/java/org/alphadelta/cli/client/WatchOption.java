@@ -9,30 +9,33 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
-/** {@code --interval}: how often a command asks a node until it has the last answer. A mixin. */
+/** A picocli mixin for {@code --interval} in commands that poll a node. */
 public final class WatchOption {
-  /** A question to a node. */
+  /** One request to the node. */
   @FunctionalInterface
-  public interface Question {
-    JsonNode ask() throws IOException;
+  public interface Request {
+    JsonNode send() throws IOException;
   }
 
   @Option(
       names = "--interval",
       paramLabel = "SECONDS",
-      description = "How often to ask (default: 1).")
+      description = "Time between polls of the node (default: 1).")
   private int interval = 1;
 
-  /** Prints each answer whose text differs from the one before, up to the last. */
+  /**
+   * Polls until a response satisfies {@code last}. Prints each response whose text differs from the
+   * previous response.
+   */
   public void until(
       Predicate<JsonNode> last,
-      Question question,
+      Request request,
       Function<JsonNode, List<String>> text,
       BiConsumer<List<String>, JsonNode> print)
       throws IOException, InterruptedException {
     List<String> shown = List.of();
     while (true) {
-      JsonNode json = question.ask();
+      JsonNode json = request.send();
       List<String> now = text.apply(json);
       if (!now.equals(shown)) {
         print.accept(now, json);
@@ -41,12 +44,12 @@ public final class WatchOption {
       if (last.test(json)) {
         return;
       }
-      pause();
+      sleep();
     }
   }
 
-  /** Waits until it is time to ask again. */
-  void pause() throws InterruptedException {
+  /** Sleeps until the next poll. */
+  void sleep() throws InterruptedException {
     Thread.sleep(Duration.ofSeconds(Math.max(1, interval)));
   }
 }

@@ -21,18 +21,18 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 
 /**
- * Sorts accounts that may be too many for memory by their path in a state tree: sorted runs in
- * files, merged while they are read.
+ * Sorts accounts by their path in the state tree with an external merge sort, so that they need not
+ * fit in memory.
  */
 final class AccountSorter implements AutoCloseable {
-  /** Accounts that are sorted in memory, about 100 bytes each. */
+  /** The number of accounts in one sorted run. Each account takes about 100 bytes of memory. */
   static final int RUN = 100_000;
 
   private static final int RECORD = Hash.LENGTH + PublicKey.LENGTH + 2 * Long.BYTES;
   private static final Comparator<byte[]> BY_PATH =
       (one, other) -> Arrays.compareUnsigned(one, 0, Hash.LENGTH, other, 0, Hash.LENGTH);
 
-  /** An account, and the line of the file that it is from. */
+  /** An account with its line number in the input file. */
   record Account(Hash path, PublicKey owner, long balance, long line) {
     private byte[] bytes() {
       return ByteBuffer.allocate(RECORD)
@@ -58,7 +58,7 @@ final class AccountSorter implements AutoCloseable {
   private final List<Path> files = new ArrayList<>();
   private final List<Run> runs = new ArrayList<>();
 
-  /** Writes its runs to a directory, where they stay. */
+  /** Creates a sorter that writes its runs to {@code directory}. The caller deletes the files. */
   AccountSorter(Path directory) {
     this.directory = directory;
   }
@@ -82,7 +82,7 @@ final class AccountSorter implements AutoCloseable {
     records.clear();
   }
 
-  /** All accounts by path; to be called once, after the last was added. */
+  /** Returns all accounts in path order. Call it once, after adding the last account. */
   Iterator<Account> sorted() throws IOException {
     spill();
     PriorityQueue<Run> next = new PriorityQueue<>(Comparator.comparing(run -> run.head, BY_PATH));
@@ -96,7 +96,7 @@ final class AccountSorter implements AutoCloseable {
     return new Merge(next);
   }
 
-  /** One sorted file. */
+  /** Reads one sorted run from its file. */
   private static final class Run {
     private final InputStream in;
     private byte[] head = new byte[0];

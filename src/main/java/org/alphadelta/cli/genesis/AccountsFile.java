@@ -29,26 +29,27 @@ import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 
 /**
- * The accounts of a genesis in a file of any length, {@code ADDRESS=CREDITS} in each line.
+ * A text file of genesis accounts, with one {@code ADDRESS=CREDITS} per line. It can have any
+ * length.
  *
- * @param more accounts beside those in the file
+ * @param more additional accounts from the command line
  */
 public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> more) {
-  /** Where {@link #divide} leaves the chunks. */
+  /** The subdirectory to which {@link #divide} writes the chunks. */
   public static final String STATE = "state";
 
-  /** Most credits have 18 digits, so that each amount fits a balance. */
+  /** An amount has at most 18 digits, so that it always fits in a {@code long}. */
   private static final String CREDITS = "[0-9]{1,18}";
 
   /**
-   * Parses one account.
+   * Parses one {@code ADDRESS=CREDITS}. Fails with exit code 2 if it is malformed.
    *
-   * @param where the option, or file and line, for the message when it is none
+   * @param where the option, or the file and line, for the error message
    */
   static GenesisAccount parse(NetworkId network, String where, String text) {
     int at = text.indexOf('=');
     if (at < 0 || !text.substring(at + 1).matches(CREDITS)) {
-      throw OperatorError.usage(where, "'" + text + "'", "ADDRESS=CREDITS");
+      throw OperatorError.usage(where + ": '" + text + "' must have the form ADDRESS=CREDITS.");
     }
     try {
       return new GenesisAccount(
@@ -59,10 +60,13 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
     }
   }
 
-  /** Writes the accounts in chunks to a folder, and returns what proves them. */
+  /**
+   * Writes the accounts as state chunks to the scratch directory, and returns their Merkle root and
+   * count.
+   */
   AccountsRoot divide(ScratchFolder scratch, ProgressLine progress) throws IOException {
     if (Files.isDirectory(file)) {
-      throw OperatorError.usage(file.toString(), "a directory", "a file of accounts");
+      throw OperatorError.usage(file + " is a directory. Give the path of an accounts file.");
     }
     try (AccountSorter sorter = new AccountSorter(scratch.path())) {
       for (GenesisAccount account : more) {
@@ -73,7 +77,8 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
       StateOutline outline =
           StatePartitioner.divide(new Leaves(sorter.sorted(), progress), files::write);
       if (outline.entries() == 0) {
-        throw OperatorError.usage(file.toString(), "no accounts", "at least one");
+        throw OperatorError.usage(
+            file + " has no accounts. Add at least one line of the form ADDRESS=CREDITS.");
       }
       files.write(outline);
       AccountsRoot accounts = new AccountsRoot(outline.root(), outline.entries());
@@ -82,7 +87,10 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
     }
   }
 
-  /** A byte that is no UTF-8 is replaced, and its line is named as one that is no account. */
+  /**
+   * Adds every line to the sorter. Invalid UTF-8 is replaced, so that it is reported as a malformed
+   * account with its line number.
+   */
   private void read(AccountSorter sorter, ProgressLine progress) throws IOException {
     try (BufferedReader lines =
         new BufferedReader(
@@ -105,7 +113,10 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
     return line == 0 ? "--account" : file + " line " + line;
   }
 
-  /** The sorted accounts as entries of a state, each owner once and not more than there can be. */
+  /**
+   * Converts the sorted accounts to state tree leaves. Rejects a duplicate address and a total
+   * balance that overflows.
+   */
   private final class Leaves implements Iterator<Leaf> {
     private final Iterator<AccountSorter.Account> sorted;
     private final ProgressLine progress;
@@ -130,13 +141,14 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
           .ifPresent(
               before -> {
                 throw OperatorError.usage(
-                    where(Math.max(before.line(), next.line())),
-                    "the account of " + where(Math.min(before.line(), next.line())) + " again",
-                    "each once");
+                    where(Math.max(before.line(), next.line()))
+                        + ": this address is already given in "
+                        + where(Math.min(before.line(), next.line()))
+                        + ". List each address once.");
               });
       if (next.balance() > Long.MAX_VALUE - supply) {
         throw OperatorError.usage(
-            file.toString(), "balances of more than 2^63 - 1 together", "less");
+            file + ": the balances add up to more than 2^63 - 1 credits. Reduce them.");
       }
       supply += next.balance();
       last = Optional.of(next);

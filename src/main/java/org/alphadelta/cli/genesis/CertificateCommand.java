@@ -35,10 +35,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn certificate}: what upgrade certificates prove. Nobody is asked, no home is read. */
+/**
+ * {@code adn certificate}: shows and verifies upgrade certificates. It needs neither a node nor a
+ * home.
+ */
 @Command(
     name = "certificate",
-    description = "Show and verify upgrade certificates, offline.",
+    description = "Show and verify upgrade certificates offline.",
     footer = {
       "Examples:",
       "  adn certificate verify node1/signing/certificates/*.certificate --pins pins.json",
@@ -55,10 +58,10 @@ public final class CertificateCommand extends CommandGroup {
 
   @Command(
       name = "show",
-      description = "Show what a certificate claims, unverified.",
+      description = "Show the content of an upgrade certificate without verifying it.",
       footer = {"Examples:", "  adn certificate show upgrade.certificate", ""})
   static final class ShowCertificate extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Upgrade certificate.")
+    @Parameters(paramLabel = "FILE", description = "Upgrade certificate file.")
     private Path file = Path.of("");
 
     ShowCertificate(Shell shell) {
@@ -96,8 +99,9 @@ public final class CertificateCommand extends CommandGroup {
   @Command(
       name = "verify",
       description =
-          "Verify certificates from the pinned governors alone; exit code 0, 3, or 10 when two"
-              + " contradict each other.",
+          "Verify upgrade certificates, trusting only the governors in a pin file. "
+              + "Exits with 3 if a certificate is invalid, or 10 if two contradict each "
+              + "other.",
       footer = {
         "Examples:",
         "  adn certificate verify upgrade.certificate --pins genesis0/pins.json",
@@ -107,10 +111,14 @@ public final class CertificateCommand extends CommandGroup {
     @Parameters(
         arity = "1..*",
         paramLabel = "FILE",
-        description = "Upgrade certificates, in any order, one for each generation.")
+        description = "Upgrade certificate files, one per generation, in any order.")
     private List<Path> files = List.of();
 
-    @Option(names = "--pins", required = true, paramLabel = "FILE", description = "Pin file.")
+    @Option(
+        names = "--pins",
+        required = true,
+        paramLabel = "FILE",
+        description = "Pin file that lists the governors you trust.")
     private Path pins = Path.of("");
 
     VerifyCertificate(Shell shell) {
@@ -142,7 +150,9 @@ public final class CertificateCommand extends CommandGroup {
       for (int i = 0; i < all.size(); i++) {
         if (!line.certificates().contains(all.get(i))) {
           throw OperatorError.no(
-              files.get(i).toString(), why(all.get(i), pinned), "a certificate that follows");
+              files.get(i)
+                  + " is not part of the verified sequence of upgrades: "
+                  + why(all.get(i), pinned));
         }
       }
       ObjectNode json = JsonText.object();
@@ -152,7 +162,7 @@ public final class CertificateCommand extends CommandGroup {
       for (UpgradeCertificate certificate : line.certificates()) {
         GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
         lines.add(
-            "verified: height "
+            "verified: the upgrade at height "
                 + certificate.activation().height()
                 + " of "
                 + certificate.source().chain()
@@ -171,21 +181,25 @@ public final class CertificateCommand extends CommandGroup {
       return switch (UpgradeCertificates.verify(
           certificate, pinned, new VerifiedSignatures(Ed25519.verifier()))) {
         case UpgradeVerdict.Refused refused -> refused.rejection().sentence();
-        case UpgradeVerdict.Verified twice -> "one that was given twice";
+        case UpgradeVerdict.Verified twice -> "the same upgrade was given twice";
       };
     }
   }
 
-  /** A certificate in its own bytes, or as a home keeps it in {@code signing/certificates}. */
+  /**
+   * Reads a certificate, either as plain canonical bytes or in the file format of a home's {@code
+   * signing/certificates}.
+   */
   private static UpgradeCertificate read(Path file) throws IOException {
     Bytes found = InputFile.bytes(file, CertificateStore.MAX_FILE_BYTES);
     return switch (UpgradeCertificate.CODEC.decode(CertificateStore.content(found).orElse(found))) {
       case Decoded.Ok<UpgradeCertificate>(UpgradeCertificate value) -> value;
       case Decoded.Malformed<UpgradeCertificate>(var rejection) ->
           throw OperatorError.no(
-              file.toString(),
-              "no upgrade certificate (" + rejection.sentence() + ")",
-              "an undamaged one");
+              file
+                  + " is damaged or is not an upgrade certificate ("
+                  + rejection.sentence()
+                  + ").");
     };
   }
 }

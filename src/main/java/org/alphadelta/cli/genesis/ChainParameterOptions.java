@@ -3,59 +3,67 @@ package org.alphadelta.cli.genesis;
 import org.alphadelta.core.chain.ChainParameters;
 import picocli.CommandLine.Option;
 
-/** Options for the parameters that a genesis fixes; periods are in Alpha blocks. A mixin. */
+/** A picocli mixin for the chain parameters in a genesis. Periods are measured in Alpha blocks. */
 final class ChainParameterOptions {
   @Option(
       names = "--block-interval-ms",
       paramLabel = "MS",
       description =
-          "Pause before an empty block (default: ${DEFAULT-VALUE}). Delta's is at least a second.")
+          "Time to wait before proposing an empty block (default: ${DEFAULT-VALUE}). "
+              + "Delta waits at least one second.")
   private long blockInterval = 2_000;
 
   @Option(
       names = "--voting-period",
       paramLabel = "BLOCKS",
-      description = "How long votes count (default: ${DEFAULT-VALUE}).")
+      description = "Length of a proposal's voting period (default: ${DEFAULT-VALUE}).")
   private long votingPeriod = 43_200;
 
   @Option(
       names = "--notice",
       paramLabel = "BLOCKS",
       description =
-          "Least time from end of voting to activation; at least freeze + committee size (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Minimum number of blocks between the end of voting and activation "
+              + "(default: ${DEFAULT-VALUE}). Must be at least --freeze plus the committee "
+              + "size.")
   private long notice = 21_600;
 
   @Option(
       names = "--freeze",
       paramLabel = "BLOCKS",
       description =
-          "How long before activation readiness stops to count (default: ${DEFAULT-VALUE}).")
+          "Validators must report that they are ready this many blocks before "
+              + "activation (default: ${DEFAULT-VALUE}).")
   private long freeze = 3_600;
 
   @Option(
       names = "--horizon",
       paramLabel = "BLOCKS",
-      description = "Most time from proposal to activation (default: ${DEFAULT-VALUE}).")
+      description =
+          "Maximum number of blocks between a proposal and its activation (default: "
+              + "${DEFAULT-VALUE}).")
   private long horizon = 1_296_000;
 
   @Option(
       names = "--resubmission-pause",
       paramLabel = "BLOCKS",
       description =
-          "How long a proposer waits after its last proposal closed (default: ${DEFAULT-VALUE}).")
+          "Number of blocks that a proposer must wait after its previous proposal has "
+              + "closed (default: ${DEFAULT-VALUE}).")
   private long resubmissionPause = 3_600;
 
   @Option(
       names = "--transfer-fee",
       paramLabel = "CREDITS",
-      description = "Flat fee of a transfer (default: ${DEFAULT-VALUE}).")
+      description = "Flat fee per transfer (default: ${DEFAULT-VALUE}).")
   private long transferFee = 1;
 
   @Option(
       names = "--delta-min-alpha-blocks",
       paramLabel = "BLOCKS",
-      description = "Final Alpha blocks before Delta's first (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of blocks that Alpha must finalize before Delta's first block "
+              + "(default: ${DEFAULT-VALUE}).")
   private long deltaMinAlphaBlocks = 10;
 
   ChainParameters parameters() {

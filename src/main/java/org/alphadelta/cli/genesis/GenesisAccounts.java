@@ -20,7 +20,10 @@ import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 
-/** The accounts that a genesis does not hold but names: in a home, or in a folder beside a file. */
+/**
+ * Verifies and copies genesis accounts that are stored outside the genesis, which then holds only
+ * their Merkle root. They are in a home, or in a {@code state} directory next to the genesis file.
+ */
 public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, Shell shell) {
   static GenesisAccounts of(GenesisPair pair, StateFiles files, Shell shell) {
     return new GenesisAccounts(
@@ -32,16 +35,16 @@ public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, 
         new FileDisk(), genesis.toAbsolutePath().resolveSibling(AccountsFile.STATE));
   }
 
-  /** Both chains may name the same accounts. */
+  /** Returns the distinct account roots. Alpha and Delta may share the same accounts. */
   private List<AccountsRoot> named() {
     return chains.stream().flatMap(parameters -> parameters.stored().stream()).distinct().toList();
   }
 
   /**
-   * Checks the accounts that are here, and copies them if they are to be elsewhere. Exit code 3
-   * when they are not those that the genesis names.
+   * Verifies the stored accounts against the genesis, and copies them to {@code copy} if it is
+   * given. Fails with exit code 3 if they do not match.
    *
-   * @return those that are not here at all
+   * @return the roots of the accounts that are missing from this directory
    */
   public List<AccountsRoot> check(Optional<StateFiles> copy) {
     List<AccountsRoot> missing =
@@ -52,12 +55,10 @@ public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, 
 
   private void check(AccountsRoot accounts, Optional<StateFiles> copy) {
     StateOutline outline =
-        files
-            .outline(accounts.root())
-            .orElseThrow(() -> damaged("a damaged outline", accounts.toString()));
+        files.outline(accounts.root()).orElseThrow(() -> damaged("the chunk list of " + accounts));
     NetworkId network = chains.getFirst().network();
     AccountsCheck check = new AccountsCheck(network, accounts);
-    // First, because a running node deletes chunks that no outline has.
+    // Write the outline first, because a running node deletes chunks that no outline lists.
     copy.ifPresent(to -> to.write(outline));
     try (ProgressLine progress = new ProgressLine(shell)) {
       long done = 0;
@@ -80,14 +81,18 @@ public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, 
     return files
         .chunk(part)
         .filter(chunk -> part.check(chunk) instanceof StatePart.Content.Right)
-        .orElseThrow(() -> damaged("no undamaged chunk " + hash, "one with that hash"));
+        .orElseThrow(() -> damaged("account chunk " + hash));
   }
 
   private void require(Optional<Rejection> rejection) {
     Failures.requireValid(files.directory(), rejection);
   }
 
-  private OperatorError damaged(String found, String expected) {
-    return OperatorError.no(files.directory().toString(), found, expected);
+  private OperatorError damaged(String part) {
+    return OperatorError.no(
+        files.directory()
+            + ": "
+            + part
+            + " is missing or damaged. Copy this directory again from its source.");
   }
 }

@@ -8,7 +8,9 @@ import picocli.CommandLine.Command;
 /** {@code adn genesis}: creates, imports, shows and compares genesis pairs. */
 @Command(
     name = "genesis",
-    description = "Make, import, verify and compare genesis blocks.",
+    description =
+        "Create, import, verify and compare genesis pairs (the genesis blocks of "
+            + "Alpha and Delta).",
     footer = {"Examples:", "  adn genesis hash genesis.pair", ""})
 public final class GenesisCommandGroup extends CommandGroup {
   private GenesisCommandGroup() {}

@@ -38,12 +38,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn genesis create}: writes parameter files, their genesis pair, and the pin file of its
- * governors.
+ * {@code adn genesis create}: writes the parameter files of Alpha and Delta, their genesis pair,
+ * and a pin file that lists the governors.
  */
 @Command(
     name = "create",
-    description = "Make parameter files, the genesis pair they lead to and its pin file.",
+    description =
+        "Create the parameter files, genesis pair and pin file for a new network or "
+            + "an upgrade.",
     footer = {
       "Examples:",
       "  adn genesis create --network testnet --generation 0 --out genesis0 --governor"
@@ -53,49 +55,60 @@ import picocli.CommandLine.Option;
 final class GenesisCreate extends AdnCommand {
   @Mixin private final NetworkOption network = new NetworkOption();
 
-  @Option(names = "--generation", required = true, paramLabel = "N", description = "From 0.")
+  @Option(
+      names = "--generation",
+      required = true,
+      paramLabel = "N",
+      description =
+          "Generation of the chains: 0 for a new network, and one more with each new " + "genesis.")
   private int generation;
 
   @Option(
       names = "--governor",
       required = true,
       paramLabel = "ADDRESS",
-      description = "A governor; may be repeated.")
+      description =
+          "Address of a governor (a validator whose vote decides on upgrades). Can be "
+              + "repeated.")
   private List<Address> governors = new ArrayList<>();
 
   @Option(
       names = "--public",
       paramLabel = "ADDRESS",
-      description = "A public validator; may be repeated.")
+      description =
+          "Address of a public validator (a validator that is not a governor). Can be "
+              + "repeated.")
   private List<Address> publics = new ArrayList<>();
 
   @Option(
       names = "--account",
       paramLabel = "ADDRESS=CREDITS",
-      description = "Credits held from the start, on both chains; may be repeated.")
+      description = "Initial balance of an account, on both chains. Can be repeated.")
   private List<String> accounts = new ArrayList<>();
 
   @Option(
       names = "--accounts",
       paramLabel = "FILE",
       description =
-          "Credits of any number of accounts, ADDRESS=CREDITS in each line. The genesis names their"
-              + " root and count; they stand in DIR/state.")
+          "File of initial balances, with one ADDRESS=CREDITS per line. The accounts "
+              + "are written to DIR/state, and the genesis holds only their Merkle root and "
+              + "count.")
   private Optional<Path> accountsFile = Optional.empty();
 
   @Option(
       names = "--predecessor",
       paramLabel = "HASH",
       description =
-          "Alpha genesis hash of the chain this one succeeds. Without it a later generation gets no"
-              + " genesis.pair: a proposal supplies it.")
+          "Alpha genesis hash of the chain that this genesis succeeds. Without it, no "
+              + "genesis.pair is written for a generation above 0, and 'adn proposal draft' "
+              + "supplies the hash later.")
   private Optional<Hash> predecessor = Optional.empty();
 
   @Option(
       names = "--out",
       required = true,
       paramLabel = "DIR",
-      description = "New or empty directory.")
+      description = "Output directory. Must be new or empty.")
   private Path out = Path.of("");
 
   @Mixin private final ChainParameterOptions chain = new ChainParameterOptions();
@@ -124,7 +137,8 @@ final class GenesisCreate extends AdnCommand {
   }
 
   /**
-   * {@code chunks}: the folder with the stored accounts, which is in place before what names them.
+   * Writes the output files. The account chunks are moved into place before the files that refer to
+   * them are written.
    */
   private void create(Optional<AccountsRoot> stored, Optional<Path> chunks) throws IOException {
     Committee committee = committee();
@@ -134,7 +148,7 @@ final class GenesisCreate extends AdnCommand {
         generation == 0 || predecessor.isPresent()
             ? Optional.of(GenesisGenerator.pair(alpha, delta, predecessor))
             : Optional.empty();
-    // A later generation needs a predecessor; any hash serves for this check.
+    // Generations above 0 need a predecessor hash. Any hash will do for this validity check.
     GenesisPair tried =
         pair.orElseGet(
             () -> GenesisGenerator.pair(alpha, delta, Optional.of(alpha.committee().hash())));
@@ -156,10 +170,11 @@ final class GenesisCreate extends AdnCommand {
       HomeFiles.write(out.resolve("genesis.pair"), pair.get().canonical().toArray(), false);
     }
     HomeFiles.write(out.resolve("pins.json"), PinFile.text(pins), false);
-    tell(alpha, delta, pair);
+    printResult(alpha, delta, pair);
   }
 
-  private void tell(GenesisParameters alpha, GenesisParameters delta, Optional<GenesisPair> pair) {
+  private void printResult(
+      GenesisParameters alpha, GenesisParameters delta, Optional<GenesisPair> pair) {
     ObjectNode json = JsonText.object();
     json.put("directory", out.toString());
     json.put("network", network.id().label());
@@ -210,11 +225,20 @@ final class GenesisCreate extends AdnCommand {
   private PublicKey key(String option, Address address) {
     if (address.network() != network.id()) {
       throw OperatorError.usage(
-          option, "an address of " + address.network(), "one of " + network.id());
+          option
+              + ": the address is for "
+              + address.network()
+              + ", but --network is "
+              + network.id()
+              + ".");
     }
     if (!Ed25519.isValid(address.key())) {
       throw OperatorError.usage(
-          option, "an address whose key is no Ed25519 key", "a validator's address");
+          option
+              + ": "
+              + address
+              + " does not contain a valid Ed25519 key. Use the address that 'adn keys "
+              + "list' shows.");
     }
     return address.key();
   }

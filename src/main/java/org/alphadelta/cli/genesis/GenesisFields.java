@@ -14,7 +14,7 @@ import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 
-/** A genesis pair as named fields in a fixed order, for display and comparison. */
+/** Flattens a genesis pair into named fields in a fixed order, for display and comparison. */
 final class GenesisFields {
   private static final String ABSENT = "absent";
 
@@ -38,7 +38,7 @@ final class GenesisFields {
         .toList();
   }
 
-  /** Every field whose values differ or that only one of the pairs has. */
+  /** Returns the fields that differ between the pairs or that exist in only one of them. */
   static List<Difference> differences(GenesisPair a, GenesisPair b) {
     Map<String, String> left = new LinkedHashMap<>();
     of(a).forEach(f -> left.put(f.name(), f.value()));

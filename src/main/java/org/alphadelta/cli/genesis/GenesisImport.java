@@ -44,27 +44,31 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code adn genesis import}: stores a pair that the operator has. Everything is checked before
- * anything is signed, and each write is idempotent. Order: accounts, sign-state of both chains,
- * attestation, cache; the node journals the import and creates the chain directories at its next
- * start.
+ * {@code adn genesis import}: stores a genesis pair from a file in a home.
+ *
+ * <p>The pair is fully verified before anything is signed, and every write is idempotent. The
+ * command writes the accounts, the signing state of both chains, the attestation and the genesis
+ * cache, in that order. At its next start, the node journals the import and creates the chain
+ * directories.
  */
 @Command(
     name = "import",
-    description = "Bring a genesis pair into the home of a stopped node.",
+    description =
+        "Import a genesis pair into the home of a stopped node. If the node is a "
+            + "governor, also sign its attestation.",
     footer = {"Examples:", "  adn genesis import genesis0/genesis.pair --home node1", ""})
 final class GenesisImport extends AdnCommand {
   private final CliContext context;
   private final Disk disk = new FileDisk();
 
-  @Parameters(paramLabel = "FILE", description = "Genesis pair.")
+  @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
   private Path file = Path.of("");
 
   @Option(
       names = "--home",
       required = true,
       paramLabel = "DIR",
-      description = "Home of the stopped node.")
+      description = "Home directory of the stopped node.")
   private Path home = Path.of("");
 
   GenesisImport(CliContext context) {
@@ -81,7 +85,12 @@ final class GenesisImport extends AdnCommand {
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
     if (pair.id().network() != config.network()) {
       throw OperatorError.no(
-          file.toString(), "a genesis of " + pair.id().network(), "one of " + config.network());
+          file
+              + " is a genesis of "
+              + pair.id().network()
+              + ", but this home is configured for "
+              + config.network()
+              + ".");
     }
     Failures.requireValid(file, GenesisGenerator.check(pair, pins));
     Optional<KeyPair> validator =
@@ -103,17 +112,25 @@ final class GenesisImport extends AdnCommand {
               .filter(v -> pair.committee().keys(Role.GOVERNOR).contains(v.publicKey()))
               .map(v -> attest(layout, pair, v));
       missing.forEach(
-          one -> shell().say("note: found no state folder with " + one + "; peers send them"));
+          one ->
+              shell()
+                  .say(
+                      "note: the state directory next to the genesis file does not contain "
+                          + one
+                          + ". The node will download them from its peers."));
       new GenesisCache(disk, layout, cached -> Optional.empty())
           .write(new CachedGenesis(pair, List.of()));
-      tell(pair, validator, attestation);
+      printResult(pair, validator, attestation);
     } finally {
       lock.close();
     }
     return ExitCode.DONE;
   }
 
-  /** A home has one genesis; it gets another by an upgrade, never by import. */
+  /**
+   * Fails with exit code 3 if the home already has a different genesis. Only an upgrade can replace
+   * a genesis.
+   */
   private void requireNoOther(HomeLayout layout, GenesisPair pair, Pins pins) {
     Optional<GenesisPairId> current = new ChainPointer(disk, layout).read();
     GenesisCache cache =
@@ -125,7 +142,7 @@ final class GenesisImport extends AdnCommand {
           case GenesisCache.Damaged damaged -> {
             shell()
                 .say(
-                    "damaged genesis.cache moved to "
+                    "genesis.cache is damaged and was moved to "
                         + damaged.quarantined()
                         + ": "
                         + damaged.reason());
@@ -136,9 +153,12 @@ final class GenesisImport extends AdnCommand {
         current.or(() -> cached).filter(found -> !found.equals(pair.id()));
     if (other.isPresent()) {
       throw OperatorError.no(
-          layout.home().toString(),
-          "a home with genesis " + other.get(),
-          "one without, or with " + pair.id());
+          layout.home()
+              + " already has the genesis "
+              + other.get()
+              + ". To import "
+              + pair.id()
+              + ", use a new home.");
     }
   }
 
@@ -150,11 +170,11 @@ final class GenesisImport extends AdnCommand {
       if (!state.exists() && new ChainDirectory(disk, layout, pair.id()).exists()) {
         throw new OperatorError(
             ExitCode.SAFETY_STOP,
-            "sign-state missing: found "
-                + layout.chain(pair.id(), kind)
-                + " without "
+            "The signing state "
                 + state.path()
-                + ", expected both; this looks like a restored disk");
+                + " is missing, although "
+                + layout.chain(pair.id(), kind)
+                + " exists. The disk may have been restored from a backup; see docs/damage.md.");
       }
       state.ensure();
       state.close();
@@ -184,14 +204,14 @@ final class GenesisImport extends AdnCommand {
   private static OperatorError attestedOther(SignedAttestation earlier, GenesisPair pair) {
     return new OperatorError(
         ExitCode.SAFETY_STOP,
-        "attestation: found an earlier one for "
-            + earlier.attestation().pair()
-            + ", expected none or one for "
+        "Refusing to attest "
             + pair.id()
-            + "; a governor attests once per network and generation");
+            + ": this governor has already attested "
+            + earlier.attestation().pair()
+            + ". A governor may attest only one genesis per network and generation.");
   }
 
-  private void tell(
+  private void printResult(
       GenesisPair pair, Optional<KeyPair> validator, Optional<SignedAttestation> attestation) {
     String role =
         validator
@@ -206,7 +226,7 @@ final class GenesisImport extends AdnCommand {
     json.put("role", role);
     json.put("attested", attestation.isPresent());
     List<String> lines = new ArrayList<>(List.of("imported " + pair.id(), "role     " + role));
-    attestation.ifPresent(signed -> lines.add("attested as governor"));
+    attestation.ifPresent(signed -> lines.add("signed this governor's attestation of the genesis"));
     print(lines, json);
   }
 }

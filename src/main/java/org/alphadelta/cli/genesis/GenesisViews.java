@@ -41,7 +41,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Subcommands of {@code adn genesis} that show a pair and change no home. */
+/** The subcommands of {@code adn genesis} that show, verify, compare and export a genesis pair. */
 public final class GenesisViews {
   private GenesisViews() {}
 
@@ -64,7 +64,7 @@ public final class GenesisViews {
         "delta " + id.delta().hex());
   }
 
-  /** The pair a home has; exit code 3 when it has none. */
+  /** Returns the genesis pair of a home. Fails with exit code 3 if the home has none. */
   public static GenesisPair held(Home home, CliContext context)
       throws IOException, ConfigException {
     Pins pins = HomeFiles.pins(HomeFiles.config(home, context));
@@ -72,12 +72,14 @@ public final class GenesisViews {
         .orElseThrow(
             () ->
                 OperatorError.no(
-                    home.root().toString(), "no genesis", "an accepted or imported one"));
+                    home.root()
+                        + " has no genesis yet. Run 'adn genesis import', or start the node so that "
+                        + "it fetches the genesis from its peers."));
   }
 
   /**
-   * The pair the home runs, else the one imported or accepted last; reading quarantines a damaged
-   * cache.
+   * Returns the pair that the home runs, or else the pair in its genesis cache. Reading a damaged
+   * cache moves it to quarantine.
    */
   private static Optional<GenesisPair> held(HomeLayout layout, Pins pins) throws IOException {
     Disk disk = new FileDisk();
@@ -92,9 +94,12 @@ public final class GenesisViews {
       case GenesisCache.Valid(CachedGenesis genesis) -> Optional.of(genesis.pair());
       case GenesisCache.Damaged damaged ->
           throw OperatorError.no(
-              layout.genesisCache().toString(),
-              damaged.reason() + " (moved to " + damaged.quarantined() + ")",
-              "an undamaged cache");
+              layout.genesisCache()
+                  + " is damaged ("
+                  + damaged.reason()
+                  + ") and was moved to "
+                  + damaged.quarantined()
+                  + ". Import the genesis again.");
     };
   }
 
@@ -103,7 +108,7 @@ public final class GenesisViews {
       description = "Print the hashes of a genesis pair.",
       footer = {"Examples:", "  adn genesis hash genesis0/genesis.pair", ""})
   static final class HashOf extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Genesis pair.")
+    @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
     private Path file = Path.of("");
 
     HashOf(Shell shell) {
@@ -120,10 +125,10 @@ public final class GenesisViews {
 
   @Command(
       name = "show",
-      description = "Show everything in a genesis pair.",
+      description = "Show all fields of a genesis pair.",
       footer = {"Examples:", "  adn genesis show genesis0/genesis.pair -o json", ""})
   static final class Show extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Genesis pair.")
+    @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
     private Path file = Path.of("");
 
     Show(Shell shell) {
@@ -143,13 +148,13 @@ public final class GenesisViews {
 
   @Command(
       name = "diff",
-      description = "Compare two genesis pairs; exit code 3 if they differ.",
+      description = "Compare two genesis pairs. Exits with 3 if they differ.",
       footer = {"Examples:", "  adn genesis diff mine/genesis.pair theirs/genesis.pair", ""})
   static final class Diff extends AdnCommand {
-    @Parameters(index = "0", paramLabel = "A", description = "Genesis pair.")
+    @Parameters(index = "0", paramLabel = "A", description = "First genesis pair file.")
     private Path one = Path.of("");
 
-    @Parameters(index = "1", paramLabel = "B", description = "Genesis pair.")
+    @Parameters(index = "1", paramLabel = "B", description = "Second genesis pair file.")
     private Path other = Path.of("");
 
     Diff(Shell shell) {
@@ -180,13 +185,18 @@ public final class GenesisViews {
   @Command(
       name = "verify",
       description =
-          "Check a genesis pair against itself and a pin file; exit code 0, 3, or 4 without its accounts.",
+          "Verify that a genesis pair is consistent and matches a pin file. Exits "
+              + "with 3 if it does not, or 4 if its account files are missing.",
       footer = {"Examples:", "  adn genesis verify genesis0/genesis.pair --pins pins.json", ""})
   static final class Verify extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Genesis pair.")
+    @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
     private Path file = Path.of("");
 
-    @Option(names = "--pins", required = true, paramLabel = "FILE", description = "Pin file.")
+    @Option(
+        names = "--pins",
+        required = true,
+        paramLabel = "FILE",
+        description = "Pin file that lists the governors you trust.")
     private Path pins = Path.of("");
 
     Verify(Shell shell) {
@@ -203,10 +213,11 @@ public final class GenesisViews {
       if (!missing.isEmpty()) {
         throw new OperatorError(
             ExitCode.CANNOT_TELL,
-            file
-                + ": found no folder state beside it, expected one with "
+            "Cannot verify the accounts of "
+                + file
+                + ": no state directory next to it contains "
                 + missing.getFirst()
-                + "; all else holds");
+                + ". All other checks passed.");
       }
       print(
           "verified: " + pair.id() + ", " + pinned.governors().size() + " pinned governors",
@@ -218,13 +229,13 @@ public final class GenesisViews {
   @Command(
       name = "export",
       description =
-          "Write the genesis pair of a home to a file, and accounts that do not stand in it to the"
-              + " folder state beside.",
+          "Write the genesis pair of a home to a file. Accounts that are stored "
+              + "outside the genesis are written to a 'state' directory next to it.",
       footer = {"Examples:", "  adn genesis export genesis.pair --home node1", ""})
   static final class Export extends AdnCommand {
     private final CliContext context;
 
-    @Parameters(paramLabel = "FILE", description = "File to write; it must not exist.")
+    @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
     private Path file = Path.of("");
 
     @Mixin private final HomeOption home = new HomeOption();
@@ -241,7 +252,12 @@ public final class GenesisViews {
       HomeLayout layout = HomeFiles.layout(home.existing());
       GenesisAccounts.of(pair, new StateFiles(new FileDisk(), layout.state()), shell())
           .check(Optional.of(GenesisAccounts.beside(file)))
-          .forEach(one -> shell().say("note: this home no longer has " + one));
+          .forEach(
+              one ->
+                  shell()
+                      .say(
+                          "note: could not export accounts that this home no longer stores: "
+                              + one));
       print(text(pair), json(pair).put("file", file.toString()));
       return ExitCode.DONE;
     }
@@ -250,28 +266,28 @@ public final class GenesisViews {
   @Command(
       name = "fetch",
       description =
-          "Fetch the genesis pair from a running node; with --pins, only one that enough pinned"
-              + " governors attest.",
+          "Download the genesis pair from a running node. With --pins, accept it only "
+              + "if enough of the pinned governors have attested it.",
       footer = {
         "Examples:",
         "  adn genesis fetch genesis.pair --node http://127.0.0.1:4180 --pins pins.json",
         ""
       })
   static final class Fetch extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "File to write; it must not exist.")
+    @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
     private Path file = Path.of("");
 
     @Option(
         names = "--node",
         required = true,
         paramLabel = "URL",
-        description = "Public port of a node.")
+        description = "URL of a node's public port.")
     private URI node = URI.create("http://127.0.0.1");
 
     @Option(
         names = "--pins",
         paramLabel = "FILE",
-        description = "Pin file: check governors and their attestations.")
+        description = "Pin file that lists the governors whose attestations you trust.")
     private Optional<Path> pins = Optional.empty();
 
     Fetch(CliContext context) {

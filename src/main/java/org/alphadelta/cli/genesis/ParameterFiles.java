@@ -14,26 +14,33 @@ import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.wire.Limits;
 
-/** Finds parameter files in a directory by content id, whatever their names. */
+/** Finds genesis parameter files in a directory by their content id (CID). */
 public final class ParameterFiles {
   private ParameterFiles() {}
 
-  /** The content with that id; exit code 4 when no file in the directory has it. */
+  /**
+   * Returns the content of the file with this CID. Fails with exit code 4 if the directory has no
+   * such file.
+   */
   public static Bytes content(Path directory, Cid cid) throws IOException {
     return find(directory, cid)
         .orElseThrow(
             () ->
                 new OperatorError(
                     ExitCode.CANNOT_TELL,
-                    directory + ": found no file with that content, expected parameters " + cid));
+                    directory
+                        + " has no parameter file with content id "
+                        + cid
+                        + ". Use --params to give the directory that contains it."));
   }
 
-  /** The parameters with that id; exit code 3 when they are malformed. */
+  /** Decodes the parameter file with this CID. Fails with exit code 3 if it is malformed. */
   public static GenesisParameters parameters(Path directory, Cid cid) throws IOException {
     return switch (GenesisParameters.CODEC.decode(content(directory, cid))) {
       case Decoded.Ok<GenesisParameters>(GenesisParameters value) -> value;
       case Decoded.Malformed<GenesisParameters>(var rejection) ->
-          throw OperatorError.no("parameters " + cid, rejection.sentence(), "genesis parameters");
+          throw OperatorError.no(
+              "The parameter file " + cid + " is malformed (" + rejection.sentence() + ").");
     };
   }
 

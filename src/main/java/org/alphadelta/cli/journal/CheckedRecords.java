@@ -13,22 +13,22 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Notes the records that a command had to jump, and those whose links do not hold. An export or an
- * answer of a node has no checksum that would tell.
+ * Detects missing records and broken hash links while a command reads a journal. Exports and node
+ * responses have no checksums that would reveal such damage.
  */
 final class CheckedRecords extends ObservedRecords {
-  private static final int MOST = 200;
+  private static final int MAX_FAULTS = 200;
 
   private final Set<String> faults = new LinkedHashSet<>();
 
-  /** The record of each stream that was read last; the next page goes on from it. */
+  /** The last record read from each stream, to check the link of the next record across pages. */
   private final Map<String, JournalRecord> last = new HashMap<>();
 
   CheckedRecords(RecordSource source) {
     super(source);
   }
 
-  /** A line for each of the first faults among what was read so far. */
+  /** Returns one message for each fault found so far, up to a limit. */
   List<String> faults() {
     return List.copyOf(faults);
   }
@@ -49,7 +49,9 @@ final class CheckedRecords extends ObservedRecords {
 
   private void check(EventId expected, JournalRecord record) {
     if (record.sequence() > expected.sequence() && !record.isBeginning()) {
-      add(new Timeline.Skipped(expected, record.sequence() - 1, "not there").sentence());
+      add(
+          new Timeline.Skipped(expected, record.sequence() - 1, "the record is missing")
+              .sentence());
     }
     JournalRecord before = last.put(record.stream(), record);
     boolean followsAnother =
@@ -59,12 +61,12 @@ final class CheckedRecords extends ObservedRecords {
     if (followsAnother
         || record.sequence() < expected.sequence()
         || !record.link().equals(record.expectedLink())) {
-      add(record.id() + " is not linked as it was written; see 'adn journal verify'");
+      add(record.id() + " has a broken hash link. Run 'adn journal verify'.");
     }
   }
 
   private void add(String fault) {
-    if (faults.size() < MOST) {
+    if (faults.size() < MAX_FAULTS) {
       faults.add(fault);
     }
   }

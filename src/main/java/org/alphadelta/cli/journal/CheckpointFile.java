@@ -16,26 +16,35 @@ import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.verify.Checkpoint;
 import org.alphadelta.inspect.verify.SignedNote;
 
-/** Compares a journal with what {@code adn journal checkpoint} once printed. */
+/** Reads a file written by {@code adn journal checkpoint} and compares a journal with it. */
 final class CheckpointFile {
   private static final long MAX_BYTES = 64 * 1024;
 
   private CheckpointFile() {}
 
-  /** The key that must have signed: the one named, or that of the journal's home. */
+  /**
+   * Returns the key that must have signed the checkpoint: {@code --node-key} if given, or else the
+   * home's node key.
+   */
   static PublicKey key(Optional<String> named, Optional<Home> of) {
     try {
       return named
           .map(PublicKey::ofHex)
           .or(() -> of.flatMap(home -> KeyFile.publicKey(home.nodeKey())))
-          .orElseThrow(() -> OperatorError.usage("--node-key", "none", "the key that signed"));
+          .orElseThrow(
+              () ->
+                  OperatorError.usage(
+                      "Give --node-key with the public key of the node that signed the checkpoint."));
     } catch (IllegalArgumentException e) {
       throw OperatorError.usage(
-          "--node-key", "'" + named.orElse("") + "'", "64 hexadecimal digits");
+          "--node-key: '" + named.orElse("") + "' is not 64 hexadecimal digits.");
     }
   }
 
-  /** What a file says of one stream; exit code 3 when it says nothing that the key signed. */
+  /**
+   * Returns the file's checkpoint of one stream. Fails with exit code 3 if there is none signed by
+   * {@code key}.
+   */
   static Checkpoint of(Path file, PublicKey key, String stream) throws IOException {
     return notes(file).stream()
         .map(note -> Map.entry(note, checkpoint(file, note)))
@@ -47,9 +56,12 @@ final class CheckpointFile {
         .orElseThrow(
             () ->
                 OperatorError.no(
-                    file.toString(),
-                    "no checkpoint of stream " + stream + " that is signed by " + key,
-                    "what 'adn journal checkpoint' printed"));
+                    file
+                        + " has no checkpoint of stream "
+                        + stream
+                        + " signed by "
+                        + key
+                        + ". Create one with 'adn journal checkpoint'."));
   }
 
   private static List<SignedNote> notes(Path file) throws IOException {
@@ -75,7 +87,7 @@ final class CheckpointFile {
       return Checkpoint.parse(note.text());
     } catch (IllegalArgumentException e) {
       throw OperatorError.no(
-          file.toString(), "other text", "what 'adn journal checkpoint' printed");
+          file + " is not a checkpoint file. Create one with 'adn journal checkpoint'.");
     }
   }
 }

@@ -13,44 +13,56 @@ import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.journal.EventCodecs;
 import picocli.CommandLine.Option;
 
-/** Which events to show. A mixin. */
+/** A picocli mixin for the options that filter journal events. */
 final class EventFilterOptions {
-  private static final String TIME = "a time with its zone, like 2026-01-31T03:12:00Z, or a date";
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Not earlier, like 2026-01-31T03:12+01:00 or 2026-01-31 (UTC).")
+      description =
+          "Show only events at or after this time, such as 2026-01-31T03:12+01:00 or "
+              + "2026-01-31 (UTC).")
   private Optional<String> since = Optional.empty();
 
-  @Option(names = "--until", paramLabel = "TIME", description = "Not later.")
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description = "Show only events at or before this time.")
   private Optional<String> until = Optional.empty();
 
   @Option(
       names = "--proposal",
       paramLabel = "ID",
-      description = "What belongs to this proposal and its upgrade; the first digits will do.")
+      description =
+          "Show only events of this proposal and its upgrade. A prefix of the id is " + "enough.")
   private Optional<String> proposal = Optional.empty();
 
   @Option(
       names = "--stream",
       paramLabel = "STREAM",
-      description = "Of this stream; may be repeated.")
+      description = "Show only events of this stream. Can be repeated.")
   private List<String> streams = new ArrayList<>();
 
   @Option(
       names = "--type",
       paramLabel = "TYPE",
-      description = "Of this type, like vote-cast; may be repeated.")
+      description = "Show only events of this type, such as vote-cast. Can be repeated.")
   private List<String> types = new ArrayList<>();
 
-  /** Exit code 2 for a time or type that cannot be, 3 for a stream that is not there. */
+  /**
+   * Returns the filter. Fails with exit code 2 for an invalid time or type, or 3 for an unknown
+   * stream.
+   */
   EventFilter filter(Journal journal, EventCodecs codecs) {
     List<String> kinds = codecs.kinds();
     List<String> wanted = types.stream().map(EventFilterOptions::kind).toList();
     for (String type : wanted) {
       if (!kinds.contains(type)) {
-        throw OperatorError.usage("--type", "'" + type + "'", "one of " + String.join(", ", kinds));
+        throw OperatorError.usage(
+            "--type: unknown event type '"
+                + type
+                + "'. The types are: "
+                + String.join(", ", kinds));
       }
     }
     streams.forEach(stream -> require(journal, stream));
@@ -62,16 +74,26 @@ final class EventFilterOptions {
         wanted);
   }
 
-  /** A type may be copied from what {@code adn journal stats} prints. */
+  /**
+   * Returns the short name of a type. Also accepts the full name that {@code adn journal stats}
+   * prints.
+   */
   private static String kind(String type) {
     return type.matches("[^.]+[.].+[.][0-9]+") ? EventCodecs.kind(type) : type;
   }
 
-  /** Exit code 3 for a stream that an undamaged journal does not have. */
+  /**
+   * Fails with exit code 3 if the journal has no such stream, unless damage could explain its
+   * absence.
+   */
   static void require(Journal journal, String stream) {
     List<String> known = journal.source().streams();
     if (!known.contains(stream) && !journal.isDamaged()) {
-      throw OperatorError.no("stream", "'" + stream + "'", "one of " + String.join(", ", known));
+      throw OperatorError.no(
+          "The journal has no stream '"
+              + stream
+              + "'. Its streams are: "
+              + String.join(", ", known));
     }
   }
 
@@ -81,7 +103,11 @@ final class EventFilterOptions {
           ? OffsetDateTime.parse(text).toInstant()
           : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
     } catch (DateTimeException e) {
-      throw OperatorError.usage(option, "'" + text + "'", TIME);
+      throw OperatorError.usage(
+          option
+              + ": '"
+              + text
+              + "' is not a time. Give a date, or a time with its zone such as 2026-01-31T03:12:00Z.");
     }
   }
 }

@@ -8,7 +8,7 @@ import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 
-/** One line for each event: for people, or a JSON object for programs. */
+/** Formats each journal event as one line of text or JSON. */
 record EventLines(EventCodecs codecs, OutputFormat format) {
   String of(Timeline.Item item) {
     return switch (item) {

@@ -5,7 +5,10 @@ import java.util.Optional;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.core.OperatorError;
 
-/** A journal that is read again and again; a node or a database over one connection. */
+/**
+ * Reopens a journal for each poll of {@code adn journal tail -f}. It reuses the connection to a
+ * node or database.
+ */
 final class FollowedJournal {
   interface Opener {
     Journal open() throws IOException;
@@ -26,7 +29,7 @@ final class FollowedJournal {
             ? known.through(remote.renewed())
             : known;
       } catch (OperatorError gone) {
-        // After a restart it has another port and token.
+        // The node may have restarted with a new port and token, so reconnect below.
       }
     }
     Journal opened = opener.open();
@@ -34,8 +37,8 @@ final class FollowedJournal {
     return opened;
   }
 
-  /** After a failure the next look connects anew. */
-  void forget() {
+  /** Drops the connection after a failure, so that the next poll reconnects. */
+  void disconnect() {
     connected = Optional.empty();
   }
 

@@ -32,20 +32,24 @@ import org.alphadelta.journal.StreamPruned;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * A journal to look at: its records, what is wrong with the files that hold them or with their
- * anchor, and the home that they were read for, in which a node may run.
+ * A journal that a command has opened for reading.
+ *
+ * @param findings problems found in the journal's files or in its anchor, the separate record of
+ *     its newest links
+ * @param home the home that stores the journal; empty for an export, a remote node or a database
+ * @param running whether the records come from a running node or a database
  */
 record Journal(RecordSource source, List<Finding> findings, Optional<Home> home, boolean running) {
   Journal {
     findings = List.copyOf(findings);
   }
 
-  /** Whether records are missing or are not this node's. */
+  /** Returns whether records are missing, damaged, or from another node. */
   boolean isDamaged() {
     return new VerificationReport(0, 0, findings).verdict() == VerificationReport.Verdict.WRONG;
   }
 
-  /** What an operator deleted of it, a line for each stream. */
+  /** Returns one message for each stream that an operator has pruned. */
   List<String> deletions(EventCodecs codecs) {
     List<String> lines = new ArrayList<>();
     for (String stream : source.streams()) {
@@ -63,18 +67,20 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
     return lines;
   }
 
-  /** The same; a person at a terminal sees how far a command has read. */
+  /** Returns a copy that shows reading progress on the terminal. */
   Journal counted(ProgressLine line) {
     return through(ProgressRecords.of(source, line));
   }
 
-  /** The same, read through a view of its source. */
+  /** Returns a copy that reads its records from {@code view}. */
   Journal through(RecordSource view) {
     return new Journal(view, findings, home, running);
   }
 
   /**
-   * Says what is deleted or wrong, after {@code read} was read; returns whether anything is wrong.
+   * Reports pruned streams and all damage, including the faults that {@code read} has found so far.
+   *
+   * @return whether the journal is damaged
    */
   boolean report(CheckedRecords read, List<String> deletions, Consumer<String> say) {
     deletions.forEach(say);
@@ -83,29 +89,32 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
     return isDamaged() || !read.faults().isEmpty();
   }
 
-  /** A home, an exported file or the public port of a node, by the form of the text. */
-  static Journal of(String place, CliContext context) throws IOException {
-    if (place.startsWith("http://") || place.startsWith("https://")) {
-      return ofNode(NodeHttpClient.at(URI.create(place)));
+  /**
+   * Opens the journal at {@code location}, which is a node's URL, an export file or a home
+   * directory.
+   */
+  static Journal of(String location, CliContext context) throws IOException {
+    if (location.startsWith("http://") || location.startsWith("https://")) {
+      return ofNode(NodeHttpClient.at(URI.create(location)));
     }
-    Path path = Path.of(place);
+    Path path = Path.of(location);
     return Files.isRegularFile(path) ? ofExport(path) : ofHome(path, context);
   }
 
-  /** A running node's, through its public port. */
+  /** Opens the journal of a running node through its public port. */
   static Journal ofNode(NodeHttpClient node) {
     return new Journal(RemoteRecords.ofPublicPort(node), List.of(), Optional.empty(), true);
   }
 
-  /** What {@code adn journal export} wrote. */
+  /** Opens a file written by {@code adn journal export}. */
   static Journal ofExport(Path file) throws IOException {
     ExportFile export = ExportFile.open(file);
     return new Journal(export, export.findings(), Optional.empty(), false);
   }
 
   /**
-   * From a stopped node's files, through the admin port of a running one, or from the database of a
-   * validator with several machines.
+   * Opens the journal of a home. It is read from the files of a stopped node, through the admin
+   * port of a running node, or from the database of a clustered validator.
    */
   static Journal ofHome(Path directory, CliContext context) throws IOException {
     Home home = HomeFiles.existing(directory);
@@ -124,14 +133,20 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
     };
   }
 
-  /** The anchor first, because the journal goes on meanwhile. */
+  /**
+   * Opens the journal through the admin port. The anchor is read first, so that it cannot be ahead
+   * of the records.
+   */
   private static Journal ofRunning(Home home, HomeLayout layout) throws IOException {
     AnchorFindings.Comparison anchor = AnchorFindings.begin(layout);
     RecordSource source = RemoteRecords.ofAdminPort(AdminFile.node(home));
     return new Journal(source, anchor.with(source), Optional.of(home), true);
   }
 
-  /** A home without a journal whose anchor names records has lost it. */
+  /**
+   * Handles a home without a journal. If the anchor lists records, the journal was lost and is
+   * reported as damaged.
+   */
   private static Journal ofNothing(Home home, HomeLayout layout, StoppedJournal.Missing missing) {
     RecordSource nothing = RecordSource.of(List.of());
     Journal journal =

@@ -18,12 +18,13 @@ import org.alphadelta.inspect.verify.Checkpoint;
 import org.alphadelta.inspect.verify.SignedNote;
 import picocli.CommandLine.Command;
 
-/** {@code adn journal checkpoint}: commits to the journal as it is, to be kept elsewhere. */
+/** {@code adn journal checkpoint}: prints a signed commitment to the journal's current content. */
 @Command(
     name = "checkpoint",
     description =
-        "Print a checkpoint of every stream, signed by the node's key (c2sp.org/tlog-checkpoint)."
-            + " Kept on another machine, it proves later that nobody rewrote the journal.",
+        "Print a checkpoint of every stream, signed with the node key (format: "
+            + "c2sp.org/tlog-checkpoint). Store it on another machine to prove later that "
+            + "the journal was not rewritten.",
     footer = {
       "Examples:",
       "  adn journal checkpoint --home node1",
@@ -41,9 +42,13 @@ final class JournalCheckpoint extends JournalVerb {
   @Override
   protected int show(Journal journal) throws IOException {
     Home home =
-        home().orElseThrow(() -> OperatorError.usage("--home", "none", "the home with the key"));
+        home()
+            .orElseThrow(
+                () ->
+                    OperatorError.usage(
+                        "Give --home. The checkpoint is signed with the node key in that home."));
     if (journal.isDamaged()) {
-      return ExitCode.NO; // nobody should keep a promise about it
+      return ExitCode.NO; // never sign a checkpoint of a damaged journal
     }
     KeyPair key = key(home);
     List<String> lines = new ArrayList<>();

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** {@code adn journal}: shows and verifies a node's journal, and replaces a damaged one. */
 @Command(
     name = "journal",
-    description = "Look at a node's journal, verify it, or replace a damaged one.",
+    description = "Inspect, verify and repair a node's event journal.",
     footer = {
       "Examples:",
       "  adn journal show --home node1 --since 2026-01-31T03:00Z",

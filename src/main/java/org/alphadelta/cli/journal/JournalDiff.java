@@ -17,11 +17,13 @@ import org.alphadelta.journal.EventCodecs;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn journal diff}: whether two nodes saw the same decisions. */
+/** {@code adn journal diff}: checks whether two nodes recorded the same decisions. */
 @Command(
     name = "diff",
     description =
-        "Compare what two journals say was decided; exit code 3 if they contradict each other or one is damaged, 4 if they have nothing in common. Times and order are no difference.",
+        "Compare the decisions recorded in two journals, ignoring event times and "
+            + "order. Exits with 3 if the journals contradict each other or one is "
+            + "damaged, or 4 if they have nothing in common.",
     footer = {
       "Examples:",
       "  adn journal diff node1 node2",
@@ -29,14 +31,15 @@ import picocli.CommandLine.Parameters;
       ""
     })
 final class JournalDiff extends AdnCommand {
-  private static final String PLACE = "A home, what 'adn journal export' has written, or a URL.";
+  private static final String LOCATION =
+      "A home directory, a file from 'adn journal export', or a node's URL.";
 
   private final CliContext context;
 
-  @Parameters(index = "0", paramLabel = "A", description = PLACE)
+  @Parameters(index = "0", paramLabel = "A", description = LOCATION)
   private String one = "";
 
-  @Parameters(index = "1", paramLabel = "B", description = PLACE)
+  @Parameters(index = "1", paramLabel = "B", description = LOCATION)
   private String other = "";
 
   JournalDiff(CliContext context) {
@@ -50,7 +53,7 @@ final class JournalDiff extends AdnCommand {
     Journal b = Journal.of(other, context);
     CheckedRecords ofA = new CheckedRecords(a.counted(progress()).source());
     CheckedRecords ofB = new CheckedRecords(b.counted(progress()).source());
-    // One name for a validator, though the two may have begun on different networks.
+    // Use one address format for both journals, even if they started on different networks.
     EventCodecs codecs = Story.named(Story.named(context.codecs(), ofB), ofA);
     DecidedFacts.Both facts = DecidedFacts.of(ofA, ofB, codecs);
     int exitCode = compare(facts.first(), facts.second());
@@ -68,8 +71,8 @@ final class JournalDiff extends AdnCommand {
           Fact another = second.get(about);
           if (another != null && fact.contradicts(another)) {
             lines.add((lines.isEmpty() ? "first difference: " : "differs: ") + about);
-            lines.add("  " + one + ": " + told(fact));
-            lines.add("  " + other + ": " + told(another));
+            lines.add("  " + one + ": " + describe(fact));
+            lines.add("  " + other + ": " + describe(another));
             differences
                 .addObject()
                 .put("about", about)
@@ -90,20 +93,20 @@ final class JournalDiff extends AdnCommand {
   }
 
   private static ArrayNode only(
-      String place, Map<String, Fact> mine, Map<String, Fact> others, List<String> lines) {
+      String location, Map<String, Fact> mine, Map<String, Fact> others, List<String> lines) {
     List<String> events = new ArrayList<>();
     mine.forEach(
         (about, fact) -> {
           Fact another = others.get(about);
           if (another == null || another.isReplacedBy(fact)) {
-            lines.add("only " + place + ": " + told(fact));
+            lines.add("only " + location + ": " + describe(fact));
             events.add(fact.event().toString());
           }
         });
     return JsonText.array(events);
   }
 
-  private static String told(Fact fact) {
+  private static String describe(Fact fact) {
     return fact.sentence() + " [" + fact.event() + "]";
   }
 }

@@ -25,10 +25,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn journal event}: one event with all that it holds, or that which a byte belongs to. */
+/**
+ * {@code adn journal event}: shows one event in full, or finds the events at a byte offset in a
+ * journal file.
+ */
 @Command(
     name = "event",
-    description = "Show all of one event, or which events a byte of a journal's file belongs to.",
+    description = "Show one event in full, or find the events at a byte offset in a journal file.",
     footer = {
       "Examples:",
       "  adn journal event governor 7 --home node1",
@@ -39,14 +42,16 @@ final class JournalEvent extends JournalVerb {
   @Parameters(
       arity = "0..2",
       paramLabel = "STREAM SEQUENCE",
-      description = "The event's id, as every command prints it.")
+      description = "Id of the event, such as 'governor 7'.")
   private List<String> id = new ArrayList<>();
 
   @Option(
       names = "--at-byte",
       paramLabel = "FILE:BYTE",
-      description = "A byte of a stopped node's journal, as 'adn journal verify' names it.")
-  private Optional<String> place = Optional.empty();
+      description =
+          "File and byte offset in a stopped node's journal, as reported by 'adn "
+              + "journal verify'.")
+  private Optional<String> location = Optional.empty();
 
   JournalEvent(CliContext context) {
     super(context);
@@ -54,11 +59,10 @@ final class JournalEvent extends JournalVerb {
 
   @Override
   protected int show(Journal journal) throws IOException {
-    if (place.isPresent() == !id.isEmpty()) {
-      throw OperatorError.usage(
-          "event", place.isPresent() ? "an id and --at-byte" : "neither", "an id or --at-byte");
+    if (location.isPresent() == !id.isEmpty()) {
+      throw OperatorError.usage("Give either an event id, such as 'governor 7', or --at-byte.");
     }
-    return place.isPresent() ? atByte(journal, place.get()) : event(journal);
+    return location.isPresent() ? atByte(journal, location.get()) : event(journal);
   }
 
   private int event(Journal journal) {
@@ -67,12 +71,16 @@ final class JournalEvent extends JournalVerb {
     List<StoredEntry> found = new ArrayList<>();
     journal.source().read(wanted.stream(), wanted.sequence(), entry -> !found.add(entry));
     if (found.isEmpty() || found.get(0).sequence() != wanted.sequence()) {
-      throw OperatorError.no(wanted.toString(), "no such event", "one of the stream");
+      throw OperatorError.no(
+          "The journal has no event "
+              + wanted
+              + ". 'adn journal streams' shows the length of each stream.");
     }
     return switch (found.get(0)) {
       case StoredEntry.Recorded(long sequence, JournalRecord record) -> show(record);
       case StoredEntry.Unreadable(long sequence, String why) ->
-          throw OperatorError.no(wanted.toString(), why, "a record");
+          throw OperatorError.no(
+              "Event " + wanted + " cannot be read (" + why + "). Run 'adn journal verify'.");
     };
   }
 
@@ -84,9 +92,9 @@ final class JournalEvent extends JournalVerb {
     lines.add(Timeline.time(record.timeMillis()));
     lines.add(codecs().sentence(record));
     record.correlation().map(Correlation::toString).ifPresent(s -> lines.add("belongs to " + s));
-    record.cause().ifPresent(cause -> lines.add("follows from " + cause));
+    record.cause().ifPresent(cause -> lines.add("caused by " + cause));
     lines.add("link " + record.link() + (linked ? "" : ", expected " + record.expectedLink()));
-    lines.add("after " + record.previous());
+    lines.add("previous link " + record.previous());
     json.path("event").toPrettyString().lines().forEach(lines::add);
     print(lines, json);
     return linked ? ExitCode.DONE : ExitCode.NO;
@@ -101,13 +109,18 @@ final class JournalEvent extends JournalVerb {
             .orElseThrow(
                 () ->
                     OperatorError.usage(
-                        "--at-byte", "no stopped node", "--home of a node that does not run"));
+                        "--at-byte reads the journal's files. Give --home, and stop the node first."));
     int colon = text.lastIndexOf(':');
-    // A start and 'verify -o json' name the file with its folders.
+    // Start-up errors and 'verify -o json' print the file's full path, so accept that too.
     String file = text.substring(0, Math.max(0, colon)).replaceFirst("^(.*/)?journal/", "");
     Path path = folder.resolve(file);
     if (file.contains("/") || !Files.isRegularFile(path)) {
-      throw OperatorError.usage("--at-byte", "'" + text + "'", "a file in " + folder + ":BYTE");
+      throw OperatorError.usage(
+          "--at-byte: '"
+              + text
+              + "' must have the form FILE:BYTE, where FILE is in "
+              + folder
+              + ".");
     }
     long offset = offset(text.substring(colon + 1), Files.size(path));
     EventLocator.Answer answer = EventLocator.of(folder, file, offset);
@@ -128,7 +141,8 @@ final class JournalEvent extends JournalVerb {
       offset = -1;
     }
     if (offset < 0 || offset >= size) {
-      throw OperatorError.usage("--at-byte", "byte '" + text + "'", "0 to " + (size - 1));
+      throw OperatorError.usage(
+          "--at-byte: '" + text + "' is not a byte offset from 0 to " + (size - 1) + ".");
     }
     return offset;
   }
@@ -143,14 +157,14 @@ final class JournalEvent extends JournalVerb {
         .damage()
         .ifPresent(d -> lines.add("damaged from byte " + d.offset() + " on: " + d.what()));
     if (answer.damage().isEmpty()) {
-      lines.add("belongs to " + told(answer.at()));
+      lines.add("belongs to " + describe(answer.at()));
     }
-    lines.add("before it: " + told(answer.before()));
-    lines.add("after it: " + told(answer.after()));
+    lines.add("before it: " + describe(answer.before()));
+    lines.add("after it: " + describe(answer.after()));
     return lines;
   }
 
-  private static String told(List<EventId> events) {
+  private static String describe(List<EventId> events) {
     return events.isEmpty()
         ? "no event"
         : String.join(", ", events.stream().map(EventId::toString).toList());

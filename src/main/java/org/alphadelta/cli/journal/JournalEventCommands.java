@@ -25,11 +25,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that list events in the order in which they were written, one a line. */
+/** The commands that list events in the order in which they were written, one per line. */
 final class JournalEventCommands {
   private JournalEventCommands() {}
 
-  /** Prints the events of a filter. */
+  /** Base class of the commands that print filtered events. */
   private abstract static class Listing extends JournalVerb {
     @Mixin private final EventFilterOptions options = new EventFilterOptions();
 
@@ -45,7 +45,10 @@ final class JournalEventCommands {
       return new EventLines(codecs(), format());
     }
 
-    /** Whether a filter wants an item; what cannot be read may be anything. */
+    /**
+     * Returns whether to show an item. Unreadable records are always shown, because they might
+     * match the filter.
+     */
     protected final boolean isWanted(EventFilter filter, Timeline.Item item) {
       return switch (item) {
         case Timeline.Told told -> filter.matches(told.record(), codecs());
@@ -56,7 +59,7 @@ final class JournalEventCommands {
 
   @Command(
       name = "show",
-      description = "Show events in their order, of all streams or of one.",
+      description = "List the events of one stream or of all streams, oldest first.",
       footer = {
         "Examples:",
         "  adn journal show governor --home node1",
@@ -68,19 +71,19 @@ final class JournalEventCommands {
     @Parameters(
         arity = "0..1",
         paramLabel = "STREAM",
-        description = "As 'adn journal streams' lists them (default: all).")
+        description = "Stream name, as listed by 'adn journal streams' (default: all streams).")
     private Optional<String> stream = Optional.empty();
 
     @Option(
         names = "--from",
         paramLabel = "SEQUENCE",
-        description = "First event of each stream to show (default: 1).")
+        description = "Sequence number at which to start in each stream (default: 1).")
     private long from = 1;
 
     @Option(
         names = "--limit",
         paramLabel = "COUNT",
-        description = "Show at most so many (default: all).")
+        description = "Maximum number of events to show (default: all).")
     private long limit = Long.MAX_VALUE;
 
     Show(CliContext context) {
@@ -121,7 +124,8 @@ final class JournalEventCommands {
 
   @Command(
       name = "grep",
-      description = "Show the events with a text in their line or JSON; exit code 3 for none.",
+      description =
+          "List the events whose text or JSON contains a string. Exits with 3 if none " + "does.",
       footer = {
         "Examples:",
         "  adn journal grep blocked --home node1",
@@ -129,7 +133,7 @@ final class JournalEventCommands {
         ""
       })
   static final class Grep extends Listing {
-    @Parameters(paramLabel = "TEXT", description = "Capital and small letters are the same.")
+    @Parameters(paramLabel = "TEXT", description = "String to search for, ignoring case.")
     private String text = "";
 
     Grep(CliContext context) {
@@ -141,7 +145,7 @@ final class JournalEventCommands {
       EventFilter filter = filter(journal);
       String wanted = text.toLowerCase(Locale.ROOT);
       EventLines json = new EventLines(codecs(), OutputFormat.JSON);
-      EventLines people = new EventLines(codecs(), OutputFormat.TEXT);
+      EventLines plain = new EventLines(codecs(), OutputFormat.TEXT);
       long[] found = {0};
       Timeline.read(
           journal.source(),
@@ -149,7 +153,7 @@ final class JournalEventCommands {
           item -> {
             boolean matches =
                 isWanted(filter, item)
-                    && (people.of(item) + json.of(item)).toLowerCase(Locale.ROOT).contains(wanted);
+                    && (plain.of(item) + json.of(item)).toLowerCase(Locale.ROOT).contains(wanted);
             found[0] += matches ? 1 : 0;
             return !matches || printLine(lines().of(item));
           });
@@ -159,7 +163,9 @@ final class JournalEventCommands {
 
   @Command(
       name = "tail",
-      description = "Show the newest events, and with -f those to come, also after a restart.",
+      description =
+          "Show the newest events. With -f, keep showing new events, even across "
+              + "restarts of the node.",
       footer = {
         "Examples:",
         "  adn journal tail -n 20 --home node1",
@@ -167,28 +173,31 @@ final class JournalEventCommands {
         ""
       })
   static final class Tail extends Listing {
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     @Option(
         names = "-n",
         paramLabel = "COUNT",
-        description = "So many of the events that are there (default: 10).")
+        description = "Number of existing events to show (default: 10).")
     private int count = 10;
 
     @Option(
         names = {"-f", "--follow"},
-        description = "Go on with new events until interrupted.")
+        description = "Keep printing new events until interrupted.")
     private boolean follow;
 
-    /** Where each stream goes on. */
+    /** The next sequence number to read in each stream. */
     private final SortedMap<String, Long> next = new TreeMap<>();
 
-    /** A home that was read to its end, in which nothing happens until a node runs there. */
+    /**
+     * The home of a stopped node whose journal was read to the end. It need not be read again until
+     * a node starts there.
+     */
     private Optional<Home> settled = Optional.empty();
 
     private final FollowedJournal followed = new FollowedJournal(this::journal);
 
-    private Optional<String> trouble = Optional.empty();
+    private Optional<String> lastError = Optional.empty();
 
     Tail(CliContext context) {
       super(context);
@@ -197,7 +206,7 @@ final class JournalEventCommands {
     @Override
     protected int show(Journal journal) throws IOException {
       if (follow && !journal.running() && journal.home().isEmpty()) {
-        throw OperatorError.usage("-f", "a file that does not grow", "--home or --node");
+        throw OperatorError.usage("-f cannot follow an export file. Use --home or --node.");
       }
       EventFilter filter = filter(journal);
       if (filter.equals(EventFilter.ALL)) {
@@ -217,12 +226,15 @@ final class JournalEventCommands {
       progress().erase();
       boolean read = newest.stream().allMatch(item -> printLine(lines().of(item)));
       while (read && follow && pause()) {
-        read = goOn(filter);
+        read = poll(filter);
       }
       return ExitCode.DONE;
     }
 
-    /** No stream has more of the newest events than were asked for. */
+    /**
+     * Skips all but the last {@code count} events of each stream, because older events cannot be
+     * among the newest.
+     */
     private void skipOlder(RecordSource source) {
       for (String stream : source.streams()) {
         next.put(stream, Math.max(1, source.nearEnd(stream) - count + 1));
@@ -230,31 +242,31 @@ final class JournalEventCommands {
     }
 
     /**
-     * A node that does not answer may come back, and files that a node is changing as it starts or
-     * stops can be read a moment later.
+     * Prints the events written since the last poll, and returns false if stdout is closed. Read
+     * errors are only reported, because they are usually temporary while a node starts or stops.
      */
-    private boolean goOn(EventFilter filter) {
+    private boolean poll(EventFilter filter) {
       try {
         boolean read =
             settled.isPresent() && AdminFile.ofRunning(settled.get()).isEmpty()
                 || read(followed.current(), filter, item -> printLine(lines().of(item)));
-        trouble = Optional.empty();
+        lastError = Optional.empty();
         return read;
       } catch (OperatorError failure) {
         say(String.join("; ", failure.lines()));
       } catch (IOException | DiskFailure | StoreDamage changing) {
         say(String.valueOf(changing.getMessage()));
       }
-      followed.forget();
+      followed.disconnect();
       return true;
     }
 
-    /** Says the same only once. */
+    /** Prints a message unless it repeats the previous message. */
     private void say(String what) {
-      if (!trouble.equals(Optional.of(what))) {
+      if (!lastError.equals(Optional.of(what))) {
         shell().say(what);
       }
-      trouble = Optional.of(what);
+      lastError = Optional.of(what);
     }
 
     private boolean read(Journal journal, EventFilter filter, Timeline.Visitor visitor) {
@@ -274,7 +286,7 @@ final class JournalEventCommands {
 
     private static boolean pause() {
       try {
-        Thread.sleep(PAUSE);
+        Thread.sleep(POLL_INTERVAL);
         return true;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

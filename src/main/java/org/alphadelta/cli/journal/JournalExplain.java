@@ -23,10 +23,15 @@ import org.alphadelta.journal.Streams;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn journal explain}: tells a story in sentences, each with the events it rests on. */
+/**
+ * {@code adn journal explain}: describes what happened in sentences, and cites the journal events
+ * behind each sentence.
+ */
 @Command(
     name = "explain",
-    description = "Tell in sentences what happened, each with the events that it rests on.",
+    description =
+        "Explain an upgrade, a proposal, how the node joined, a height, or why the "
+            + "node stopped. Each sentence cites the journal events behind it.",
     footer = {
       "Examples:",
       "  adn journal explain upgrade --home node1",
@@ -36,22 +41,24 @@ import picocli.CommandLine.Parameters;
       ""
     })
 final class JournalExplain extends JournalVerb {
-  /** What there are stories of. */
+  /** The topics that can be explained. */
   enum Subject {
-    /** By the proposal's id, or the newest one. */
+    /** An upgrade, selected by proposal id. The default is the newest upgrade. */
     UPGRADE,
     PROPOSAL,
-    /** By the hash of Alpha's genesis, or the only one. */
+    /** How the node joined a network, optionally selected by Alpha's genesis hash. */
     JOIN,
     HEIGHT,
-    /** By the event that recorded the end, or the newest one. */
+    /**
+     * Why the node stopped, selected by the id of the stop event. The default is the newest stop.
+     */
     STOP
   }
 
   @Parameters(
       index = "0",
       paramLabel = "upgrade|proposal|join|height|stop",
-      description = "What to tell of.")
+      description = "Topic to explain.")
   private Subject subject = Subject.UPGRADE;
 
   @Parameters(
@@ -59,7 +66,9 @@ final class JournalExplain extends JournalVerb {
       arity = "0..2",
       paramLabel = "ID",
       description =
-          "A proposal's id or the hash of Alpha's genesis, or their first digits; a height; or the event of a stop, like node 7 (default, but for a height: the newest).")
+          "For upgrade and proposal, the proposal id or a prefix of it. For join, "
+              + "Alpha's genesis hash or a prefix of it. For stop, an event id such as "
+              + "'node 7'. These default to the newest. For height, the height (required).")
   private List<String> words = new ArrayList<>();
 
   JournalExplain(CliContext context) {
@@ -71,9 +80,10 @@ final class JournalExplain extends JournalVerb {
     Story story = story(journal.source());
     if (story.sentences().isEmpty()) {
       throw OperatorError.no(
-          subject.toString().toLowerCase(Locale.ROOT),
-          id().map(text -> "no event of " + text).orElse("none"),
-          "one that this journal tells of; 'adn journal explain join' says where it begins");
+          "The journal has no events for "
+              + subject.toString().toLowerCase(Locale.ROOT)
+              + id().map(text -> " " + text).orElse("")
+              + ". 'adn journal explain join' shows where the journal begins.");
     }
     ObjectNode json = JsonText.object();
     ArrayNode sentences = json.putArray("sentences");
@@ -120,11 +130,15 @@ final class JournalExplain extends JournalVerb {
   }
 
   private long height() {
-    String text = id().orElseThrow(() -> OperatorError.usage("ID", "none", "a height"));
+    String text =
+        id().orElseThrow(
+                () ->
+                    OperatorError.usage(
+                        "Give the height to explain, as in 'adn journal explain height 1200'."));
     try {
       return Digits.toLong(text);
     } catch (IllegalArgumentException e) {
-      throw OperatorError.usage("ID", "'" + text + "'", "a whole number");
+      throw OperatorError.usage("The height '" + text + "' is not a whole number.");
     }
   }
 }

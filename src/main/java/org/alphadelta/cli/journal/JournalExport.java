@@ -9,14 +9,14 @@ import org.alphadelta.inspect.read.Timeline;
 import picocli.CommandLine.Command;
 
 /**
- * {@code adn journal export}: every record as a line of canonical JSON, stream by stream. The same
- * journal always gives the same bytes, whichever build reads it and from wherever.
+ * {@code adn journal export}: prints every record as one line of canonical JSON, stream by stream.
+ * The output depends only on the journal, not on the build or on how the journal is read.
  */
 @Command(
     name = "export",
     description =
-        "Print all records as canonical JSON lines, for another program or to be kept. Other"
-            + " commands read them with --file.",
+        "Print all records as lines of canonical JSON, for archiving or for other "
+            + "programs. The other journal commands read such a file with --file.",
     footer = {
       "Examples:",
       "  adn journal export --home node1",
@@ -39,7 +39,7 @@ final class JournalExport extends JournalVerb {
               switch (item) {
                 case Timeline.Told told ->
                     printLine(CanonicalJson.of(RecordJson.exported(told.record())));
-                case Timeline.Skipped skipped -> true; // named at the end
+                case Timeline.Skipped skipped -> true; // reported on stderr after the export
               });
     }
     return ExitCode.DONE;

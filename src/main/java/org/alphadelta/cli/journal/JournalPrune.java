@@ -28,13 +28,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code adn journal prune}: deletes what a checkpoint commits to and nothing follows from. */
+/**
+ * {@code adn journal prune}: deletes the vote records of proposals that ended without approval, if
+ * a checkpoint covers them.
+ */
 @Command(
     name = "prune",
     description =
-        "Delete votes, readiness and tallies of proposals that ended without approval, as far as a"
-            + " checkpoint commits to them. Nothing else is ever deleted, and nothing without this"
-            + " command. Export the journal first if you may want to read them again.",
+        "Delete the votes, readiness reports and tallies of proposals that ended "
+            + "without approval. Only records covered by a checkpoint are deleted, and "
+            + "the node never deletes records by itself. Export the journal first if you "
+            + "want to keep a copy.",
     footer = {
       "Examples:",
       "  adn journal checkpoint --home node1",
@@ -50,10 +54,10 @@ final class JournalPrune extends AdnCommand {
       names = "--checkpoint",
       required = true,
       paramLabel = "FILE",
-      description = "What 'adn journal checkpoint' printed after the node had stopped.")
+      description = "Output of 'adn journal checkpoint', taken after the node was stopped.")
   private Path checkpoint = Path.of("");
 
-  @Option(names = "--yes", description = "Do not ask.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
   JournalPrune(CliContext context) {
@@ -73,20 +77,22 @@ final class JournalPrune extends AdnCommand {
             key.orElseThrow(
                 () ->
                     OperatorError.usage(
-                        existing.nodeKey().toString(), "no key", "the key of this node")),
+                        "Cannot read the node key "
+                            + existing.nodeKey()
+                            + ", which is needed to verify the checkpoint.")),
             Streams.GOVERNOR);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       JournalPruning pruning = new JournalPruning(new FileDisk(), layout, context.codecs());
       return switch (pruning.plan(known)) {
         case JournalPruning.Refused(var reason) ->
-            throw OperatorError.no(checkpoint.toString(), reason.found(), reason.expected());
+            throw OperatorError.no(checkpoint + ": " + reason.message());
         case JournalPruning.Plan plan -> prune(pruning, plan);
       };
     } catch (StoreDamage damage) {
       throw OperatorError.no(
-          "journal",
-          String.valueOf(damage.getMessage()),
-          "an undamaged one; see 'adn journal verify'");
+          "Cannot prune a damaged journal ("
+              + damage.getMessage()
+              + "). Run 'adn journal verify'.");
     }
   }
 
@@ -97,7 +103,7 @@ final class JournalPrune extends AdnCommand {
               plan.deleted()
                   + " of "
                   + (plan.deleted() + plan.kept())
-                  + " records of stream governor will be deleted for good.",
+                  + " records of stream governor will be deleted permanently.",
               yes);
       pruning.run(plan, InstantSource.system().millis());
     }

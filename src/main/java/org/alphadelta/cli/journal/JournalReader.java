@@ -12,28 +12,35 @@ import org.alphadelta.config.Home;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Option;
 
-/** Which journal to look at: a home's, a running node's or an exported one. A mixin. */
+/**
+ * A picocli mixin that selects the journal to read, by {@code --home}, {@code --node} or {@code
+ * --file}.
+ */
 final class JournalReader {
   @Option(
       names = "--home",
       paramLabel = "DIR",
-      description = "Home of a node; a running one is asked through its admin port.")
+      description =
+          "Home directory of a node. If the node is running, it is queried through "
+              + "its admin port.")
   private Optional<Path> home = Optional.empty();
 
-  @Option(names = "--node", paramLabel = "URL", description = "Public port of a running node.")
+  @Option(
+      names = "--node",
+      paramLabel = "URL",
+      description = "URL of a running node's public port.")
   private Optional<URI> node = Optional.empty();
 
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      description = "What 'adn journal export' has written.")
+      description = "File written by 'adn journal export'.")
   private Optional<Path> file = Optional.empty();
 
   Journal read(CliContext context) throws IOException {
     long named = Stream.of(home, node, file).filter(Optional::isPresent).count();
     if (named != 1) {
-      throw OperatorError.usage(
-          "--home, --node, --file", named == 0 ? "none" : "several", "one of them");
+      throw OperatorError.usage("Give exactly one of --home, --node and --file.");
     }
     if (node.isPresent()) {
       return Journal.ofNode(NodeHttpClient.at(node.get()));
@@ -43,7 +50,7 @@ final class JournalReader {
         : Journal.ofHome(home.orElseThrow(), context);
   }
 
-  /** The home that was named, also where its journal is in a database. */
+  /** Returns the home given with {@code --home}, even if its journal is stored in a database. */
   Optional<Home> home() {
     return home.map(HomeFiles::existing);
   }

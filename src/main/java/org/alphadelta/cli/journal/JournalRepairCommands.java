@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Commands for a journal that a node refuses to start with. */
+/** The commands that repair a home whose journal prevents the node from starting. */
 final class JournalRepairCommands {
   private JournalRepairCommands() {}
 
@@ -47,8 +47,8 @@ final class JournalRepairCommands {
   @Command(
       name = "anchor",
       description =
-          "Show the newest links that signing/ remembers of the journal, or make them those that"
-              + " the journal has now.",
+          "Show or reset the journal's anchor. The anchor, in signing/, holds the "
+              + "newest hash link of each stream, so that the node can detect lost records.",
       footer = {
         "Examples:",
         "  adn journal anchor --home node1",
@@ -61,8 +61,8 @@ final class JournalRepairCommands {
     @Option(
         names = "--accept",
         description =
-            "Take the journal as it is. For a home from before there were anchors, and for a"
-                + " journal that you know to be right.")
+            "Reset the anchor to match the current journal. Use this only if the home "
+                + "has no anchor yet, or if you know that the journal is correct.")
     private boolean accept;
 
     Anchor(Shell shell) {
@@ -75,7 +75,9 @@ final class JournalRepairCommands {
       JournalAnchor anchor = accept ? accepted(layout) : present(layout);
       ObjectNode json = JsonText.object();
       json(json.putArray("streams"), anchor.newest());
-      print(anchor.newest().isEmpty() ? List.of("no links") : lines(anchor.newest()), json);
+      print(
+          anchor.newest().isEmpty() ? List.of("the anchor has no links") : lines(anchor.newest()),
+          json);
       return ExitCode.DONE;
     }
 
@@ -84,9 +86,9 @@ final class JournalRepairCommands {
         return new JournalRepair(new FileDisk(), layout).accept();
       } catch (StoreDamage damage) {
         throw OperatorError.no(
-            "journal",
-            String.valueOf(damage.getMessage()),
-            "an undamaged one; 'adn journal retire' begins a new one");
+            "Cannot accept a damaged journal ("
+                + damage.getMessage()
+                + "). Run 'adn journal retire' to start a new journal.");
       }
     }
 
@@ -96,20 +98,23 @@ final class JournalRepairCommands {
               () ->
                   new OperatorError(
                       ExitCode.CANNOT_TELL,
-                      layout.journalAnchor() + ": found no file, expected the journal's anchor"));
+                      layout.journalAnchor()
+                          + " does not exist. If you know that the journal is correct, create the "
+                          + "anchor with 'adn journal anchor --accept'."));
     }
   }
 
   @Command(
       name = "retire",
       description =
-          "Put a damaged journal into quarantine; the next start begins a new one, which names the"
-              + " last readable links.",
+          "Move a damaged journal to the quarantine directory. At its next start, the "
+              + "node creates a new journal that refers to the last readable records of the "
+              + "old journal.",
       footer = {"Examples:", "  adn journal retire --home node1 --yes", ""})
   static final class Retire extends AdnCommand {
     @Mixin private final HomeOption home = new HomeOption();
 
-    @Option(names = "--yes", description = "Do not ask.")
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
     Retire(Shell shell) {
@@ -125,13 +130,17 @@ final class JournalRepairCommands {
                 layout.journal()
                     + " will be moved to "
                     + layout.quarantine()
-                    + ". What it alone knows, such as this validator's votes that no block holds"
-                    + " yet, is not carried over. Chains and sign-states stay as they are.",
+                    + ". Data that is only in the journal, such as this validator's votes that "
+                    + "are not in a block yet, is not copied to the new journal. The chains and "
+                    + "the signing state are not changed.",
                 yes);
         JournalRepair.Retired retired = new JournalRepair(new FileDisk(), layout).retire();
         List<String> lines = new ArrayList<>(lines(retired.links()));
         lines.add(
-            retired.kept().map(path -> "kept in " + path).orElse("there was no journal to keep"));
+            retired
+                .kept()
+                .map(path -> "the old journal is kept in " + path)
+                .orElse("there was no journal to keep"));
         ObjectNode json = JsonText.object();
         json.put("kept", retired.kept().map(Object::toString).orElse(""));
         json(json.putArray("streams"), retired.links());

@@ -27,12 +27,16 @@ import org.alphadelta.journal.LinkChain;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code adn journal replay}: the state that each event-sourced actor had at a moment. */
+/**
+ * {@code adn journal replay}: rebuilds the state of each event-sourced actor at a given event or
+ * time.
+ */
 @Command(
     name = "replay",
     description =
-        "Rebuild the state that a node's actors had after an event or at a time. A running node"
-            + " reports the hashes of its own at /v1/journal/state.",
+        "Rebuild the state of the node's actors at a given event or time. To "
+            + "compare, a running node serves the hashes of its current state at "
+            + "/v1/journal/state.",
     footer = {
       "Examples:",
       "  adn journal replay --home node1 --stream governor",
@@ -44,13 +48,14 @@ final class JournalReplay extends JournalVerb {
       names = "--to",
       paramLabel = "EVENT|TIME",
       description =
-          "Stop after this event, like 'governor 7', or time (default: after the newest event).")
+          "Stop after this event, such as 'governor 7', or at this time (default: "
+              + "replay all events).")
   private Optional<String> to = Optional.empty();
 
   @Option(
       names = "--stream",
       paramLabel = "STREAM",
-      description = "Show this stream's state alone.")
+      description = "Show only the state of this stream.")
   private Optional<String> stream = Optional.empty();
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -69,7 +74,8 @@ final class JournalReplay extends JournalVerb {
         to.filter(TypedIds::isEvent).map(text -> TypedIds.event("--to", text));
     Optional<Instant> time =
         to.filter(text -> event.isEmpty()).map(text -> EventFilterOptions.time("--to", text));
-    // Streams that have passed the time; a clock that was set back opens none again.
+    // Streams that have passed the --to time. They stay finished even if the clock was set back
+    // later.
     Set<String> past = new HashSet<>();
     boolean[] reached = {event.isEmpty()};
     Timeline.read(
@@ -80,18 +86,19 @@ final class JournalReplay extends JournalVerb {
             return true;
           }
           if (!(item instanceof Timeline.Told(JournalRecord record))) {
-            throw OperatorError.no("journal", item.at() + " that cannot be read", "all events");
+            throw OperatorError.no(
+                "Cannot replay: event " + item.at() + " is unreadable. Run 'adn journal verify'.");
           }
           if (time.filter(Instant.ofEpochMilli(record.timeMillis())::isAfter).isPresent()) {
             past.add(record.stream());
-            return true; // another stream may have earlier ones after it
+            return true; // other streams may still have earlier events
           }
           replay(record);
           reached[0] |= event.filter(item.at()::equals).isPresent();
           return event.isEmpty() || !reached[0];
         });
     if (!reached[0]) {
-      throw OperatorError.no("--to", "no event " + event.orElseThrow(), "one of this journal");
+      throw OperatorError.no("--to: the journal has no event " + event.orElseThrow() + ".");
     }
     return print();
   }
@@ -108,9 +115,9 @@ final class JournalReplay extends JournalVerb {
       states.put(record.stream(), state.replay(record, known.event()));
     } catch (IllegalStateException | ClassCastException e) {
       throw OperatorError.no(
-          record.id().toString(),
-          "a record that does not follow",
-          "the next one; see 'adn journal verify'");
+          "Cannot replay: event "
+              + record.id()
+              + " does not follow from the earlier events. Run 'adn journal verify'.");
     }
   }
 
@@ -168,7 +175,10 @@ final class JournalReplay extends JournalVerb {
     out.writeEndObject();
   }
 
-  /** Prints each line as soon as it is complete: a state may be larger than the memory as text. */
+  /**
+   * Prints each line as soon as it is complete, because the text of a whole state may not fit in
+   * memory.
+   */
   private final class Lines extends Writer {
     private final StringBuilder line = new StringBuilder();
 
@@ -192,7 +202,7 @@ final class JournalReplay extends JournalVerb {
 
     @Override
     public void flush() {
-      // A line is printed when it is complete.
+      // Only complete lines are printed, so there is nothing to flush.
     }
 
     @Override

@@ -10,10 +10,12 @@ import org.alphadelta.inspect.read.StreamSummary;
 import org.alphadelta.inspect.read.Timeline;
 import picocli.CommandLine.Command;
 
-/** {@code adn journal stats}: how many events of which type, how large, from when to when. */
+/**
+ * {@code adn journal stats}: shows each stream's size, time range and number of events per type.
+ */
 @Command(
     name = "stats",
-    description = "Count the events of each stream and type, with their times and sizes.",
+    description = "Show each stream's size, time range and number of events per type.",
     footer = {"Examples:", "  adn journal stats --home node1", ""})
 final class JournalStats extends JournalSummaryVerb {
   JournalStats(CliContext context) {

@@ -9,7 +9,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.inspect.read.StreamSummary;
 import picocli.CommandLine.Command;
 
-/** {@code adn journal streams}: the streams with their newest links. */
+/** {@code adn journal streams}: lists the streams with their length and newest hash link. */
 @Command(
     name = "streams",
     description = "List the streams of the journal.",
@@ -29,7 +29,7 @@ final class JournalStreams extends JournalSummaryVerb {
     return List.of(
         String.format(
             Locale.ROOT,
-            "%-20s %6d events, newest %s",
+            "%-20s %6d events, newest link %s",
             stream.stream(),
             stream.count(),
             link(stream)));

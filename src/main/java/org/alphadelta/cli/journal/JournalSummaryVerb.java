@@ -9,11 +9,11 @@ import org.alphadelta.cli.JsonText;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.read.StreamSummary;
 
-/** A verb that says something of each stream. */
+/** Base class of the commands that print a summary of each stream. */
 abstract class JournalSummaryVerb extends JournalVerb {
   private final String none;
 
-  /** {@code none}: what people read of an empty journal. */
+  /** Creates a command that prints {@code none} as text if the journal is empty. */
   JournalSummaryVerb(CliContext context, String none) {
     super(context);
     this.none = none;

@@ -12,8 +12,9 @@ import org.alphadelta.journal.EventCodecs;
 import picocli.CommandLine.Mixin;
 
 /**
- * Base of the commands that look at a journal: each gets its records, wherever they come from.
- * Afterwards it says what is wrong with the files that hold them; then the exit code is 3.
+ * Base class of the commands that read a journal from a home, a node or an export file.
+ *
+ * <p>After the command has run, any damage to the journal is reported and the exit code becomes 3.
  */
 abstract class JournalVerb extends AdnCommand {
   @Mixin private final JournalReader reader = new JournalReader();
@@ -27,10 +28,13 @@ abstract class JournalVerb extends AdnCommand {
     this.codecs = context.codecs();
   }
 
-  /** Prints what was asked for; returns the exit code for an undamaged journal. */
+  /** Prints the command's result, and returns the exit code to use if the journal is undamaged. */
   protected abstract int show(Journal journal) throws IOException;
 
-  /** The codecs of this build, whose sentences name validators as on the journal's network. */
+  /**
+   * Returns this build's event codecs, set up to print validator addresses for the journal's
+   * network.
+   */
   protected final EventCodecs codecs() {
     return codecs;
   }
@@ -39,7 +43,7 @@ abstract class JournalVerb extends AdnCommand {
     return reader.home();
   }
 
-  /** The journal as it is now. */
+  /** Opens the journal again, to see its current content. */
   protected final Journal journal() throws IOException {
     return reader.read(context);
   }
@@ -55,7 +59,7 @@ abstract class JournalVerb extends AdnCommand {
     try {
       exitCode = show(journal.through(read).counted(progress()));
     } finally {
-      // Also when an event was not found: a damage may be why.
+      // Report damage even if the command failed, because it may explain a missing event.
       progress().erase();
       isWrong = journal.report(read, deletions, shell()::say);
     }

@@ -30,10 +30,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code adn journal verify}: judges a journal, and with a home the rest of it. */
+/**
+ * {@code adn journal verify}: verifies a journal. With {@code --home}, it also verifies the other
+ * files of the home.
+ */
 @Command(
     name = "verify",
-    description = "Verify sequence, links, signatures, form and meaning; exit code 0, 3 or 4.",
+    description =
+        "Verify the journal's sequence numbers, hash links, signatures, encoding "
+            + "and consistency. Exits with 3 if it is damaged, or 4 if part of it cannot "
+            + "be checked.",
     footer = {
       "Examples:",
       "  adn journal verify --home node1",
@@ -48,13 +54,17 @@ final class JournalVerify extends AdnCommand {
   @Option(
       names = "--checkpoint",
       paramLabel = "FILE",
-      description = "Also require that the journal holds what this checkpoint commits to.")
+      description =
+          "Also verify that the journal still contains the records covered by this "
+              + "checkpoint.")
   private Optional<Path> checkpoint = Optional.empty();
 
   @Option(
       names = "--node-key",
       paramLabel = "KEY",
-      description = "Key that signed the checkpoint, 64 hexadecimal digits (default: the home's).")
+      description =
+          "Public key that signed the checkpoint, as 64 hexadecimal digits (default: "
+              + "the home's node key).")
   private Optional<String> nodeKey = Optional.empty();
 
   JournalVerify(CliContext context) {
@@ -86,14 +96,18 @@ final class JournalVerify extends AdnCommand {
     }
     lines.addAll(journal.deletions(context.codecs()));
     if (format() == OutputFormat.JSON) {
-      lines.forEach(shell()::say); // the document has places, not words
+      lines.forEach(shell()::say); // the JSON has only the locations, so print the descriptions to
+      // stderr
     }
     lines.add(verdict + ": " + report.events() + " events in " + report.streams() + " streams");
     print(lines, json);
     return report.verdict().exitCode();
   }
 
-  /** One machine of several, as its follower sees it: its copies of what was signed may be old. */
+  /**
+   * Checks the home of one machine of a clustered validator. It uses the home's follower files,
+   * because the local copies of the signing state may be out of date.
+   */
   private static List<Finding> ofMachine(Home machine) {
     HomeLayout own = HomeFiles.layout(machine).follower();
     return switch (StoppedJournal.read(own)) {
@@ -133,7 +147,11 @@ final class JournalVerify extends AdnCommand {
       }
     } else {
       findings.add(
-          Finding.of(Finding.Kind.UNKNOWN, home.pinFile(), 0, "no pins to judge the genesis by"));
+          Finding.of(
+              Finding.Kind.UNKNOWN,
+              home.pinFile(),
+              0,
+              "the pin file is missing, so the genesis cannot be verified"));
     }
     return verifier.verify(journal.source(), findings, layout, pins);
   }

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
 
-/** The records of another source; a subclass sees each one that is read. */
+/** Wraps a record source so that a subclass can observe every record that is read. */
 abstract class ObservedRecords implements RecordSource {
   private final RecordSource source;
 
@@ -14,7 +14,7 @@ abstract class ObservedRecords implements RecordSource {
     this.source = source;
   }
 
-  /** Takes the entries of one reading, in their order. */
+  /** Returns the consumer for the entries of one {@link #read} call, which it receives in order. */
   protected abstract Consumer<StoredEntry> observer(String stream, long from);
 
   @Override

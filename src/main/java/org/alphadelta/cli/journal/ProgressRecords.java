@@ -5,10 +5,7 @@ import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
 
-/**
- * Records of which a person sees how many were read, and a bar where their number is known, while a
- * command reads them for longer than a second.
- */
+/** Shows how many records a command has read, with a progress bar if the total is known. */
 final class ProgressRecords extends ObservedRecords {
   private static final int BAR = 30;
 
@@ -23,12 +20,15 @@ final class ProgressRecords extends ObservedRecords {
         source.streams().stream().mapToLong(stream -> source.highest(stream).orElse(0)).sum();
   }
 
-  /** Counts on a terminal; elsewhere the source itself. */
+  /** Wraps the source if there is a terminal, and otherwise returns it unchanged. */
   static RecordSource of(RecordSource source, ProgressLine line) {
     return line.isWatched() ? new ProgressRecords(source, line) : source;
   }
 
-  /** Nothing where the number is not known, or when a command reads them once more. */
+  /**
+   * Returns the progress bar. It is empty if the total is unknown or the command reads records more
+   * than once.
+   */
   private String bar() {
     if (count > all) {
       return "";

@@ -8,14 +8,17 @@ import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
-/** A journal record in the JSON of a node's ports. Its link is not verified here. */
+/**
+ * Parses journal records from the JSON of a node's public port. It does not verify their hash
+ * links.
+ */
 public final class RecordForm {
   private RecordForm() {}
 
   /**
-   * Parses one event of {@code /journal/streams/STREAM/events}.
+   * Parses one event of {@code /v1/journal/streams/STREAM/events}.
    *
-   * @throws IllegalArgumentException when it is no record
+   * @throws IllegalArgumentException if the event is malformed
    */
   public static JournalRecord parse(String stream, JsonNode event) {
     return new JournalRecord(

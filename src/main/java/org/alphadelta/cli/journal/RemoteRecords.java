@@ -10,12 +10,12 @@ import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.journal.JournalRecord;
 
-/** The journal of a running node, of which one page is in memory. */
+/** Reads the journal of a running node over HTTP, one page at a time. */
 record RemoteRecords(NodeHttpClient node, String path, Page page, List<String> streams)
     implements RecordSource {
   private static final int PAGE = 500;
 
-  /** Fetches a page of records from one port. */
+  /** Fetches one page of records. The public and admin ports use different formats. */
   interface Page {
     List<JournalRecord> read(NodeHttpClient node, String path, String stream, long from);
   }
@@ -38,7 +38,7 @@ record RemoteRecords(NodeHttpClient node, String path, Page page, List<String> s
     return new RemoteRecords(node, path, page, streams);
   }
 
-  /** With the streams that the node has now, over the same connection. */
+  /** Returns a source with the node's current list of streams, using the same connection. */
   RecordSource renewed() {
     return of(node, path, page);
   }
@@ -77,7 +77,7 @@ record RemoteRecords(NodeHttpClient node, String path, Page page, List<String> s
       try {
         records.add(RecordForm.parse(stream, event));
       } catch (IllegalArgumentException e) {
-        throw OperatorError.no(node.toString(), String.valueOf(e.getMessage()), "a journal record");
+        throw OperatorError.no(node + " sent a malformed journal record (" + e.getMessage() + ").");
       }
     }
     return records;

@@ -11,17 +11,18 @@ import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 
-/** Reads ids as a person copies them from what the journal's commands print. */
+/** Parses event ids and abbreviated hashes in the form in which the journal commands print them. */
 final class TypedIds {
   private TypedIds() {}
 
-  /** Whether a text is meant as an event's id, and not as a time. */
+  /** Returns whether the text looks like an event id rather than a time. */
   static boolean isEvent(String text) {
     return text.matches("[a-z].*[ :/].*");
   }
 
   /**
-   * {@code governor 7}, or without the need for quotes {@code governor:7} or {@code governor/7}.
+   * Parses an event id such as {@code governor 7}. Also accepts {@code governor:7} and {@code
+   * governor/7}, which need no quotes in a shell.
    */
   static EventId event(String option, String text) {
     try {
@@ -29,15 +30,23 @@ final class TypedIds {
         return EventId.parse(text.replaceFirst("[:/]", " "));
       }
     } catch (IllegalArgumentException e) {
-      // Refused below.
+      // Reported as a usage error below.
     }
-    throw OperatorError.usage(option, "'" + text + "'", "a stream and a number: governor 7");
+    throw OperatorError.usage(
+        option
+            + ": '"
+            + text
+            + "' is not an event id. Give a stream and a number, such as 'governor 7'.");
   }
 
-  /** The id of a proposal or of a genesis by its first digits, of which sentences have eight. */
+  /**
+   * Resolves a prefix of a proposal id or genesis hash by searching the journal. Text output
+   * abbreviates these hashes to eight digits.
+   */
   static Hash subject(String option, String text, RecordSource source, EventCodecs codecs) {
     if (!text.matches("[0-9a-fA-F]{4,64}")) {
-      throw OperatorError.usage(option, "'" + text + "'", "4 to 64 hexadecimal digits");
+      throw OperatorError.usage(
+          option + ": '" + text + "' is not an id. Give 4 to 64 hexadecimal digits.");
     }
     if (text.length() == 2 * Hash.LENGTH) {
       return Hash.ofHex(text);
@@ -53,11 +62,17 @@ final class TypedIds {
                 .filter(id -> id.hex().startsWith(digits))
                 .ifPresent(found::add));
     if (found.isEmpty()) {
-      throw OperatorError.no(option, "no event of " + text, "one that this journal tells of");
+      throw OperatorError.no(
+          option + ": the journal has no events for an id that starts with " + text + ".");
     }
     if (found.size() > 1) {
       throw OperatorError.usage(
-          option, found.first() + " and " + found.last(), "enough digits for one");
+          option
+              + ": the prefix matches both "
+              + found.first()
+              + " and "
+              + found.last()
+              + ". Give more digits.");
     }
     return found.first();
   }

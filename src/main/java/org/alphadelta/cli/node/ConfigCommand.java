@@ -38,14 +38,14 @@ public final class ConfigCommand extends CommandGroup {
 
   @Command(
       name = "show",
-      description = "Print every key and the value that holds.",
+      description = "Print the effective value of every configuration key.",
       footer = {"Examples:", "  adn config show --home node1 --origin", ""})
   static final class Show extends AdnCommand {
     private final CliContext context;
 
     @Mixin private final HomeOption home = new HomeOption();
 
-    @Option(names = "--origin", description = "Also where each value was set.")
+    @Option(names = "--origin", description = "Also show where each value was set.")
     private boolean origin;
 
     Show(CliContext context) {
@@ -74,7 +74,9 @@ public final class ConfigCommand extends CommandGroup {
 
   @Command(
       name = "validate",
-      description = "Check configuration and pin file; exit code 2 names every mistake.",
+      description =
+          "Check the configuration and the pin file. Lists every error and exits with "
+              + "2 if there is any.",
       footer = {"Examples:", "  adn config validate --home node1", ""})
   static final class Validate extends AdnCommand {
     private final CliContext context;

@@ -39,12 +39,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn init}: creates a home with keys, configuration and pins. Everything is checked before
- * anything is written; nothing is overwritten.
+ * {@code adn init}: creates a home with keys, a configuration file and a pin file. It checks all
+ * input before writing, and never overwrites a file.
  */
 @Command(
     name = "init",
-    description = "Create a home: keys and configuration.",
+    description = "Create a node's home directory, with new keys and a configuration file.",
     footer = {
       "Examples:",
       "  adn init --home node1 --network testnet --pins pins.json --peer 10.0.0.1:4130",
@@ -60,7 +60,7 @@ public final class InitCommand extends AdnCommand {
       names = "--home",
       required = true,
       paramLabel = "DIR",
-      description = "New or empty directory.")
+      description = "Home directory to create. Must be new or empty.")
   private Path home = Path.of("");
 
   @Mixin private final NetworkOption network = new NetworkOption();
@@ -68,54 +68,74 @@ public final class InitCommand extends AdnCommand {
   @Option(
       names = "--pins",
       paramLabel = "FILE",
-      description = "Pin file: the governors this node trusts.")
+      description = "Pin file that lists the governors this node trusts.")
   private Optional<Path> pins = Optional.empty();
 
-  @Option(names = "--observer", description = "Make no validator key: the node never signs.")
+  @Option(
+      names = "--observer",
+      description = "Create an observer, which has no validator key and never signs.")
   private boolean observer;
 
   @Option(
       names = "--passphrase-file",
       paramLabel = "FILE",
       description =
-          "Existing file whose first line encrypts the keys (default: a new random one in the"
-              + " home).")
+          "File whose first line is the passphrase for the keys (default: generate a "
+              + "passphrase and store it in the home).")
   private Optional<Path> passphraseFile = Optional.empty();
 
   @Option(
       names = "--peer",
       paramLabel = "PEER",
-      description = "[<node key>@]host:port to dial; may be repeated.")
+      description = "Peer to connect to, as [<node key>@]host:port. Can be repeated.")
   private List<String> peers = new ArrayList<>();
 
-  @Option(names = "--p2p-host", paramLabel = "HOST", description = "Sets adn.p2p.host.")
+  @Option(
+      names = "--p2p-host",
+      paramLabel = "HOST",
+      description = "Address on which to listen for peers (adn.p2p.host).")
   private Optional<String> p2pHost = Optional.empty();
 
-  @Option(names = "--p2p-port", paramLabel = "PORT", description = "Sets adn.p2p.port.")
+  @Option(
+      names = "--p2p-port",
+      paramLabel = "PORT",
+      description = "Port on which to listen for peers (adn.p2p.port).")
   private Optional<String> p2pPort = Optional.empty();
 
   @Option(
       names = "--advertised-host",
       paramLabel = "HOST",
-      description = "Sets adn.p2p.advertised-host.")
+      description = "Host that this node advertises to its peers (adn.p2p.advertised-host).")
   private Optional<String> advertisedHost = Optional.empty();
 
-  @Option(names = "--rest-host", paramLabel = "HOST", description = "Sets adn.rest.host.")
+  @Option(
+      names = "--rest-host",
+      paramLabel = "HOST",
+      description = "Address of the public HTTP API (adn.rest.host).")
   private Optional<String> restHost = Optional.empty();
 
-  @Option(names = "--rest-port", paramLabel = "PORT", description = "Sets adn.rest.port.")
+  @Option(
+      names = "--rest-port",
+      paramLabel = "PORT",
+      description = "Port of the public HTTP API (adn.rest.port).")
   private Optional<String> restPort = Optional.empty();
 
-  @Option(names = "--admin-port", paramLabel = "PORT", description = "Sets adn.admin.port.")
+  @Option(
+      names = "--admin-port",
+      paramLabel = "PORT",
+      description = "Port of the admin HTTP API, on loopback (adn.admin.port).")
   private Optional<String> adminPort = Optional.empty();
 
-  @Option(names = "--cluster-port", paramLabel = "PORT", description = "Sets adn.cluster.port.")
+  @Option(
+      names = "--cluster-port",
+      paramLabel = "PORT",
+      description = "Port for the other machines of a clustered validator (adn.cluster.port).")
   private Optional<String> clusterPort = Optional.empty();
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "Sets any other key; may be repeated.")
+      description = "Set any other configuration key. Can be repeated.")
   private Map<String, String> others = new LinkedHashMap<>();
 
   public InitCommand(CliContext context) {
@@ -125,10 +145,10 @@ public final class InitCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    Home made = new Home(home);
-    HomeFiles.requireFree(made.root());
+    Home created = new Home(home);
+    HomeFiles.requireFree(created.root());
     String text = ReferenceConf.text(settings(), chosen());
-    NodeConfig config = ConfigLoader.check(made, text, context.settings());
+    NodeConfig config = ConfigLoader.check(created, text, context.settings());
     Optional<Pins> pinned = pinned();
     Optional<Passphrase> given =
         passphraseFile.isPresent()
@@ -139,23 +159,23 @@ public final class InitCommand extends AdnCommand {
           .say(
               "note: this build ("
                   + context.build().kind()
-                  + ") does not run "
+                  + ") cannot run "
                   + network.id()
-                  + "; another one has to start this home");
+                  + ". Start this home with a build that can.");
     }
-    HomeFiles.privateDirectory(made.root());
-    HomeFiles.privateDirectory(made.keys());
-    HomeFiles.privateDirectory(made.configDirectory());
-    Passphrase passphrase = given.isPresent() ? given.get() : newPassphrase(made);
-    PublicKey nodeKey = newKey(made.nodeKey(), passphrase);
+    HomeFiles.privateDirectory(created.root());
+    HomeFiles.privateDirectory(created.keys());
+    HomeFiles.privateDirectory(created.configDirectory());
+    Passphrase passphrase = given.isPresent() ? given.get() : newPassphrase(created);
+    PublicKey nodeKey = newKey(created.nodeKey(), passphrase);
     Optional<PublicKey> validator =
-        observer ? Optional.empty() : Optional.of(newKey(made.validatorKey(), passphrase));
+        observer ? Optional.empty() : Optional.of(newKey(created.validatorKey(), passphrase));
     if (pinned.isPresent()) {
-      HomeFiles.write(made.pinFile(), PinFile.text(pinned.get()), false);
+      HomeFiles.write(created.pinFile(), PinFile.text(pinned.get()), false);
     }
-    // Last, because this file is what makes a directory a home.
-    HomeFiles.write(made.configFile(), text, false);
-    tell(config, nodeKey, validator, pinned);
+    // Write the configuration last, because this file marks the directory as a complete home.
+    HomeFiles.write(created.configFile(), text, false);
+    printResult(config, nodeKey, validator, pinned);
     return ExitCode.DONE;
   }
 
@@ -193,9 +213,12 @@ public final class InitCommand extends AdnCommand {
           List<String> known = settings().stream().map(Setting::key).toList();
           if (!known.contains(key)) {
             throw OperatorError.usage(
-                "--set " + key,
-                "an unknown key",
-                "a known one like " + NearestKey.of(key, known).orElse("none"));
+                "--set: unknown key "
+                    + key
+                    + "."
+                    + NearestKey.of(key, known)
+                        .map(near -> " Did you mean " + near + "?")
+                        .orElse(""));
           }
           chosen.put(key, quoted(value));
         });
@@ -209,14 +232,19 @@ public final class InitCommand extends AdnCommand {
     Pins read = PinFile.read(pins.get());
     if (read.network() != network.id()) {
       throw OperatorError.usage(
-          pins.get().toString(), "pins of " + read.network(), "pins of " + network.id());
+          pins.get()
+              + " is a pin file for "
+              + read.network()
+              + ", but --network is "
+              + network.id()
+              + ".");
     }
     return Optional.of(read);
   }
 
-  private Passphrase newPassphrase(Home made) throws IOException {
+  private Passphrase newPassphrase(Home created) throws IOException {
     Passphrase.Generated generated = Passphrase.generate(shell().random());
-    HomeFiles.write(made.passphrase(), generated.line(), true);
+    HomeFiles.write(created.passphrase(), generated.line(), true);
     return generated.passphrase();
   }
 
@@ -226,28 +254,32 @@ public final class InitCommand extends AdnCommand {
     return pair.publicKey();
   }
 
-  private void tell(
+  private void printResult(
       NodeConfig config, PublicKey nodeKey, Optional<PublicKey> validator, Optional<Pins> pinned) {
-    Home made = config.home();
+    Home created = config.home();
     Optional<Address> address = validator.map(key -> new Address(network.id(), key));
     ObjectNode json = JsonText.object();
-    json.put("home", made.toString());
+    json.put("home", created.toString());
     json.put("network", network.id().label());
     json.put("node_key", nodeKey.hex());
     json.set("validator", address.map(KeyReport::json).orElse(null));
-    json.put("config", made.configFile().toString());
+    json.put("config", created.configFile().toString());
     json.put("passphrase_file", config.passphraseFile().toString());
-    json.put("pins", pinned.map(p -> made.pinFile().toString()).orElse(null));
+    json.put("pins", pinned.map(p -> created.pinFile().toString()).orElse(null));
     print(
         List.of(
-            "home       " + made,
+            "home       " + created,
             "network    " + network.id(),
             "node key   " + nodeKey.hex(),
             "validator  " + address.map(Address::toString).orElse("none (observer)"),
             "passphrase " + config.passphraseFile()),
         json);
     if (pinned.isEmpty()) {
-      shell().say("note: no pins yet; put a pin file at " + made.pinFile() + " before 'adn start'");
+      shell()
+          .say(
+              "note: this home has no pin file yet. Copy one to "
+                  + created.pinFile()
+                  + " before you run 'adn start'.");
     }
   }
 

@@ -33,10 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code adn keys}: manages private keys in files. It shows public keys only; a secret never leaves
- * its file.
- */
+/** {@code adn keys}: generates and inspects encrypted key files. It never prints a private key. */
 @Command(
     name = "keys",
     description = "Generate and show keys.",
@@ -44,7 +41,6 @@ import picocli.CommandLine.Parameters;
 public final class KeysCommand extends CommandGroup {
   private KeysCommand() {}
 
-  /** The command with its subcommands. */
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new KeysCommand())
         .addSubcommand(new Generate(context.shell()))
@@ -52,12 +48,15 @@ public final class KeysCommand extends CommandGroup {
         .addSubcommand(new ListOfHome(context));
   }
 
-  /** {@code --network}: the networks for which a key's address is shown. A mixin. */
+  /**
+   * A picocli mixin for {@code --network}, which limits the addresses shown for a key to one
+   * network.
+   */
   static final class Addresses {
     @Option(
         names = "--network",
         paramLabel = "NETWORK",
-        description = "Show this network's address only.")
+        description = "Show the address for this network only (default: all networks).")
     private Optional<NetworkId> network = Optional.empty();
 
     private List<NetworkId> networks() {
@@ -84,21 +83,21 @@ public final class KeysCommand extends CommandGroup {
 
   @Command(
       name = "generate",
-      description = "Write a new key to a file, encrypted.",
+      description = "Generate a key and write it to an encrypted file.",
       footer = {
         "Examples:",
         "  adn keys generate validator.key --passphrase-file passphrase --network testnet",
         ""
       })
   static final class Generate extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "File to write; it must not exist.")
+    @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
     private Path file = Path.of("");
 
     @Option(
         names = "--passphrase-file",
         required = true,
         paramLabel = "FILE",
-        description = "Its first line encrypts the key.")
+        description = "File whose first line is the passphrase that encrypts the key.")
     private Path passphraseFile = Path.of("");
 
     @Mixin private final Addresses addresses = new Addresses();
@@ -132,7 +131,7 @@ public final class KeysCommand extends CommandGroup {
         names = "--passphrase-file",
         required = true,
         paramLabel = "FILE",
-        description = "Its first line opens the key.")
+        description = "File whose first line is the passphrase of the key.")
     private Path passphraseFile = Path.of("");
 
     @Mixin private final Addresses addresses = new Addresses();

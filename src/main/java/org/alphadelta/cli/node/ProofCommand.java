@@ -39,13 +39,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn proof}: checks what a node says of a chain's state, without a node. */
+/** {@code adn proof}: verifies saved Merkle proofs of a chain's state offline. */
 @Command(
     name = "proof",
-    description = "Check proofs of a chain's state.",
+    description = "Verify Merkle proofs of a chain's state offline.",
     footer = {"Examples:", "  adn proof verify answers.json --genesis genesis.pair", ""})
 public final class ProofCommand extends CommandGroup {
-  private static final int MOST_BYTES = 16 << 20;
+  private static final int MAX_BYTES = 16 << 20;
 
   private ProofCommand() {}
 
@@ -53,24 +53,30 @@ public final class ProofCommand extends CommandGroup {
     return new CommandLine(new ProofCommand()).addSubcommand(new Verify(context.shell()));
   }
 
-  /** Exit code 4 when nothing in the file names the committee that certified the header. */
+  /**
+   * Verifies one proof. Exits with 4 if the file does not establish which committee certified the
+   * block.
+   */
   @Command(
       name = "verify",
       description =
-          "Check that a key has a value, or none, in the state after a block that the chain's"
-              + " committee certified. FILE has two answers of any node, one after the other: the"
-              + " key with ?proof=true, and the block at the proof's height. After a split"
-              + " it also has the last block of the genesis committee, and the committee now.",
+          "Verify the value or absence of a state key at a certified block. FILE "
+              + "contains two JSON responses from any node: the key, requested with "
+              + "?proof=true, and the block at the proof's height. If an upgrade has "
+              + "changed the committee, add the last block of the genesis committee and the "
+              + "current committee.",
       footer = {"Examples:", "  adn proof verify answers.json --genesis genesis.pair", ""})
   static final class Verify extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "The answers; - reads standard input.")
+    @Parameters(
+        paramLabel = "FILE",
+        description = "File with the node's responses, or - for standard input.")
     private Path file = Path.of("");
 
     @Option(
         names = "--genesis",
         required = true,
         paramLabel = "FILE",
-        description = "Genesis pair that is trusted; it names the committee.")
+        description = "Genesis pair that you trust. It names the first committee.")
     private Path genesis = Path.of("");
 
     Verify(Shell shell) {
@@ -81,8 +87,8 @@ public final class ProofCommand extends CommandGroup {
     protected int run() throws IOException {
       GenesisPair pair = InputFile.read(genesis, GenesisPair.CODEC);
       Failures.requireValid(genesis, GenesisGenerator.check(pair));
-      List<JsonNode> answers = answers();
-      JsonNode proven = one(answers, answer -> answer.has("proof"), "an answer with a proof");
+      List<JsonNode> responses = responses();
+      JsonNode proven = one(responses, response -> response.has("proof"), "a proof");
 
       StateProof proof =
           RemoteGenesis.decoded(proven.path("proof").path("canonical"), StateProof.CODEC);
@@ -92,21 +98,24 @@ public final class ProofCommand extends CommandGroup {
               : ChainKind.ALPHA;
       boolean hasNoBlock = proven.path("height").asText().equals("0");
       Trusted at =
-          hasNoBlock ? Trusted.genesis(pair.of(kind)) : Trusted.of(header(pair, kind, answers));
+          hasNoBlock ? Trusted.genesis(pair.of(kind)) : Trusted.of(header(pair, kind, responses));
       if (!proof.verify(at.stateRoot())) {
         throw no(
-            "a proof that does not lead to the state root of block " + at.height(),
-            "one that leads to " + at.stateRoot());
+            "the proof does not match the state root of block "
+                + at.height()
+                + " ("
+                + at.stateRoot()
+                + ").");
       }
-      Optional<ShownProof.Difference> other = ShownProof.difference(proven, proof, at.stateRoot());
+      Optional<String> other = ShownProof.difference(proven, proof, at.stateRoot());
       if (other.isPresent()) {
-        throw no(other.get().found(), other.get().expected());
+        throw no(other.get());
       }
-      tell(proof, at);
+      printResult(proof, at);
       return ExitCode.DONE;
     }
 
-    /** A certified block, or the genesis. */
+    /** The block whose state root is trusted, which is either a certified block or the genesis. */
     private record Trusted(long height, Hash block, Hash stateRoot) {
       static Trusted of(Header header) {
         return new Trusted(header.height(), header.hash(), header.stateRoot());
@@ -117,15 +126,15 @@ public final class ProofCommand extends CommandGroup {
       }
     }
 
-    private Header header(GenesisPair pair, ChainKind kind, List<JsonNode> answers) {
+    private Header header(GenesisPair pair, ChainKind kind, List<JsonNode> responses) {
       ChainId chain = pair.id().chain(kind);
       List<JsonNode> blocks =
-          answers.stream()
-              .filter(answer -> answer.has("certificate"))
+          responses.stream()
+              .filter(response -> response.has("certificate"))
               .sorted(Comparator.comparingLong(block -> CertifiedHeader.claimed(block).height()))
               .toList();
       if (blocks.isEmpty()) {
-        throw no(answers.size() + " answers without one", "a certified block");
+        throw no("none of the responses contains a certified block. See --help.");
       }
       Header claimed = CertifiedHeader.claimed(blocks.getLast());
       if (claimed.committee().equals(pair.committee().hash())) {
@@ -135,26 +144,31 @@ public final class ProofCommand extends CommandGroup {
         throw new OperatorError(
             ExitCode.CANNOT_TELL,
             file
-                + ": found block "
+                + ": block "
                 + claimed.height()
-                + " of committee "
+                + " is certified by committee "
                 + claimed.committee().brief()
-                + ", expected that committee and the last block of the genesis committee beside"
-                + " it");
+                + ", which is not the genesis committee. Add that committee and the last "
+                + "block of the genesis committee to the file.");
       }
       Header last = certified(blocks.getFirst(), chain, pair.committee());
-      return certified(blocks.getLast(), chain, stayers(last, claimed, answers));
+      return certified(blocks.getLast(), chain, remaining(last, claimed, responses));
     }
 
-    private Committee stayers(Header last, Header later, List<JsonNode> answers) {
-      JsonNode named = one(answers, answer -> answer.has("members"), "a committee");
-      Committee stayers = RemoteGenesis.decoded(named.path("canonical"), Committee.CODEC);
-      if (!CertifiedHeader.handsOver(last, stayers, later)) {
+    private Committee remaining(Header last, Header later, List<JsonNode> responses) {
+      JsonNode named = one(responses, response -> response.has("members"), "a committee");
+      Committee remaining = RemoteGenesis.decoded(named.path("canonical"), Committee.CODEC);
+      if (!CertifiedHeader.handsOver(last, remaining, later)) {
         throw no(
-            "committee " + stayers.hash().brief() + " for block " + later.height(),
-            "the one that this block and block " + last.height() + " name");
+            "committee "
+                + remaining.hash().brief()
+                + " is not the committee that blocks "
+                + last.height()
+                + " and "
+                + later.height()
+                + " name.");
       }
-      return stayers;
+      return remaining;
     }
 
     private Header certified(JsonNode block, ChainId chain, Committee committee) {
@@ -162,32 +176,34 @@ public final class ProofCommand extends CommandGroup {
           block, CertifiedHeader.claimed(block).height(), chain, committee, file);
     }
 
-    private List<JsonNode> answers() throws IOException {
-      Bytes content = InputFile.bytes(file, MOST_BYTES);
+    private List<JsonNode> responses() throws IOException {
+      Bytes content = InputFile.bytes(file, MAX_BYTES);
       try (MappingIterator<JsonNode> values =
           new JsonMapper().readerFor(JsonNode.class).readValues(content.toArray())) {
-        List<JsonNode> answers = new ArrayList<>();
+        List<JsonNode> responses = new ArrayList<>();
         while (values.hasNextValue()) {
-          answers.add(values.nextValue());
+          responses.add(values.nextValue());
         }
-        return answers;
+        return responses;
       } catch (JsonProcessingException e) {
-        throw no("something else than JSON", "two answers of a node");
+        throw no(
+            "the content is not JSON. See --help for the responses that the file must "
+                + "contain.");
       }
     }
 
-    private JsonNode one(List<JsonNode> answers, Predicate<JsonNode> is, String expected) {
-      return answers.stream()
+    private JsonNode one(List<JsonNode> responses, Predicate<JsonNode> is, String expected) {
+      return responses.stream()
           .filter(is)
           .findFirst()
-          .orElseThrow(() -> no(answers.size() + " answers without one", expected));
+          .orElseThrow(() -> no("none of the responses contains " + expected + ". See --help."));
     }
 
-    private OperatorError no(String found, String expected) {
-      return OperatorError.no(file.toString(), found, expected);
+    private OperatorError no(String message) {
+      return OperatorError.no(file + ": " + message);
     }
 
-    private void tell(StateProof proof, Trusted at) {
+    private void printResult(StateProof proof, Trusted at) {
       ObjectNode json = JsonText.object();
       json.put("verified", true);
       json.put("program", proof.at().program());

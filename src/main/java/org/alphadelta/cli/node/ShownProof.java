@@ -12,17 +12,18 @@ import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.StateProof;
 
 /**
- * What a node's answer shows beside the canonical bytes of its proof. People read those fields, so
- * an answer in which one says something else is not proven.
+ * Checks that the readable fields of a node's response agree with its canonical proof. Users read
+ * those fields, so a response in which they differ must be rejected.
  */
 final class ShownProof {
-  /** A field of the answer, and what it would be. */
-  record Difference(String found, String expected) {}
 
   private ShownProof() {}
 
-  /** The first field that differs from a proof which leads to this root; absent ones do not. */
-  static Optional<Difference> difference(JsonNode answer, StateProof proof, Hash stateRoot) {
+  /**
+   * Returns a message about the first field that differs from the proof. Fields that the response
+   * omits are not compared.
+   */
+  static Optional<String> difference(JsonNode response, StateProof proof, Hash stateRoot) {
     ObjectNode proven = JsonText.object();
     proven.put("program", proof.at().program());
     proven.put("mapping", proof.at().mapping());
@@ -33,10 +34,13 @@ final class ShownProof {
     parts.put("value", proof.value().map(Bytes::hex).orElse(null));
     parts.set("siblings", JsonText.array(proof.siblings().stream().map(Hash::hex).toList()));
     parts.set("mappings", JsonText.array(proof.mappings().stream().map(Hash::hex).toList()));
-    return difference("", answer, proven);
+    return difference("", response, proven);
   }
 
-  /** Of other values than accounts only that there is one. */
+  /**
+   * Returns the fields to compare for a value. Only accounts are decoded, and other values are only
+   * checked for presence.
+   */
   private static JsonNode value(StateProof proof, Bytes value) {
     ObjectNode json = JsonText.object();
     if (proof.at().mapping().equals(Mappings.ACCOUNT)) {
@@ -52,17 +56,17 @@ final class ShownProof {
     return json;
   }
 
-  private static Optional<Difference> difference(String path, JsonNode shown, JsonNode proven) {
+  private static Optional<String> difference(String path, JsonNode shown, JsonNode proven) {
     if (shown.isMissingNode() || shown.equals(proven)) {
       return Optional.empty();
     }
     if (!shown.isObject() || !proven.isObject()) {
-      String expected = proven.isArray() || proven.isObject() ? "what" : proven + ", as";
+      String value = proven.isContainerNode() ? "" : ", which has " + proven;
       return Optional.of(
-          new Difference("another " + path.substring(1), expected + " the canonical proof has"));
+          "the field " + path.substring(1) + " differs from the canonical proof" + value + ".");
     }
     for (Map.Entry<String, JsonNode> field : proven.properties()) {
-      Optional<Difference> found =
+      Optional<String> found =
           difference(path + "." + field.getKey(), shown.path(field.getKey()), field.getValue());
       if (found.isPresent()) {
         return found;

@@ -34,13 +34,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn signer}: shows what the keys of a home have signed, and raises the watermark below
- * which they never sign again. It signs nothing and lowers nothing.
+ * {@code adn signer}: shows what a home's keys have signed, and raises the watermark (the position
+ * up to which a key refuses to sign). It never signs, and never lowers a watermark.
  */
 @Command(
     name = "signer",
     description =
-        "Look at what a validator has signed; raise the watermark below which it never signs.",
+        "Show what a validator has signed, or raise its watermark to prevent double " + "signing.",
     footer = {"Examples:", "  adn signer status --home node1", ""})
 public final class SignerCommand extends CommandGroup {
   private SignerCommand() {}
@@ -54,7 +54,10 @@ public final class SignerCommand extends CommandGroup {
                 .addSubcommand(new Raise(context.shell())));
   }
 
-  /** The entries that exist, and those that should exist and do not. */
+  /**
+   * Returns the entries of the signing directory, including those that should exist but are
+   * missing.
+   */
   private static List<SigningFolder.Entry> seen(HomeLayout layout) {
     SigningFolder folder = new SigningFolder(layout);
     return Stream.concat(folder.entries().stream(), folder.lacking().stream()).toList();
@@ -63,8 +66,9 @@ public final class SignerCommand extends CommandGroup {
   @Command(
       name = "status",
       description =
-          "Show the last signature, the mark and the attestations of every key and chain; a running"
-              + " node is not disturbed.",
+          "Show the last signature, the final signing height (mark) and the "
+              + "attestations for every key and chain. Safe to use while the node is "
+              + "running.",
       footer = {
         "Examples:",
         "  adn signer status --home node1",
@@ -90,10 +94,11 @@ public final class SignerCommand extends CommandGroup {
     }
   }
 
-  /** {@code adn signer watermark}. */
   @Command(
       name = "watermark",
-      description = "The place in height, round and step up to which a key signs nothing any more.",
+      description =
+          "Show or raise the watermark: the height, round and step up to which a key "
+              + "refuses to sign.",
       footer = {"Examples:", "  adn signer watermark show --home node1", ""})
   static final class Watermark extends CommandGroup {}
 
@@ -114,13 +119,13 @@ public final class SignerCommand extends CommandGroup {
     @Option(
         names = "--chain",
         paramLabel = "alpha|delta",
-        description = "Of this kind of chain alone.")
+        description = "Show only Alpha or only Delta chains.")
     private Optional<ChainKind> chain = Optional.empty();
 
     @Option(
         names = "--genesis",
         paramLabel = "HASH",
-        description = "Of the chain with this genesis hash alone.")
+        description = "Show only the chain with this genesis hash.")
     private Optional<Hash> genesis = Optional.empty();
 
     Show(CliContext context) {
@@ -162,8 +167,7 @@ public final class SignerCommand extends CommandGroup {
   @Command(
       name = "raise",
       description =
-          "Raise the watermark of a chain, for good: it is never lowered. The node must be"
-              + " stopped.",
+          "Raise the watermark of a chain. This cannot be undone. The node must be " + "stopped.",
       footer = {
         "Examples:",
         "  adn signer watermark raise --home node1 --chain alpha --height 120000 --yes",
@@ -178,7 +182,7 @@ public final class SignerCommand extends CommandGroup {
         names = "--chain",
         required = true,
         paramLabel = "alpha|delta",
-        description = "Kind of the chain.")
+        description = "Chain whose watermark to raise.")
     private ChainKind chain = ChainKind.ALPHA;
 
     @Option(
@@ -191,23 +195,24 @@ public final class SignerCommand extends CommandGroup {
         names = "--height",
         required = true,
         paramLabel = "HEIGHT",
-        description = "Nothing below this height is signed any more.")
+        description = "Refuse to sign up to and including this height.")
     private long height;
 
     @Option(
         names = "--round",
         paramLabel = "ROUND",
-        description = "Up to this round of that height (default: every round).")
+        description = "At that height, refuse only up to this round (default: all rounds).")
     private Optional<Integer> round = Optional.empty();
 
     @Option(
         names = "--step",
         paramLabel = "STEP",
         description =
-            "Up to this step of that round: proposal, prevote or precommit (default: precommit).")
+            "In that round, refuse only up to this step: proposal, prevote or precommit "
+                + "(default: precommit).")
     private Optional<String> step = Optional.empty();
 
-    @Option(names = "--yes", description = "Do not ask.")
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
     Raise(Shell shell) {
@@ -224,20 +229,22 @@ public final class SignerCommand extends CommandGroup {
         SignRecord before = record(layout);
         if (raised.compareTo(before.watermark()) <= 0) {
           throw OperatorError.no(
-              "watermark of " + before.chain(),
-              SigningReport.position(raised),
-              "above " + SigningReport.position(before.watermark()));
+              "The watermark of "
+                  + before.chain()
+                  + " is already at "
+                  + SigningReport.position(before.watermark())
+                  + ". It can only be raised, so give a later position.");
         }
         shell()
             .confirm(
                 "The key "
                     + before.key().brief()
-                    + " will sign nothing up to "
+                    + " will refuse to sign up to "
                     + SigningReport.position(raised)
                     + " of "
                     + before.chain()
-                    + " any more. This cannot be undone; a validator that others need to agree is"
-                    + " then missing there.",
+                    + ". This cannot be undone. If the chain needs this validator for a quorum "
+                    + "before that point, it will stall.",
                 yes);
         FileSignState state =
             new FileSignState(new FileDisk(), layout, before.chain(), before.key());
@@ -255,21 +262,23 @@ public final class SignerCommand extends CommandGroup {
 
     private Position position() {
       if (height < 1) {
-        throw OperatorError.usage("--height", String.valueOf(height), "1 or more");
+        throw OperatorError.usage("--height must be at least 1.");
       }
       if (step.isPresent() && round.isEmpty()) {
-        throw OperatorError.usage("--step", step.get() + " without --round", "a round too");
+        throw OperatorError.usage("--step requires --round.");
       }
       int inRound = round.orElse(Integer.MAX_VALUE);
       if (inRound < 0) {
-        throw OperatorError.usage("--round", String.valueOf(inRound), "0 or more");
+        throw OperatorError.usage("--round must not be negative.");
       }
       String named = step.orElse("precommit");
       SigningStep signed =
           SigningStep.ofLabel(named.toLowerCase(Locale.ROOT))
               .filter(s -> s != SigningStep.NONE)
               .orElseThrow(
-                  () -> OperatorError.usage("--step", named, "proposal, prevote or precommit"));
+                  () ->
+                      OperatorError.usage(
+                          "--step must be proposal, prevote or precommit, not '" + named + "'."));
       return new Position(height, inRound, signed);
     }
 
@@ -291,11 +300,13 @@ public final class SignerCommand extends CommandGroup {
                   .toList();
       if (found.size() != 1) {
         throw OperatorError.no(
-            layout.signing().toString(),
-            found.size()
-                + " sign-states of "
-                + wanted.map(hash -> chain + " " + hash.brief()).orElse(chain.label()),
-            "exactly one; --genesis says of which chain");
+            layout.signing()
+                + " has "
+                + found.size()
+                + " signing states for "
+                + wanted.map(hash -> chain + " " + hash.brief()).orElse(chain.label())
+                + ". Select one chain with --genesis; 'adn signer status -o json' lists the "
+                + "hashes.");
       }
       return found.get(0);
     }

@@ -15,7 +15,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.store.signing.SigningFolder;
 
-/** Signatures of keys from a home, as lines and as JSON. */
+/** Formats the signing states and attestations of a home as text and as JSON. */
 final class SigningReport {
   private final List<SigningFolder.Entry> entries;
 
@@ -37,7 +37,7 @@ final class SigningReport {
             case SigningFolder.Damaged damaged -> List.of("damaged     " + damaged.reason());
           });
     }
-    return lines.isEmpty() ? List.of("nothing was ever signed from this home") : lines;
+    return lines.isEmpty() ? List.of("this home has never signed anything") : lines;
   }
 
   private static List<String> text(SignRecord record) {
@@ -60,18 +60,21 @@ final class SigningReport {
                 position(record.watermark()) + " for " + value(last).map(Hash::brief).orElse("nil"))
         .orElseGet(
             () ->
-                "nothing up to "
+                "refuses to sign up to "
                     + position(record.watermark())
-                    + " any more (raised by an operator)");
+                    + " (watermark raised by an operator)");
   }
 
-  private static List<String> text(Attestation said) {
+  private static List<String> text(Attestation attestation) {
     return List.of(
-        "attestation " + said.pair(),
-        "  key       " + new Address(said.pair().network(), said.governor()));
+        "attestation " + attestation.pair(),
+        "  key       " + new Address(attestation.pair().network(), attestation.governor()));
   }
 
-  /** A position for people; a watermark raised by an operator may cover every round of a height. */
+  /**
+   * Formats a position as text. A watermark that an operator has raised may cover every round of a
+   * height.
+   */
   static String position(Position position) {
     return position.round() == Integer.MAX_VALUE
         ? "height " + position.height() + ", every round"
@@ -114,14 +117,15 @@ final class SigningReport {
     return json;
   }
 
-  private static ObjectNode json(Attestation said) {
+  private static ObjectNode json(Attestation attestation) {
     ObjectNode json = JsonText.object();
-    json.put("network", said.pair().network().label());
-    json.put("generation", said.pair().generation());
-    json.put("alpha_hash", said.pair().alpha().hex());
-    json.put("delta_hash", said.pair().delta().hex());
-    json.put("address", new Address(said.pair().network(), said.governor()).toString());
-    json.put("key", said.governor().hex());
+    json.put("network", attestation.pair().network().label());
+    json.put("generation", attestation.pair().generation());
+    json.put("alpha_hash", attestation.pair().alpha().hex());
+    json.put("delta_hash", attestation.pair().delta().hex());
+    json.put(
+        "address", new Address(attestation.pair().network(), attestation.governor()).toString());
+    json.put("key", attestation.governor().hex());
     return json;
   }
 

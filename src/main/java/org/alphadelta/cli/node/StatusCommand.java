@@ -29,11 +29,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn status}: shows one node on one screen. A stopped node's home is read, never changed.
+ * {@code adn status}: shows a summary of one node. For a stopped node, it reads the home without
+ * changing it.
  */
 @Command(
     name = "status",
-    description = "Show how a node is doing.",
+    description = "Show the status of a node: its chains, peers, upgrades and warnings.",
     footer = {
       "Examples:",
       "  adn status --home node1",
@@ -47,13 +48,14 @@ public final class StatusCommand extends AdnCommand {
 
   @Option(
       names = "--watch",
-      description = "Print again whenever it changes, until interrupted or the node is gone.")
+      description =
+          "Print the status whenever it changes, until interrupted or until the node " + "stops.")
   private boolean watch;
 
   @Option(
       names = "--interval",
       paramLabel = "SECONDS",
-      description = "How often --watch asks (default: 1).")
+      description = "Time between polls under --watch (default: 1).")
   private int interval = 1;
 
   public StatusCommand(CliContext context) {
@@ -73,7 +75,7 @@ public final class StatusCommand extends AdnCommand {
     while (watch) {
       Thread.sleep(Duration.ofSeconds(Math.max(1, interval)));
       JsonNode next = node.get(path);
-      // Ages in it change all the time.
+      // Compare the text, because the JSON contains ages that change with every poll.
       if (!StatusText.of(next).equals(StatusText.of(status))) {
         if (format() == OutputFormat.TEXT) {
           shell().out().println();

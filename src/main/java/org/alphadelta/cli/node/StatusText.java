@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A node's status as one screen for people. */
+/** Formats a node's status as one screen of text. */
 final class StatusText {
   private StatusText() {}
 
@@ -37,7 +37,7 @@ final class StatusText {
           "upgrade at height "
               + text(scheduled, "activation_height")
               + (scheduled.path("stale").asBoolean()
-                  ? ", which this node's own Alpha does not know of: STALE"
+                  ? ", but this node's Alpha chain has no such upgrade: STALE"
                   : ""));
     }
     for (JsonNode chain : status.path("chains")) {

@@ -23,10 +23,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code adn tx}: transfers credits. The node of a home signs. */
+/** {@code adn tx}: sends transactions, which the running node of a home signs. */
 @Command(
     name = "tx",
-    description = "Move credits.",
+    description = "Send transactions.",
     footer = {
       "Examples:",
       "  adn tx transfer --home node1 --chain alpha --to"
@@ -51,7 +51,7 @@ public final class TxCommand extends CommandGroup {
         ""
       })
   static final class Transfer extends AdnCommand {
-    private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private final CliContext context;
 
@@ -61,26 +61,30 @@ public final class TxCommand extends CommandGroup {
         names = "--chain",
         required = true,
         paramLabel = "alpha|delta",
-        description = "Which chain.")
+        description = "Chain on which to transfer.")
     private ChainKind chain = ChainKind.ALPHA;
 
-    @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "Receiver.")
+    @Option(
+        names = "--to",
+        required = true,
+        paramLabel = "ADDRESS",
+        description = "Address of the recipient.")
     private Address to = new Address(NetworkId.DEVNET, PublicKey.of(new byte[PublicKey.LENGTH]));
 
     @Option(
         names = "--amount",
         required = true,
         paramLabel = "CREDITS",
-        description = "How much, at least 1.")
+        description = "Number of credits to transfer, at least 1.")
     private long amount;
 
-    @Option(names = "--wait", description = "Return when a final block holds it.")
+    @Option(names = "--wait", description = "Wait until the transfer is in a finalized block.")
     private boolean wait;
 
     @Option(
         names = "--timeout",
         paramLabel = "SECONDS",
-        description = "How long to wait (default: 60); exit code 4 afterwards.")
+        description = "Time limit for --wait (default: 60). Exits with 4 if it is exceeded.")
     private int timeout = 60;
 
     Transfer(CliContext context) {
@@ -91,7 +95,7 @@ public final class TxCommand extends CommandGroup {
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {
       if (amount < 1) {
-        throw OperatorError.usage("--amount", String.valueOf(amount), "at least 1 credit");
+        throw OperatorError.usage("--amount must be at least 1 credit.");
       }
       NodeHttpClient admin = signer.admin();
       ObjectNode body = JsonText.object();
@@ -113,17 +117,21 @@ public final class TxCommand extends CommandGroup {
 
     private String included(String id) throws ConfigException, IOException, InterruptedException {
       NodeHttpClient node = signer.publicPort(context);
-      long rounds = Duration.ofSeconds(timeout).dividedBy(PAUSE);
+      long rounds = Duration.ofSeconds(timeout).dividedBy(POLL_INTERVAL);
       for (long i = 0; i <= rounds; i++) {
         Optional<JsonNode> found = node.find("/network/" + chain.label() + "/transaction/" + id);
         if (found.isPresent()) {
           return found.get().path("height").asText();
         }
-        Thread.sleep(PAUSE);
+        Thread.sleep(POLL_INTERVAL);
       }
       throw new OperatorError(
           ExitCode.CANNOT_TELL,
-          "transaction " + id + ": found in no block after " + timeout + " s, expected one");
+          "Transaction "
+              + id
+              + " is not in a block after "
+              + timeout
+              + " s. It may still be included, so check before you send it again.");
     }
   }
 }

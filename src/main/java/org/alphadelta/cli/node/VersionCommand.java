@@ -12,17 +12,17 @@ import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code adn version}: shows the build. */
+/** {@code adn version}: shows the version and kind of this build. */
 @Command(
     name = "version",
-    description = "Show version and build.",
+    description = "Show the version and kind of this build.",
     footer = {"Examples:", "  adn version", "  adn version --verbose -o json", ""})
 public final class VersionCommand extends AdnCommand {
   private final BuildInfo build;
 
   @Option(
       names = "--verbose",
-      description = "Also networks, JDK and which modules are present or absent.")
+      description = "Also show the supported networks, the Java version and the included modules.")
   private boolean verbose;
 
   public VersionCommand(Shell shell, BuildInfo build) {

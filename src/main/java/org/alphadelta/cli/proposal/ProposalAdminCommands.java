@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Subcommands of {@code adn proposal} that need a signature: they use the admin port of the node in
- * a home.
+ * The subcommands of {@code adn proposal} that send a transaction. The node of a home signs it on
+ * request at its admin port.
  */
 final class ProposalAdminCommands {
   private ProposalAdminCommands() {}
@@ -45,7 +45,7 @@ final class ProposalAdminCommands {
     return List.of(new Submit(context), new Vote(context), new Withdraw(context));
   }
 
-  /** A request to the node of a home to sign something. */
+  /** Base class of the commands that ask a home's node to sign a transaction. */
   @Command
   abstract static class AdminRequest extends AdnCommand {
     @Mixin private final SigningNodeOption signer = new SigningNodeOption();
@@ -62,8 +62,8 @@ final class ProposalAdminCommands {
       return signer.state();
     }
 
-    /** Prints the transaction that the node made. */
-    final int tell(JsonNode accepted) {
+    /** Prints the id of the transaction that the node has accepted. */
+    final int printResult(JsonNode accepted) {
       print(
           "transaction " + accepted.path("id").asText(),
           JsonText.object().put("transaction", accepted.path("id").asText()));
@@ -73,17 +73,20 @@ final class ProposalAdminCommands {
 
   @Command(
       name = "submit",
-      description = "Submit a proposal: its parameter files to the node, its terms to the chain.",
+      description =
+          "Submit a proposal. Uploads its parameter files to the node, and sends its "
+              + "terms to the chain.",
       footer = {"Examples:", "  adn proposal submit upgrade.terms --home node1 --params next", ""})
   static final class Submit extends AdminRequest {
-    @Parameters(paramLabel = "FILE", description = "Terms, as 'adn proposal draft' writes them.")
+    @Parameters(paramLabel = "FILE", description = "Terms file written by 'adn proposal draft'.")
     private Path file = Path.of("");
 
     @Option(
         names = "--params",
         paramLabel = "DIR",
         description =
-            "Directory with both parameter files, and their accounts in state (default: where FILE is).")
+            "Directory with both parameter files and, if they have one, their 'state' "
+                + "directory of accounts (default: the directory of FILE).")
     private Optional<Path> params = Optional.empty();
 
     Submit(CliContext context) {
@@ -104,14 +107,17 @@ final class ProposalAdminCommands {
       bringAccounts(directory, contents.values());
       for (Map.Entry<Cid, Bytes> entry : contents.entrySet()) {
         admin.post("/v1/admin/parameters", "application/octet-stream", entry.getValue());
-        shell().say("pinned parameters " + entry.getKey());
+        shell().say("uploaded parameter file " + entry.getKey());
       }
       ObjectNode body = JsonText.object();
       body.put("terms", terms.canonical().hex());
-      return tell(admin.post("/v1/admin/proposals", body));
+      return printResult(admin.post("/v1/admin/proposals", body));
     }
 
-    /** The other validators fetch them from this node; nobody can vote Yes without them. */
+    /**
+     * Copies the genesis accounts into the node's home. The other validators fetch them from this
+     * node, and cannot vote Yes without them.
+     */
     private void bringAccounts(Path directory, Collection<Bytes> files) {
       List<GenesisParameters> chains =
           files.stream()
@@ -122,7 +128,11 @@ final class ProposalAdminCommands {
           new GenesisAccounts(chains, new StateFiles(new FileDisk(), folder), shell())
               .check(Optional.of(state()))) {
         if (!state().has(chains.getFirst().network(), missing)) {
-          throw OperatorError.usage(folder.toString(), "no such accounts", missing.toString());
+          throw OperatorError.usage(
+              folder
+                  + " does not contain "
+                  + missing
+                  + ". Copy the state directory that 'adn genesis create' wrote.");
         }
       }
     }
@@ -130,7 +140,7 @@ final class ProposalAdminCommands {
 
   @Command(
       name = "vote",
-      description = "Vote on a proposal. Yes is final.",
+      description = "Vote on a proposal. A Yes vote cannot be changed.",
       footer = {
         "Examples:",
         "  adn proposal vote 5f0c000000000000000000000000000000000000000000000000000000000000 yes"
@@ -141,12 +151,12 @@ final class ProposalAdminCommands {
     @Parameters(index = "0", paramLabel = "ID", description = "Proposal id, 64 hexadecimal digits.")
     private Hash id = Hash.of(new byte[Hash.LENGTH]);
 
-    @Parameters(index = "1", paramLabel = "yes|no|abstain", description = "The ballot.")
+    @Parameters(index = "1", paramLabel = "yes|no|abstain", description = "Your vote.")
     private Ballot ballot = Ballot.ABSTAIN;
 
     @Option(
         names = {"-y", "--yes"},
-        description = "Do not ask before a Yes, which is final.")
+        description = "Do not ask for confirmation of a Yes vote.")
     private boolean confirmed;
 
     Vote(CliContext context) {
@@ -158,13 +168,13 @@ final class ProposalAdminCommands {
       NodeHttpClient admin = admin();
       shell()
           .confirm(
-              "A Yes is final: if the proposal is approved, this validator leaves its chain at the"
-                  + " activation height.",
+              "A Yes vote cannot be changed. If the proposal is approved, this validator "
+                  + "leaves its current chain at the activation height.",
               confirmed || ballot != Ballot.YES);
       ObjectNode body = JsonText.object();
       body.put("proposal", id.hex());
       body.put("ballot", ballot.label());
-      return tell(admin.post("/v1/admin/votes", body));
+      return printResult(admin.post("/v1/admin/votes", body));
     }
   }
 
@@ -183,7 +193,7 @@ final class ProposalAdminCommands {
 
     @Option(
         names = {"-y", "--yes"},
-        description = "Do not ask.")
+        description = "Do not ask for confirmation.")
     private boolean confirmed;
 
     Withdraw(CliContext context) {
@@ -193,8 +203,9 @@ final class ProposalAdminCommands {
     @Override
     protected int run() throws IOException {
       NodeHttpClient admin = admin();
-      shell().confirm("A withdrawn proposal cannot be opened again.", confirmed);
-      return tell(admin.post("/v1/admin/proposals/" + id.hex() + "/withdraw", JsonText.object()));
+      shell().confirm("A withdrawn proposal cannot be reopened.", confirmed);
+      return printResult(
+          admin.post("/v1/admin/proposals/" + id.hex() + "/withdraw", JsonText.object()));
     }
   }
 }

@@ -5,10 +5,10 @@ import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code adn proposal}: drafts, submits, votes on and shows network upgrades. */
+/** {@code adn proposal}: drafts, submits, shows and votes on proposals for network upgrades. */
 @Command(
     name = "proposal",
-    description = "Propose network upgrades, verify them, vote on them.",
+    description = "Propose, verify and vote on network upgrades.",
     footer = {"Examples:", "  adn proposal list --home node1", ""})
 public final class ProposalCommand extends CommandGroup {
   private ProposalCommand() {}

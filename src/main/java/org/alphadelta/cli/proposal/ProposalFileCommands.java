@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Subcommands of {@code adn proposal} that make and check a file of terms. They sign and send
- * nothing.
+ * The subcommands of {@code adn proposal} that create and check a file with a proposal's terms.
+ * They sign and submit nothing.
  */
 final class ProposalFileCommands {
   private ProposalFileCommands() {}
@@ -62,8 +62,8 @@ final class ProposalFileCommands {
   }
 
   /**
-   * Exit code 3 with the rule of the chain that the terms break. Heights are checked when the
-   * chain's is known.
+   * Fails with exit code 3 if the terms break a rule of the source chain. The activation height is
+   * checked only if the chain's current height is known.
    */
   private static void requirePossible(String what, ProposalTerms terms, SourceChain.Source source) {
     GenesisPair pair = source.pair();
@@ -83,7 +83,7 @@ final class ProposalFileCommands {
 
   @Command(
       name = "draft",
-      description = "Make a proposal's terms from the parameter files of the new chains.",
+      description = "Create a proposal's terms from the parameter files of the target chains.",
       footer = {
         "Examples:",
         "  adn proposal draft upgrade.terms --params next --home node1 --activation-height 500",
@@ -96,7 +96,7 @@ final class ProposalFileCommands {
 
     @Parameters(
         paramLabel = "FILE",
-        description = "File to write; FILE.json for people is written beside it.")
+        description = "Output file. A readable copy is written to FILE.json.")
     private Path file = Path.of("");
 
     @Option(
@@ -110,24 +110,29 @@ final class ProposalFileCommands {
         names = "--activation-height",
         required = true,
         paramLabel = "H",
-        description = "Alpha height of the upgrade.")
+        description = "Alpha height at which the upgrade activates.")
     private long activationHeight;
 
     @Option(
         names = "--min-governors",
         paramLabel = "N",
-        description = "Least committed governors (default: 1).")
+        description =
+            "Minimum number of governors that must commit to the target chains " + "(default: 1).")
     private int minGovernors = 1;
 
     @Option(
         names = "--min-public",
         paramLabel = "N",
-        description = "Least committed public validators (default: 0).")
+        description =
+            "Minimum number of public validators that must commit to the target chains "
+                + "(default: 0).")
     private int minPublic;
 
     @Option(
         names = "--readiness-required",
-        description = "Count only those who attested the hashes they computed.")
+        description =
+            "Count a Yes voter as committed only if it has reported on chain that it "
+                + "computed the expected genesis hashes.")
     private boolean readinessRequired;
 
     @Mixin private final SourceChain source = new SourceChain();
@@ -161,9 +166,12 @@ final class ProposalFileCommands {
     private void requireKind(GenesisParameters parameters, ChainKind kind) {
       if (parameters.kind() != kind) {
         throw OperatorError.no(
-            params.resolve(kind + ".params").toString(),
-            "parameters of " + parameters.kind(),
-            "those of " + kind);
+            params.resolve(kind + ".params")
+                + " contains the parameters of "
+                + parameters.kind()
+                + " instead of "
+                + kind
+                + ".");
       }
     }
 
@@ -193,12 +201,14 @@ final class ProposalFileCommands {
 
   @Command(
       name = "check",
-      description = "Check terms against the rules of their source chain; exit code 0 or 3.",
+      description =
+          "Check a proposal's terms against the rules of the source chain. Exits with "
+              + "3 if they break a rule.",
       footer = {"Examples:", "  adn proposal check upgrade.terms --home node1", ""})
   static final class Check extends AdnCommand {
     private final CliContext context;
 
-    @Parameters(paramLabel = "FILE", description = "Terms, as 'adn proposal draft' writes them.")
+    @Parameters(paramLabel = "FILE", description = "Terms file written by 'adn proposal draft'.")
     private Path file = Path.of("");
 
     @Mixin private final SourceChain source = new SourceChain();
@@ -214,7 +224,10 @@ final class ProposalFileCommands {
       SourceChain.Source from = source.source(context);
       requirePossible(file.toString(), terms, from);
       if (from.height().isEmpty()) {
-        shell().say("note: heights were not checked; with --node or --home they are");
+        shell()
+            .say(
+                "note: the activation height was not checked. Use --node or --home to check "
+                    + "it against the chain's current height.");
       }
       ObjectNode json = json(terms);
       print(ProposalText.fields(json, json.path("successor")), json);

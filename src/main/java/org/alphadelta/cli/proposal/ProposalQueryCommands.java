@@ -17,11 +17,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Subcommands of {@code adn proposal} that query a node's public port. */
+/** The subcommands of {@code adn proposal} that query a node's public port. */
 final class ProposalQueryCommands {
   private ProposalQueryCommands() {}
 
-  /** A query about one proposal. */
+  /** Base class of the commands that query one proposal. */
   @Command
   abstract static class AboutOne extends AdnCommand {
     private final CliContext context;
@@ -102,7 +102,7 @@ final class ProposalQueryCommands {
 
   @Command(
       name = "votes",
-      description = "Show who voted what, and who is ready.",
+      description = "Show each validator's vote and whether it is ready for the upgrade.",
       footer = {
         "Examples:",
         "  adn proposal votes 5f0c000000000000000000000000000000000000000000000000000000000000"
@@ -125,7 +125,8 @@ final class ProposalQueryCommands {
   @Command(
       name = "tally",
       description =
-          "Show what is needed, what is missing and what both sides tolerate after the split.",
+          "Show the vote count, the approval rules, and how many faulty validators "
+              + "each chain would tolerate after the upgrade.",
       footer = {
         "Examples:",
         "  adn proposal tally 5f0c000000000000000000000000000000000000000000000000000000000000"

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.alphadelta.governance.ProposalStatus;
 
-/** Proposals, votes and tallies as lines for people. */
+/** Formats proposals, votes and tallies as text. */
 final class ProposalText {
   private ProposalText() {}
 
@@ -24,12 +24,16 @@ final class ProposalText {
         p.path("public_yes").asText());
   }
 
-  /** Every scalar field of the proposal, and N. */
+  /**
+   * Returns one line for each scalar field of the proposal and each member of the target committee.
+   */
   static List<String> proposal(JsonNode p) {
     return fields(p, p.path("successor").path("members"));
   }
 
-  /** Every scalar field, and the members of N. */
+  /**
+   * Returns one line for each scalar field of the document and each member of the target committee.
+   */
   static List<String> fields(JsonNode p, JsonNode successor) {
     List<String> lines = new ArrayList<>();
     p.properties()
@@ -108,7 +112,10 @@ final class ProposalText {
     json.path("divergent")
         .forEach(
             voter ->
-                lines.add("  divergent " + voter.asText() + " attested other hashes: not counted"));
+                lines.add(
+                    "  divergent "
+                        + voter.asText()
+                        + " computed different genesis hashes and is not counted"));
     lines.add(split(json.path("tolerates")));
     json.path("stayers").forEach(stayer -> lines.add(stayer(stayer)));
     return lines;
@@ -118,10 +125,10 @@ final class ProposalText {
     if (json.path("status").asText().equals(ProposalStatus.APPROVED.label())) {
       return "approved";
     }
-    return json.path("can_still_pass").asBoolean() ? "can still pass" : "cannot pass any more";
+    return json.path("can_still_pass").asBoolean() ? "can still pass" : "can no longer pass";
   }
 
-  /** Without a Yes by the end of voting this validator stays. */
+  /** Formats a validator that will remain on the source chain unless it votes Yes. */
   private static String stayer(JsonNode stayer) {
     JsonNode seen = stayer.path("last_seen");
     return String.format(
@@ -129,13 +136,14 @@ final class ProposalText {
         "  stays %s %s, %s",
         stayer.path("address").asText(),
         stayer.path("role").asText(),
-        seen.isTextual() ? "last signed height " + seen.asText() : "signed nothing lately");
+        seen.isTextual() ? "last signed height " + seen.asText() : "has not signed recently");
   }
 
   private static String split(JsonNode tolerates) {
     return String.format(
         Locale.ROOT,
-        "after the split the new chain tolerates %s (%s members), the staying one %s (%s members)",
+        "faults after the split: the target chain tolerates %s (%s members), the "
+            + "source chain tolerates %s (%s members)",
         tolerates.path("new").asText(),
         tolerates.path("new_members").asText(),
         tolerates.path("staying").asText(),
@@ -145,7 +153,7 @@ final class ProposalText {
   private static String electorate(String name, JsonNode e) {
     return String.format(
         Locale.ROOT,
-        "%-10s yes %s, no %s, abstain %s, silent %s of %s",
+        "%-10s yes %s, no %s, abstain %s, not voted %s of %s",
         name,
         e.path("yes").asText(),
         e.path("no").asText(),

@@ -36,14 +36,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code adn proposal verify}: rebuilds both genesis blocks on this machine from the parameter
- * files and compares them with what the proposal expects. The proposal counts only as the chain's
- * committee certified it ({@link CertifiedState}).
+ * {@code adn proposal verify}: rebuilds both genesis blocks from the parameter files and compares
+ * them with the proposal.
+ *
+ * <p>The proposal itself is read with a Merkle proof ({@link CertifiedState}), so the node need not
+ * be trusted.
  */
 @Command(
     name = "verify",
     description =
-        "Rebuild both genesis blocks and compare them with the proposal; exit code 0, 3 or 4.",
+        "Rebuild both genesis blocks locally and compare them with the proposal. "
+            + "Exits with 3 if they differ, or 4 if a parameter file is missing.",
     footer = {
       "Examples:",
       "  adn proposal verify 5f0c000000000000000000000000000000000000000000000000000000000000"
@@ -58,26 +61,26 @@ final class ProposalVerify extends AdnCommand {
   @Parameters(paramLabel = "ID", description = "Proposal id, 64 hexadecimal digits.")
   private Hash id = Hash.of(new byte[Hash.LENGTH]);
 
-  @Option(names = "--node", paramLabel = "URL", description = "Public port of a node.")
+  @Option(names = "--node", paramLabel = "URL", description = "URL of a node's public port.")
   private Optional<URI> node = Optional.empty();
 
-  @Option(
-      names = "--home",
-      paramLabel = "DIR",
-      description = "Home of a running node; its params directory is the default of --params.")
+  @Option(names = "--home", paramLabel = "DIR", description = "Home directory of a running node.")
   private Optional<Path> home = Optional.empty();
 
   @Option(
       names = "--params",
       paramLabel = "DIR",
-      description = "Directory with the parameter files.")
+      description =
+          "Directory with the parameter files (default with --home: the home's params "
+              + "directory).")
   private Optional<Path> params = Optional.empty();
 
   @Option(
       names = "--pins",
       paramLabel = "FILE",
       description =
-          "Pin file whose governors must attest the genesis that --node names; --home has its own.")
+          "Pin file whose governors must have attested the genesis of --node. With "
+              + "--home, the home's own genesis is used.")
   private Optional<Path> pins = Optional.empty();
 
   ProposalVerify(CliContext context) {
@@ -88,7 +91,7 @@ final class ProposalVerify extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException {
     NodeOption.requireOne(node, home);
-    NodeHttpClient asked =
+    NodeHttpClient client =
         node.isPresent()
             ? NodeHttpClient.at(node.get())
             : NodeOption.publicPort(home.orElseThrow(), context);
@@ -98,9 +101,9 @@ final class ProposalVerify extends AdnCommand {
             .orElseThrow(
                 () ->
                     OperatorError.usage(
-                        "--params", "nothing", "a directory with the parameter files"));
-    GenesisPair source = source(asked);
-    ProposalTerms terms = proposal(asked, source).terms();
+                        "With --node, also give --params with the directory of the parameter files."));
+    GenesisPair source = source(client);
+    ProposalTerms terms = proposal(client, source).terms();
     GenesisParameters alpha = ParameterFiles.parameters(directory, terms.alphaParams());
     GenesisParameters delta = ParameterFiles.parameters(directory, terms.deltaParams());
     GenesisPair rebuilt = rebuilt(alpha, delta, source);
@@ -113,15 +116,17 @@ final class ProposalVerify extends AdnCommand {
     requireHash("alpha", rebuilt.alpha().hash(), terms.alphaExpectedHash());
     requireHash("delta", rebuilt.delta().hash(), terms.deltaExpectedHash());
     Failures.requireValid("proposal " + id.brief(), GenesisGenerator.check(rebuilt));
-    tell(terms);
+    printResult(terms);
     return ExitCode.DONE;
   }
 
-  /** The chain whose committee has to have certified the proposal. */
-  private GenesisPair source(NodeHttpClient asked) throws IOException, ConfigException {
+  /**
+   * Returns the genesis pair of the source chain, whose committee must have certified the proposal.
+   */
+  private GenesisPair source(NodeHttpClient client) throws IOException, ConfigException {
     return home.isPresent()
         ? GenesisViews.held(HomeFiles.existing(home.get()), context)
-        : RemoteGenesis.pair(asked, pins, shell());
+        : RemoteGenesis.pair(client, pins, shell());
   }
 
   private GenesisPair rebuilt(
@@ -130,22 +135,30 @@ final class ProposalVerify extends AdnCommand {
       return GenesisGenerator.pair(alpha, delta, Optional.of(source.id().alpha()));
     } catch (IllegalArgumentException e) {
       throw OperatorError.no(
-          "proposal " + id.brief(),
-          String.valueOf(e.getMessage()),
-          "parameters of alpha and of delta");
+          "proposal "
+              + id.brief()
+              + ": its parameter files do not form a genesis pair ("
+              + e.getMessage()
+              + ").");
     }
   }
 
   private void requireHash(String chain, Hash rebuilt, Hash expected) {
     if (!rebuilt.equals(expected)) {
       throw OperatorError.no(
-          "proposal " + id.brief(),
-          chain + " genesis " + rebuilt + " rebuilt here",
-          expected.hex());
+          "proposal "
+              + id.brief()
+              + ": the rebuilt "
+              + chain
+              + " genesis has hash "
+              + rebuilt
+              + ", but the proposal expects "
+              + expected.hex()
+              + ".");
     }
   }
 
-  private void tell(ProposalTerms terms) {
+  private void printResult(ProposalTerms terms) {
     ObjectNode json = JsonText.object();
     json.put("proposal_id", id.hex());
     json.put("verified", true);
@@ -153,23 +166,30 @@ final class ProposalVerify extends AdnCommand {
     json.put("delta_hash", terms.deltaExpectedHash().hex());
     print(
         List.of(
-            "verified: both genesis blocks rebuilt here are the expected ones",
+            "verified: both rebuilt genesis blocks match the proposal",
             "alpha " + terms.alphaExpectedHash(),
             "delta " + terms.deltaExpectedHash()),
         json);
   }
 
-  /** The proposal as the chain's committee certified it, with the id that follows from it. */
-  private Proposal proposal(NodeHttpClient asked, GenesisPair source) {
-    Bytes value = new CertifiedState(asked, source).value(Mappings.proposal(ChainKind.ALPHA, id));
+  /**
+   * Fetches the proposal with a proof, and verifies that its content hashes to the requested id.
+   */
+  private Proposal proposal(NodeHttpClient client, GenesisPair source) {
+    Bytes value = new CertifiedState(client, source).value(Mappings.proposal(ChainKind.ALPHA, id));
     Proposal proposal = RemoteGenesis.decoded(value, Proposal.CODEC);
-    Hash demanded =
+    Hash computed =
         proposal
             .terms()
             .id(source.id().chain(ChainKind.ALPHA), proposal.proposer(), proposal.sequence());
-    if (!demanded.equals(id)) {
+    if (!computed.equals(id)) {
       throw OperatorError.no(
-          asked.toString(), "a proposal whose content has id " + demanded, id.hex());
+          client
+              + " sent a proposal whose content hashes to "
+              + computed
+              + " instead of "
+              + id.hex()
+              + ".");
     }
     return proposal;
   }

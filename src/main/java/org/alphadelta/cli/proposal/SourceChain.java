@@ -19,45 +19,48 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import picocli.CommandLine.Option;
 
-/** The source chain of a proposal: its genesis in a file, or a node that runs it. A mixin. */
+/**
+ * A picocli mixin that selects a proposal's source chain, by its genesis file or by a node that
+ * runs it.
+ */
 final class SourceChain {
   @Option(
       names = "--source",
       paramLabel = "FILE",
-      description = "Genesis pair of the source chain.")
+      description = "Genesis pair file of the source chain.")
   private Optional<Path> file = Optional.empty();
 
   @Option(
       names = "--node",
       paramLabel = "URL",
-      description = "Public port of a node of the source chain.")
+      description = "URL of the public port of a node on the source chain.")
   private Optional<URI> node = Optional.empty();
 
   @Option(
       names = "--home",
       paramLabel = "DIR",
-      description = "Home of a running node of the source chain.")
+      description = "Home directory of a running node on the source chain.")
   private Optional<Path> home = Optional.empty();
 
-  /** The genesis; and Alpha's height when a node was asked. */
+  /** The source chain's genesis pair, and Alpha's current height if a node was queried. */
   record Source(GenesisPair pair, OptionalLong height) {}
 
   Source source(CliContext context) throws IOException, ConfigException {
     long named = Stream.of(file, node, home).filter(Optional::isPresent).count();
     if (named != 1) {
-      throw OperatorError.usage("--source, --node, --home", named + " of them", "one");
+      throw OperatorError.usage("Give exactly one of --source, --node and --home.");
     }
     if (file.isPresent()) {
       GenesisPair pair = InputFile.read(file.get(), GenesisPair.CODEC);
       Failures.requireValid(file.get(), GenesisGenerator.check(pair));
       return new Source(pair, OptionalLong.empty());
     }
-    NodeHttpClient asked =
+    NodeHttpClient client =
         node.isPresent()
             ? NodeHttpClient.at(node.get())
             : NodeOption.publicPort(home.orElseThrow(), context);
-    GenesisPair pair = RemoteGenesis.pair(asked);
-    JsonNode height = asked.get("/network/alpha/height/latest").path("height");
+    GenesisPair pair = RemoteGenesis.pair(client);
+    JsonNode height = client.get("/network/alpha/height/latest").path("height");
     return new Source(pair, OptionalLong.of(height.asLong()));
   }
 }

@@ -38,14 +38,17 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.TypeConversionException;
 
-/** Assembles the command {@code adn}. The composition root adds the commands of other packages. */
+/**
+ * Builds the picocli command tree of {@code adn}. The application adds the commands of other
+ * packages.
+ */
 public final class Commands {
   private Commands() {}
 
   /**
-   * The whole command tree.
+   * Returns the whole command tree.
    *
-   * @param extra commands of other packages: instances of classes annotated as picocli commands
+   * @param extra picocli commands from other packages
    */
   public static CommandLine root(CliContext context, List<Object> extra) {
     return of(
@@ -54,26 +57,29 @@ public final class Commands {
             .toList());
   }
 
-  /** A tree of the command of this name alone, if it is one of this package. */
+  /**
+   * Returns a tree with only the named command, which is faster to build than the whole tree.
+   * Returns empty if this class does not know the name.
+   */
   public static Optional<CommandLine> named(CliContext context, String name) {
     return Optional.ofNullable(byName(context).get(name))
         .map(command -> of(context, List.of(command.get())));
   }
 
   /**
-   * Runs {@code adn version}, which needs no context: that loads every codec. Returns its exit
-   * code.
+   * Runs {@code adn version} and returns its exit code. It takes no {@link CliContext}, because
+   * creating a context loads every codec and is slow.
    */
   public static int version(Shell shell, BuildInfo build, String... args) {
     VersionCommand command = new VersionCommand(shell, build);
-    // To make a parser takes half the time of this command.
+    // Without options, skip the parser. Building it would double the command's run time.
     return args.length == 1
         ? command.run()
         : configured(new CommandLine(new RootCommand()).addSubcommand(command), shell)
             .execute(args);
   }
 
-  /** A tree of these commands alone. */
+  /** Returns a tree with only the given commands. */
   public static CommandLine of(CliContext context, List<Object> commands) {
     CommandLine root = new CommandLine(new RootCommand());
     commands.forEach(root::addSubcommand);
@@ -111,8 +117,8 @@ public final class Commands {
   }
 
   /**
-   * How every command reads its arguments: ASCII digits, no {@code @file}, a mistake in one visible
-   * line.
+   * Configures strict argument parsing. Numbers must use ASCII digits, {@code @file} arguments are
+   * not expanded, and a usage error is reported in one line.
    */
   public static CommandLine strict(CommandLine root) {
     converters(root);
@@ -136,19 +142,19 @@ public final class Commands {
     root.registerConverter(Path.class, Commands::path);
   }
 
-  /** A file name, as far as the process's locale can express it. */
+  /** Parses a path. Fails if the character set of the process's locale cannot encode it. */
   private static Path path(String text) {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
       throw new TypeConversionException(
-          "found a file name that the character set of this locale ("
+          "the character set of this locale ("
               + System.getProperty("sun.jnu.encoding", "unknown")
-              + ") cannot express, expected one of UTF-8, like LC_ALL=C.UTF-8");
+              + ") cannot encode this file name. Use a UTF-8 locale, such as LC_ALL=C.UTF-8");
     }
   }
 
-  /** Parses an address of any network, by its prefix. */
+  /** Parses an address. Its prefix determines the network. */
   static Address address(String text) {
     Optional<NetworkId> network =
         Bech32m.decode(text)
@@ -159,7 +165,7 @@ public final class Commands {
                         .findFirst());
     if (network.isEmpty()) {
       throw new TypeConversionException(
-          "found '" + text + "', expected an address of " + NetworkId.labels());
+          "'" + text + "' is not a valid address on any network (" + NetworkId.labels() + ")");
     }
     return read(text, t -> Address.parse(network.get(), t), "an address");
   }
@@ -167,15 +173,14 @@ public final class Commands {
   private static <T> T known(String text, Function<String, Optional<T>> reader, String expected) {
     return reader
         .apply(text)
-        .orElseThrow(
-            () -> new TypeConversionException("found '" + text + "', expected one of " + expected));
+        .orElseThrow(() -> new TypeConversionException("'" + text + "' is not one of " + expected));
   }
 
   private static <T> T read(String text, Function<String, T> reader, String expected) {
     try {
       return reader.apply(text);
     } catch (IllegalArgumentException e) {
-      throw new TypeConversionException("found '" + text + "', expected " + expected);
+      throw new TypeConversionException("'" + text + "' is not " + expected);
     }
   }
 }

@@ -3,14 +3,15 @@ package org.alphadelta.cli.root;
 import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** {@code adn} itself; {@link Commands} adds its subcommands. */
+/** The top-level {@code adn} command. {@link Commands} adds its subcommands. */
 @Command(
     name = "adn",
     description = {
-      "A validator node for the chains Alpha and Delta.",
-      "Three commands come in a jar of their own: 'adn testnet' runs the whole mission on this"
-          + " machine,",
-      "'adn chaos' proves agreement by trouble, 'adn bench' measures what it costs."
+      "A validator node for the Alpha and Delta chains.",
+      "Three more commands are in adn-tools.jar. 'adn testnet' runs a local "
+          + "network through an upgrade.",
+      "'adn chaos' tests a network against Byzantine peers and faults. 'adn "
+          + "bench' measures performance."
     },
     footer = {
       "Examples:",

@@ -5,10 +5,13 @@ import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code adn cluster}: one validator on several machines. */
+/**
+ * {@code adn cluster}: manages a clustered validator, which runs on several machines that share a
+ * database.
+ */
 @Command(
     name = "cluster",
-    description = "Run one validator on several machines.",
+    description = "Run one validator on several machines that share a PostgreSQL database.",
     footer = {"Examples:", "  adn cluster status --home node1", ""})
 public final class ClusterCommand extends CommandGroup {
   private ClusterCommand() {}

@@ -36,15 +36,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Makes a home one machine of several. The first one brings the validator into the database; each
- * other one has to have its key and the cluster key. Everything is checked before anything is
- * written.
+ * {@code adn cluster init}: configures a home as one machine of a clustered validator.
+ *
+ * <p>On the first machine, it moves the validator's signing state and journal into the database.
+ * Every later machine needs copies of the validator key and the cluster key. All checks run before
+ * anything is written.
  */
 @Command(
     name = "init",
     description =
-        "Make a home one machine of several: its name and the database that they share. The first"
-            + " one brings the validator there. Once for each, with the node stopped.",
+        "Configure a home as one machine of a clustered validator. Run it once on "
+            + "each machine, with the node stopped. On the first machine, it also moves "
+            + "the signing state and journal into the database.",
     footer = {
       "Examples:",
       "  adn cluster init --home node1 --machine m1 --database db.example:5432 --authority ca.pem",
@@ -60,57 +63,68 @@ final class ClusterInitCommand extends AdnCommand {
       names = "--machine",
       required = true,
       paramLabel = "NAME",
-      description = "Name of this machine; no other has it.")
+      description = "Name of this machine. Must be unique in the cluster.")
   private String machine = "";
 
   @Option(
       names = "--database",
       required = true,
       paramLabel = "HOST:PORT",
-      description = "PostgreSQL server; may be repeated, the one that takes writes is used.")
+      description =
+          "PostgreSQL server. Can be repeated, and the server that accepts writes is " + "used.")
   private List<String> servers = new ArrayList<>();
 
   @Option(
       names = "--database-name",
       paramLabel = "NAME",
-      description = "Sets adn.cluster.database.name.")
+      description = "Name of the database (adn.cluster.database.name).")
   private Optional<String> name = Optional.empty();
 
   @Option(
       names = "--database-user",
       paramLabel = "ROLE",
-      description = "Sets adn.cluster.database.user.")
+      description = "Database role that the node connects as (adn.cluster.database.user).")
   private Optional<String> user = Optional.empty();
 
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
-      description = "Existing file whose first line is that role's password.")
+      description = "File whose first line is the password of the database role.")
   private Optional<Path> password = Optional.empty();
 
   @Option(
       names = "--authority",
       paramLabel = "FILE",
-      description = "Certificate that signed the server's; copied into the home.")
+      description =
+          "CA certificate (PEM) that signed the database server's certificate. It is "
+              + "copied into the home.")
   private Optional<Path> authority = Optional.empty();
 
-  @Option(names = "--no-tls", description = "The server is on this machine.")
+  @Option(
+      names = "--no-tls",
+      description = "Connect without TLS. Only for a database server on this machine.")
   private boolean plain;
 
   @Option(
       names = "--listen",
       paramLabel = "HOST:PORT",
       description =
-          "Where the other machines reach this one; sets adn.cluster.host and adn.cluster.port.")
+          "Address at which the other machines reach this machine (adn.cluster.host "
+              + "and adn.cluster.port).")
   private Optional<String> listen = Optional.empty();
 
-  @Option(names = "--machines", paramLabel = "N", description = "Sets adn.cluster.machines.")
+  @Option(
+      names = "--machines",
+      paramLabel = "N",
+      description = "Number of machines in the cluster (adn.cluster.machines).")
   private Optional<String> machines = Optional.empty();
 
   @Option(
       names = "--seed",
       paramLabel = "HOST:PORT",
-      description = "Sets adn.cluster.seeds; may be repeated.")
+      description =
+          "Address of a machine to contact when joining the cluster "
+              + "(adn.cluster.seeds). Can be repeated.")
   private List<String> seeds = new ArrayList<>();
 
   ClusterInitCommand(CliContext context) {
@@ -146,11 +160,11 @@ final class ClusterInitCommand extends AdnCommand {
     }
     print(
         List.of(
-            machine + " is a machine of validator " + validator.hex(),
+            machine + " is now a machine of validator " + validator.hex(),
             first
-                ? "its signatures and journal are in the database now; the other machines need"
-                    + " copies of keys/validator.key and keys/cluster.key"
-                : "start it as any other"),
+                ? "The signing state and journal are now in the database. Copy "
+                    + "keys/validator.key and keys/cluster.key to the other machines."
+                : "Start it with 'adn start'."),
         JsonNodeFactory.instance
             .objectNode()
             .put("machine", machine)
@@ -199,7 +213,10 @@ final class ClusterInitCommand extends AdnCommand {
           try {
             return Bytes.of(Files.readAllBytes(file));
           } catch (IOException e) {
-            throw OperatorError.usage(file.toString(), "no readable file", "a certificate in PEM");
+            throw OperatorError.usage(
+                "--authority: cannot read "
+                    + file
+                    + ". Give the path of a CA certificate in PEM format.");
           }
         });
   }

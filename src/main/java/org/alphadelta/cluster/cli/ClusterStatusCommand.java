@@ -16,12 +16,15 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 
-/** Shows who signs, and which machines run, as the database sees them. */
+/**
+ * {@code adn cluster status}: shows which machine signs and which machines are running, according
+ * to the database.
+ */
 @Command(
     name = "status",
     description =
-        "Show which machine signs and which ones run. Exit code 3 when one of them does not or is far behind, 5 when"
-            + " the database does not answer.",
+        "Show which machine signs and which machines are running. Exits with 3 if a "
+            + "machine is down or far behind, or 5 if the database is unreachable.",
     footer = {"Examples:", "  adn cluster status --home node1", ""})
 final class ClusterStatusCommand extends DatabaseCommand {
   ClusterStatusCommand(CliContext context) {
@@ -76,7 +79,12 @@ final class ClusterStatusCommand extends DatabaseCommand {
               Locale.ROOT, "%-8s %s", machine.name(), sentence(machine, overview.signs(machine))));
     }
     if (unseen > 0) {
-      lines.add("missing  " + unseen + " of " + ClusterKeys.MACHINES.key() + ", never seen");
+      lines.add(
+          "missing  "
+              + unseen
+              + " of the machines counted in "
+              + ClusterKeys.MACHINES.key()
+              + " never connected");
     }
     overview
         .settings()

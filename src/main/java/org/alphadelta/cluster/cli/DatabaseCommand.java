@@ -10,7 +10,7 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import picocli.CommandLine.Mixin;
 
-/** A command that asks the database that a home names. */
+/** Base class of the commands that use the database configured in a home. */
 abstract class DatabaseCommand extends AdnCommand {
   private final CliContext context;
 
@@ -32,6 +32,6 @@ abstract class DatabaseCommand extends AdnCommand {
     }
   }
 
-  /** Returns the exit code. */
+  /** Runs the command against the database and returns its exit code. */
   abstract int run(Database database, NodeConfig config) throws SQLException;
 }

@@ -21,12 +21,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Brings a validator from one machine into the database, once and as a whole, or back. */
+/**
+ * {@code adn cluster migrate}: moves a validator's signing state and journal from its home into the
+ * database, or back.
+ */
 @Command(
     name = "migrate",
     description =
-        "Bring what a validator has signed, and its journal, from the home of its only machine into"
-            + " the database, or back. Once, with the node stopped.",
+        "Move a validator's signing state and journal from its home into the "
+            + "database, or back. Run it once, with the node stopped.",
     footer = {
       "Examples:",
       "  adn cluster migrate --home node1",
@@ -40,7 +43,9 @@ final class MigrateCommand extends AdnCommand {
 
   @Option(
       names = "--back",
-      description = "Make this home the validator's only machine. No other one signs again.")
+      description =
+          "Move the data back into this home, which becomes the validator's only "
+              + "machine. The other machines can no longer sign.")
   private boolean back;
 
   MigrateCommand(CliContext context) {
@@ -67,9 +72,9 @@ final class MigrateCommand extends AdnCommand {
         List.of(
             "validator "
                 + validator.hex()
-                + " is in "
+                + " is now stored in "
                 + (back ? existing : "the database")
-                + " now"),
+                + "."),
         JsonNodeFactory.instance.objectNode().put("validator", validator.hex()).put("back", back));
     return ExitCode.DONE;
   }

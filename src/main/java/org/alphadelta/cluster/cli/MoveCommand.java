@@ -16,18 +16,23 @@ import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Moves the right to sign to another machine, which has to run. */
+/**
+ * {@code adn cluster seat move}: moves the seat (the exclusive right to sign) to another running
+ * machine.
+ */
 @Command(
     name = "move",
     description =
-        "Let another machine sign. The one that signs now gives way between two blocks, and follows"
-            + " from then on.",
+        "Move the seat (the right to sign) to another machine. The current signer "
+            + "hands it over between two blocks and becomes a follower.",
     footer = {"Examples:", "  adn cluster seat move m2 --home node1", ""})
 final class MoveCommand extends DatabaseCommand {
-  /** A holder that has not given way by then loses the seat. */
-  private static final Duration PATIENCE = Duration.ofSeconds(6);
+  /** The time that the holder has to release the seat before it is taken away. */
+  private static final Duration HANDOFF_TIMEOUT = Duration.ofSeconds(6);
 
-  @Parameters(paramLabel = "MACHINE", description = "Its adn.cluster.machine.")
+  @Parameters(
+      paramLabel = "MACHINE",
+      description = "Name of the machine that should sign (its adn.cluster.machine).")
   private String machine = "";
 
   MoveCommand(CliContext context) {
@@ -39,7 +44,11 @@ final class MoveCommand extends DatabaseCommand {
     Overview now = database.overview();
     now.seat().requireMovable();
     if (now.machines().stream().noneMatch(m -> m.name().equals(machine) && m.runs())) {
-      throw OperatorError.no("machine", machine + ", which does not run", "one that runs");
+      throw OperatorError.no(
+          "Machine "
+              + machine
+              + " is not running. Start it, or choose a running machine from 'adn cluster "
+              + "status'.");
     }
     if (!now.seat().holder().equals(machine)) {
       move(database, now.seat().epoch());
@@ -60,17 +69,21 @@ final class MoveCommand extends DatabaseCommand {
       String holder = await(session, seat -> !seat.holder().isEmpty()).holder();
       if (!holder.equals(machine)) {
         throw OperatorError.no(
-            "holder of the seat",
-            holder.isEmpty() ? "none" : holder,
-            machine + ", whose log says why it did not take it");
+            "Machine "
+                + machine
+                + " did not take the seat (current holder: "
+                + (holder.isEmpty() ? "none" : holder)
+                + "). See its log for the reason.");
       }
     }
   }
 
-  /** The seat as soon as it is as wanted, or when it does not change any more. */
+  /**
+   * Waits until the seat satisfies {@code wanted} or stops changing, and returns its last state.
+   */
   private static Seat await(MachineSession session, Predicate<Seat> wanted) throws SQLException {
     Seat seat = Database.seat(session.open());
-    while (!wanted.test(seat) && session.awaitChange(PATIENCE)) {
+    while (!wanted.test(seat) && session.awaitChange(HANDOFF_TIMEOUT)) {
       seat = Database.seat(session.open());
     }
     return seat;

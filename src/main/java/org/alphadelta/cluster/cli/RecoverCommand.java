@@ -19,12 +19,15 @@ import org.alphadelta.store.disk.FileDisk;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows what is known of a database that may have forgotten signatures, and what is needed. */
+/**
+ * {@code adn cluster recover}: shows which signatures the database may have lost in a rollback, and
+ * how signing can resume.
+ */
 @Command(
     name = "recover",
     description =
-        "After a database that was restored: show what each machine remembers. Exit code 3 while"
-            + " nobody may sign.",
+        "After a database restore or rollback, show the signatures that each "
+            + "machine has and the database lacks. Exits with 3 while signing is paused.",
     footer = {
       "Examples:",
       "  adn cluster recover --home node1",
@@ -35,8 +38,8 @@ final class RecoverCommand extends DatabaseCommand {
   @Option(
       names = "--complete",
       description =
-          "Go on with what the machines remember that have looked: no other one has ever signed"
-              + " later. If one has, the validator may sign twice.")
+          "Resume signing using only the records of the machines that have reported. "
+              + "DANGEROUS: if another machine signed later, the validator may double-sign.")
   private boolean complete;
 
   RecoverCommand(CliContext context) {
@@ -68,13 +71,14 @@ final class RecoverCommand extends DatabaseCommand {
                     + file));
     if (complete) {
       database.complete(found.seat());
-      lines.add("goes on with what these machines remember");
+      lines.add("Signing will resume using the records of these machines.");
     } else {
       lines.add(
           found.isComplete()
-              ? "it is brought back by itself"
-              : "needed: the machines that do not run, or the answers of other validators with more"
-                  + " than two thirds of the weight, or --complete");
+              ? "The lost signatures will be restored automatically."
+              : "To resume signing, start the missing machines, or wait for responses from "
+                  + "other validators with more than two thirds of the voting weight, or use "
+                  + "--complete.");
     }
     print(lines, json);
     return complete ? ExitCode.DONE : ExitCode.NO;
@@ -95,6 +99,9 @@ final class RecoverCommand extends DatabaseCommand {
               missing.forEach(signed::put);
             });
     found.silent().forEach(json.putArray("silent")::add);
-    found.silent().forEach(machine -> lines.add(machine + ": does not run, or has lost its home"));
+    found
+        .silent()
+        .forEach(
+            machine -> lines.add(machine + ": is not running, or has lost its home directory"));
   }
 }

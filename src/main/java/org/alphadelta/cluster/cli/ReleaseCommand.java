@@ -9,10 +9,15 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 
-/** Takes the right to sign from its holder, for whichever machine asks first. */
+/**
+ * {@code adn cluster seat release}: revokes the seat (the exclusive right to sign), so that any
+ * machine can take it.
+ */
 @Command(
     name = "release",
-    description = "Take the seat from the machine that signs. The first one that asks signs next.",
+    description =
+        "Revoke the seat (the right to sign) from the current signer. The first "
+            + "machine to claim it signs next.",
     footer = {"Examples:", "  adn cluster seat release --home node1", ""})
 final class ReleaseCommand extends DatabaseCommand {
   private static final String ANY = "";
@@ -27,7 +32,7 @@ final class ReleaseCommand extends DatabaseCommand {
     seat.requireMovable();
     database.offer(seat.epoch(), ANY);
     print(
-        "the seat is free after epoch " + seat.epoch(),
+        "released the seat held in epoch " + seat.epoch(),
         JsonNodeFactory.instance.objectNode().put("epoch", seat.epoch()));
     return ExitCode.DONE;
   }

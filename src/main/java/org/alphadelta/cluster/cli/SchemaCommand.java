@@ -15,12 +15,15 @@ import org.alphadelta.wire.ListenAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Makes the tables of a validator's database, or brings them to this build's version. */
+/**
+ * {@code adn cluster schema}: creates the tables of a validator's database, or migrates them to
+ * this build's schema version.
+ */
 @Command(
     name = "schema",
     description =
-        "Make the tables of a validator's database, or bring them to this version. By the owner of"
-            + " the database, with the nodes stopped.",
+        "Create the tables of a validator's database, or migrate them to this "
+            + "version. Run it as the database owner, with all nodes stopped.",
     footer = {
       "Examples:",
       "  adn cluster schema --database db.example:5432 --password-file owner.txt --authority"
@@ -32,19 +35,19 @@ final class SchemaCommand extends AdnCommand {
       names = "--database",
       required = true,
       paramLabel = "HOST:PORT",
-      description = "The PostgreSQL server that takes writes.")
+      description = "The primary PostgreSQL server.")
   private String server = "";
 
   @Option(
       names = "--database-name",
       paramLabel = "NAME",
-      description = "The validator's database (default: ${DEFAULT-VALUE}).")
+      description = "Name of the validator's database (default: ${DEFAULT-VALUE}).")
   private String name = "adn";
 
   @Option(
       names = "--owner",
       paramLabel = "ROLE",
-      description = "Its owner (default: ${DEFAULT-VALUE}).")
+      description = "Role that owns the database (default: ${DEFAULT-VALUE}).")
   private String owner = "adn_owner";
 
   @Option(
@@ -56,16 +59,18 @@ final class SchemaCommand extends AdnCommand {
   @Option(
       names = "--database-user",
       paramLabel = "ROLE",
-      description = "The role of the nodes (default: ${DEFAULT-VALUE}).")
+      description = "Role that the nodes connect as (default: ${DEFAULT-VALUE}).")
   private String node = "adn";
 
   @Option(
       names = "--authority",
       paramLabel = "FILE",
-      description = "Certificate that signed the server's.")
+      description = "CA certificate (PEM) that signed the database server's certificate.")
   private Path authority = Path.of("");
 
-  @Option(names = "--no-tls", description = "Connect without TLS, to a server on this machine.")
+  @Option(
+      names = "--no-tls",
+      description = "Connect without TLS. Only for a database server on this machine.")
   private boolean plain;
 
   SchemaCommand(CliContext context) {
@@ -75,14 +80,18 @@ final class SchemaCommand extends AdnCommand {
   @Override
   protected int run() {
     if (!plain && !Files.isRegularFile(authority)) {
-      throw OperatorError.usage("--authority", "no file", "a certificate in PEM, or --no-tls");
+      throw OperatorError.usage(
+          "Give --authority with an existing CA certificate in PEM format, or use " + "--no-tls.");
     }
     if (!Files.isReadable(password)) {
-      throw OperatorError.usage("--password-file", "no readable file at " + password, "one");
+      throw OperatorError.usage(
+          "--password-file: cannot read " + password + ". Check the path and permissions.");
     }
     if (node.equals(owner) || node.contains("\"")) {
       throw OperatorError.usage(
-          "--database-user", node, "the name of a role that is not the owner");
+          "--database-user: cannot use the role "
+              + node
+              + ". It must differ from the owner and must not contain a double quote.");
     }
     int applied =
         Schema.migrate(
@@ -108,6 +117,7 @@ final class SchemaCommand extends AdnCommand {
   static ListenAddress address(String option, String text) {
     return PeerAddress.parse(text)
         .map(PeerAddress::address)
-        .orElseThrow(() -> OperatorError.usage(option, "'" + text + "'", "host:port"));
+        .orElseThrow(
+            () -> OperatorError.usage(option + ": '" + text + "' must have the form host:port."));
   }
 }

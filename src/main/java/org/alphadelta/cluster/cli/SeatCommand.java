@@ -5,10 +5,14 @@ import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code adn cluster seat}: which machine signs. */
+/**
+ * {@code adn cluster seat}: manages the seat, the exclusive right to sign for a clustered
+ * validator.
+ */
 @Command(
     name = "seat",
-    description = "Show, move or release the right to sign.",
+    description =
+        "Show, move or release the seat (the exclusive right to sign for the " + "validator).",
     footer = {"Examples:", "  adn cluster seat move m2 --home node1", ""})
 final class SeatCommand extends CommandGroup {
   private SeatCommand() {}
@@ -20,7 +24,7 @@ final class SeatCommand extends CommandGroup {
         .addSubcommand(new ReleaseCommand(context));
   }
 
-  /** The same as {@code adn cluster status}. */
+  /** Returns {@code adn cluster seat show}, an alias of {@code adn cluster status}. */
   private static CommandLine show(CliContext context) {
     CommandLine show = new CommandLine(new ClusterStatusCommand(context)).setCommandName("show");
     show.getCommandSpec()

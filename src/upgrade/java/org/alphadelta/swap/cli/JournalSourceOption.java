@@ -15,24 +15,21 @@ import org.alphadelta.config.Home;
 import org.alphadelta.store.disk.HomeLock;
 import picocli.CommandLine.Option;
 
-/**
- * The journal to read: of a node by URL, or of a home, through its node while that runs and from
- * its files otherwise. A mixin.
- */
+/** A picocli mixin that selects the journal to read, by {@code --node} or by {@code --home}. */
 final class JournalSourceOption {
   @Option(
       names = "--node",
       paramLabel = "URL",
-      description = "Public port of a node, like http://127.0.0.1:4180.")
+      description = "URL of a node's public port, such as http://127.0.0.1:4180.")
   private Optional<URI> node = Optional.empty();
 
   @Option(
       names = "--home",
       paramLabel = "DIR",
-      description = "Home of a node on this machine, running or stopped.")
+      description = "Home directory of a running or stopped node on this machine.")
   private Optional<Path> home = Optional.empty();
 
-  /** The journal of the given node or home. */
+  /** Returns the journal of the selected node or home. */
   SwapJournal journal(CliContext context) throws IOException, ConfigException {
     NodeOption.requireOne(node, home);
     return node.isPresent()
@@ -40,7 +37,10 @@ final class JournalSourceOption {
         : journal(HomeFiles.existing(home.orElseThrow()), context);
   }
 
-  /** The journal of a home: from its validator's database, or through its node while that runs. */
+  /**
+   * Returns the journal of a home. It is read from the database of a clustered validator, through a
+   * running node, or from the files of a stopped node.
+   */
   static SwapJournal journal(Home home, CliContext context) throws IOException, ConfigException {
     Optional<NodeHttpClient> running =
         HomeLock.heldBy(HomeFiles.layout(home)).isPresent()

@@ -14,12 +14,12 @@ import org.alphadelta.swap.Preflight.Answer;
 import org.alphadelta.swap.Preflight.Check;
 
 /**
- * Preflight checks that only the running node of a home can answer: this machine's clock against
- * that of other validators, and what the split will leave.
+ * The preflight checks that need a running node. They compare this machine's clock with other
+ * validators, and predict the committees after the split.
  */
 final class NodeChecks {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final double MILLIS = 1000.0;
 
   private final NodeHttpClient node;
@@ -30,34 +30,34 @@ final class NodeChecks {
     this(node, clock, PATIENCE);
   }
 
-  /** {@code patience}: how long to wait for a new block of another validator. */
+  /** Creates checks that wait up to {@code patience} for a new block from another validator. */
   NodeChecks(NodeHttpClient node, InstantSource clock, Duration patience) {
     this.node = node;
     this.clock = clock;
     this.patience = patience;
   }
 
-  /** Most bytes that the node's heap may take. */
+  /** Returns the node's maximum heap size in bytes, if the node reports it. */
   OptionalLong heapBytes() {
     JsonNode bytes = node.get("/v1/node/version").path("heap_bytes");
     return bytes.isTextual() ? OptionalLong.of(bytes.asLong()) : OptionalLong.empty();
   }
 
   /**
-   * Compares this machine's clock with the time that another validator writes into a new block.
-   * Honest validators refuse a proposal that is further ahead of their own clocks than the bound.
+   * Compares this machine's clock with the timestamp of the next block from another validator.
+   * Honest validators reject a block whose timestamp is too far ahead of their own clock.
    */
   Check clock() throws InterruptedException {
     JsonNode status = node.get("/v1/node/status");
     if (isAlone(status)) {
-      return new Check("clock", Answer.OK, "there is no other validator to differ from");
+      return new Check("clock", Answer.OK, "there is no other validator to compare clocks with");
     }
     String self = status.path("validator").path("address").asText();
     MonotonicClock elapsed = MonotonicClock.system();
     long end = elapsed.millis() + patience.toMillis();
     long seen = node.get("/network/alpha/height/latest").path("height").asLong();
     while (elapsed.millis() < end) {
-      Thread.sleep(PAUSE);
+      Thread.sleep(POLL_INTERVAL);
       long height = node.get("/network/alpha/height/latest").path("height").asLong();
       if (height > seen) {
         long now = clock.millis();
@@ -71,12 +71,12 @@ final class NodeChecks {
     return new Check(
         "clock",
         Answer.NOT_YET,
-        "found no new block of another validator in "
+        "cannot compare clocks: no other validator proposed a block within "
             + patience.toSeconds()
-            + " s, expected one to compare this clock with");
+            + " s");
   }
 
-  /** Whether this validator is the whole committee of the Alpha that it runs. */
+  /** Returns whether this validator is the only member of its Alpha committee. */
   private static boolean isAlone(JsonNode status) {
     return status
         .path("chains")
@@ -93,20 +93,25 @@ final class NodeChecks {
         Math.abs(aheadMillis) <= bound ? Answer.OK : Answer.FAILS,
         String.format(
             Locale.ROOT,
-            "found %.1f s %s the proposer of block %d, expected at most %.0f s",
+            "this clock is %.1f s %s the proposer of block %d (limit: %.0f s)",
             Math.abs(aheadMillis) / MILLIS,
             aheadMillis < 0 ? "behind" : "ahead of",
             height,
             bound / MILLIS));
   }
 
-  /** What both sides will be, by the votes of now; fails when the proposal cannot pass any more. */
+  /**
+   * Reports the size and fault tolerance of both committees after the split, given the current
+   * votes. The check fails if the proposal can no longer pass.
+   */
   Check split(Hash proposal) {
     Optional<JsonNode> tally = node.find("/v1/proposals/" + proposal.hex() + "/tally");
     return tally
         .map(NodeChecks::split)
         .orElseGet(
-            () -> new Check("split", Answer.FAILS, "found a node that runs another chain by now"));
+            () ->
+                new Check(
+                    "split", Answer.FAILS, "the node's current chain does not have this proposal"));
   }
 
   private static Check split(JsonNode tally) {
@@ -117,9 +122,9 @@ final class NodeChecks {
         open ? Answer.OK : Answer.FAILS,
         String.format(
             Locale.ROOT,
-            "%s; by the votes so far %s stay and tolerate %s, the new chain has %s and tolerates"
-                + " %s",
-            open ? "can pass" : "cannot pass any more",
+            "%s; with the current votes, the source chain keeps %s validators (faults "
+                + "tolerated: %s) and the target chain has %s (faults tolerated: %s)",
+            open ? "can pass" : "can no longer pass",
             sides.path("staying_members").asText(),
             sides.path("staying").asText(),
             sides.path("new_members").asText(),

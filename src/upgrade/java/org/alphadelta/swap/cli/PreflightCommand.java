@@ -44,14 +44,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code adn upgrade preflight}: tells, days before the activation height, whether this machine is
- * ready for a proposal. It leaves nothing behind.
+ * {@code adn upgrade preflight}: checks in advance whether this machine can carry out a proposed
+ * upgrade. It leaves no files behind.
  */
 @Command(
     name = "preflight",
     description =
-        "Check that this machine could carry out a proposal; exit code 0, 30 (fails) or 31 (not"
-            + " yet).",
+        "Check that this machine can carry out a proposed upgrade. Exits with 30 if "
+            + "a check fails, or 31 if a check cannot run yet.",
     footer = {
       "Examples:",
       "  adn upgrade preflight --home node1",
@@ -66,15 +66,15 @@ final class PreflightCommand extends AdnCommand {
       arity = "0..1",
       paramLabel = "ID",
       description =
-          "Proposal id, 64 hexadecimal digits (default: the newest open one in this node's"
-              + " journal).")
+          "Proposal id, 64 hexadecimal digits (default: the newest open proposal in "
+              + "this node's journal).")
   private Optional<Hash> id = Optional.empty();
 
   @Option(
       names = "--home",
       required = true,
       paramLabel = "DIR",
-      description = "Home of the node, running or stopped.")
+      description = "Home directory of the running or stopped node.")
   private Path home = Path.of("");
 
   PreflightCommand(CliContext context) {
@@ -105,19 +105,20 @@ final class PreflightCommand extends AdnCommand {
     checks.add(
         running.isPresent()
             ? running.get().clock()
-            : new Check("clock", Answer.NOT_YET, "found a stopped node, expected a running one"));
+            : new Check(
+                "clock", Answer.NOT_YET, "the node is stopped; start it to compare clocks"));
     Optional<Proposal> proposal = proposal(journal);
     if (proposal.isEmpty()) {
       checks.add(
           new Check(
               "proposal",
               Answer.NOT_YET,
-              "found none" + id.map(i -> " with id " + i).orElse("") + " in this node's journal"));
+              "this node's journal has no proposal" + id.map(i -> " with id " + i).orElse("")));
     } else {
       checks.addAll(genesis(preflight, environment, proposal.get()));
       running.ifPresent(node -> checks.add(node.split(proposal.get().id())));
     }
-    return tell(proposal.map(Proposal::id).or(() -> id), checks);
+    return printResult(proposal.map(Proposal::id).or(() -> id), checks);
   }
 
   private List<Check> genesis(Preflight preflight, NodeEnvironment environment, Proposal proposal)
@@ -128,27 +129,31 @@ final class PreflightCommand extends AdnCommand {
             .orElseThrow(
                 () ->
                     OperatorError.no(
-                        home.toString(), "no chain", "a home that runs the source chain"));
-    Hash demanded =
+                        home + " has no chain yet. Start the node on the source chain first."));
+    Hash computed =
         proposal
             .terms()
             .id(source.chain(ChainKind.ALPHA), proposal.proposer(), proposal.sequence());
-    if (!demanded.equals(proposal.id())) {
+    if (!computed.equals(proposal.id())) {
       return List.of(
           new Check(
               "proposal",
               id.isPresent() ? Answer.FAILS : Answer.NOT_YET,
-              "found one of another chain, expected one of " + source));
+              "the proposal is for a different chain than " + source));
     }
     List<Check> checks = new ArrayList<>();
     checks.add(
-        new Check("proposal", Answer.OK, "due at height " + proposal.terms().activationHeight()));
+        new Check(
+            "proposal", Answer.OK, "activates at height " + proposal.terms().activationHeight()));
     checks.add(Preflight.build(context::runs, Launcher.ofProcess(), proposal.terms()));
     checks.addAll(preflight.genesisChecks(source, proposal.terms()));
     return checks;
   }
 
-  /** The proposal in this node's own journal; without an id the newest open one, or the newest. */
+  /**
+   * Finds the proposal in this node's journal. Without an id, it returns the newest open proposal,
+   * or the newest proposal if none is open.
+   */
   private Optional<Proposal> proposal(SwapJournal journal) {
     List<Proposal> found = new ArrayList<>();
     Set<Hash> ended = new HashSet<>();
@@ -167,7 +172,7 @@ final class PreflightCommand extends AdnCommand {
         .min(Comparator.comparing(proposal -> ended.contains(proposal.id())));
   }
 
-  private int tell(Optional<Hash> proposal, List<Check> checks) {
+  private int printResult(Optional<Hash> proposal, List<Check> checks) {
     List<String> lines = new ArrayList<>();
     ObjectNode json = new JsonMapper().createObjectNode();
     boolean fails = checks.stream().anyMatch(c -> c.answer() == Answer.FAILS);

@@ -12,19 +12,19 @@ import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code adn upgrade retry}: has a blocked upgrade tried again at once. */
+/** {@code adn upgrade retry}: asks the node to retry a blocked upgrade immediately. */
 @Command(
     name = "retry",
     description =
-        "Try a blocked upgrade again now. The node does that by itself too, after pauses of up to a"
-            + " minute.",
+        "Retry a blocked upgrade now. The node also retries automatically, with a "
+            + "backoff of up to one minute.",
     footer = {"Examples:", "  adn upgrade retry --home node1", ""})
 final class RetryCommand extends AdnCommand {
   @Option(
       names = "--home",
       required = true,
       paramLabel = "DIR",
-      description = "Home of the running node.")
+      description = "Home directory of the running node.")
   private Path home = Path.of("");
 
   RetryCommand(CliContext context) {
@@ -38,9 +38,9 @@ final class RetryCommand extends AdnCommand {
             .post("/v1/admin/upgrades/retry", new JsonMapper().createObjectNode());
     String proposal = accepted.path("id").asText();
     print(
-        "the upgrade by proposal "
+        "Retrying the upgrade of proposal "
             + proposal
-            + " is tried again; 'adn upgrade status' shows the result",
+            + ". Run 'adn upgrade status' to see the result.",
         new JsonMapper().createObjectNode().put("proposal_id", proposal));
     return ExitCode.DONE;
   }

@@ -16,17 +16,17 @@ import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * The records of a stream, from a running node or from a stopped node's files. Links are not
- * verified here.
+ * Reads journal streams from a running node, a stopped node's files or a database. It does not
+ * verify hash links.
  */
 sealed interface SwapJournal {
-  /** Empty for a stream without records. */
+  /** Returns all records of a stream, or an empty list if the stream does not exist. */
   List<JournalRecord> records(String stream);
 
-  /** The node that runs, if any. */
+  /** Returns a client for the node, if it is running. */
   Optional<NodeHttpClient> node();
 
-  record OfNode(NodeHttpClient asked) implements SwapJournal {
+  record OfNode(NodeHttpClient client) implements SwapJournal {
     private static final int PAGE = 500;
 
     @Override
@@ -34,7 +34,7 @@ sealed interface SwapJournal {
       List<JournalRecord> records = new ArrayList<>();
       while (true) {
         Optional<JsonNode> page =
-            asked.find(
+            client.find(
                 "/v1/journal/streams/"
                     + stream
                     + "/events?from="
@@ -50,20 +50,22 @@ sealed interface SwapJournal {
 
     @Override
     public Optional<NodeHttpClient> node() {
-      return Optional.of(asked);
+      return Optional.of(client);
     }
 
     private static JournalRecord record(String stream, JsonNode event) {
       try {
         return RecordForm.parse(stream, event);
       } catch (IllegalArgumentException e) {
-        throw OperatorError.no("the node's journal", String.valueOf(e.getMessage()), "a record");
+        throw OperatorError.no(
+            "The node sent a malformed journal record (" + e.getMessage() + ").");
       }
     }
   }
 
   /**
-   * Files or a database; beside the second a node may run, which need not be the one that signs.
+   * A journal in files or in a database. With a database, {@code node} is the local machine, which
+   * may be a follower.
    */
   record OfFiles(RecordSource source, Optional<NodeHttpClient> node) implements SwapJournal {
     @Override
@@ -75,14 +77,23 @@ sealed interface SwapJournal {
           case StoredEntry.Unreadable(long sequence, String why) ->
               throw new OperatorError(
                   ExitCode.CANNOT_TELL,
-                  "journal " + stream + " " + sequence + ": found " + why + ", expected a record");
+                  "Event "
+                      + stream
+                      + " "
+                      + sequence
+                      + " cannot be read ("
+                      + why
+                      + "). Run 'adn journal verify'.");
         }
       }
       return List.copyOf(records);
     }
   }
 
-  /** No file of the home changes. Exit code 4 when there is no journal. */
+  /**
+   * Opens the journal of a stopped node without changing any file. Fails with exit code 4 if there
+   * is no journal.
+   */
   static SwapJournal ofStopped(Home home) {
     return switch (StoppedJournal.read(HomeFiles.layout(home))) {
       case StoppedJournal.Read(StoppedJournal journal) ->
@@ -90,7 +101,7 @@ sealed interface SwapJournal {
       case StoppedJournal.InUse inUse ->
           throw new OperatorError(
               ExitCode.CANNOT_TELL,
-              home + ": found a node that has just started, expected to be asked again");
+              home + ": the node is still starting. Try again in a few seconds.");
       case StoppedJournal.Missing missing -> throw OperatorError.of(ExitCode.CANNOT_TELL, missing);
     };
   }

@@ -7,10 +7,10 @@ import org.alphadelta.config.ValueFormat;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code adn upgrade}: shows planned, current and past upgrades. */
+/** {@code adn upgrade}: checks, shows and retries this node's upgrades. */
 @Command(
     name = "upgrade",
-    description = "Check, watch and look back on this node's upgrades.",
+    description = "Prepare for, follow and review this node's upgrades.",
     footer = {"Examples:", "  adn upgrade status --home node1", ""})
 public final class UpgradeCommand extends CommandGroup {
   public static final Setting<Integer> FREE_SPACE =
@@ -18,8 +18,8 @@ public final class UpgradeCommand extends CommandGroup {
           "adn.upgrade.free-space-mib",
           "512",
           ValueFormat.integer(1, 1_000_000),
-          "Mebibytes that 'adn upgrade preflight' wants free on the disk of the home. A new pair of"
-              + " chains grows there.");
+          "Free disk space, in MiB, that 'adn upgrade preflight' requires in the home "
+              + "for the new chains.");
 
   private UpgradeCommand() {}
 

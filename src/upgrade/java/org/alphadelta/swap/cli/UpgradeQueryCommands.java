@@ -31,7 +31,7 @@ import org.alphadelta.swap.UpgradeStatusText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Subcommands of {@code adn upgrade} that change nothing. */
+/** The read-only subcommands of {@code adn upgrade}. */
 final class UpgradeQueryCommands {
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -39,7 +39,7 @@ final class UpgradeQueryCommands {
 
   @Command(
       name = "status",
-      description = "Show how far the newest upgrade is.",
+      description = "Show the progress of the newest upgrade.",
       footer = {
         "Examples:",
         "  adn upgrade status --home node1",
@@ -85,7 +85,8 @@ final class UpgradeQueryCommands {
       SwapJournal journal = where.journal(context);
       if (journal.node().isEmpty()) {
         throw new OperatorError(
-            ExitCode.UNREACHABLE, "node unreachable: found a stopped node, expected a running one");
+            ExitCode.UNREACHABLE,
+            "node unreachable: the node is stopped. Start it, or use 'adn upgrade status'.");
       }
       watch.until(
           Watch::isDone,
@@ -104,7 +105,7 @@ final class UpgradeQueryCommands {
 
   @Command(
       name = "history",
-      description = "Tell every step of this node's upgrades, as its journal has them.",
+      description = "List every step of this node's upgrades from its journal.",
       footer = {"Examples:", "  adn upgrade history --home node1", ""})
   static final class History extends AdnCommand {
     private final CliContext context;
@@ -125,9 +126,10 @@ final class UpgradeQueryCommands {
         String sentence =
             switch (context.codecs().read(record)) {
               case EventReading.Known known -> known.sentence();
-              case EventReading.Unknown unknown -> "no codec for " + unknown.manifest();
+              case EventReading.Unknown unknown ->
+                  "this build does not know the event type " + unknown.manifest();
               case EventReading.Malformed malformed ->
-                  "no " + malformed.manifest() + ": " + malformed.why();
+                  "malformed event " + malformed.manifest() + ": " + malformed.why();
             };
         String time = Instant.ofEpochMilli(record.timeMillis()).toString();
         lines.add(String.format(Locale.ROOT, "%4d  %-24s  %s", record.sequence(), time, sentence));
@@ -143,7 +145,10 @@ final class UpgradeQueryCommands {
     }
   }
 
-  /** The document that a node serves, or the same from a journal. */
+  /**
+   * Returns the node's response to {@code /v1/upgrades}, or builds the same document from the
+   * journal.
+   */
   private static JsonNode upgrades(SwapJournal journal, EventCodecs codecs) {
     if (journal instanceof SwapJournal.OfNode(NodeHttpClient node)) {
       return node.get("/v1/upgrades");
