@@ -11,11 +11,11 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.HomeLayout;
 
-/** What a validator of several machines has in its database, for commands that only look at it. */
+/** Gives commands read access to the records that a clustered validator keeps in its database. */
 public final class SharedRecords {
   private SharedRecords() {}
 
-  /** The configuration of a home that is one machine of several. */
+  /** Returns the home's configuration if the home belongs to a clustered validator. */
   public static Optional<NodeConfig> shared(Home home, CliContext context) {
     if (!Files.exists(HomeFiles.layout(home).follower().records())) {
       return Optional.empty();
@@ -27,29 +27,38 @@ public final class SharedRecords {
     }
   }
 
-  /** For commands that change a home's own records: exit code 2 where those are mere copies. */
+  /**
+   * Fails with exit code 2 in the home of a clustered validator, where the local records are only
+   * copies and must not be changed.
+   */
   public static void requireNone(HomeLayout home) {
     if (Files.exists(home.follower().records())) {
       throw OperatorError.usage(
-          home.home().toString(), "one machine of several", "the only one of its validator");
+          home.home()
+              + " belongs to a clustered validator, whose records are in the database. This "
+              + "command only works for a validator on a single machine.");
     }
   }
 
-  /** Looks at copies that are deleted afterwards. */
-  public interface Looking<T> {
-    T at(HomeLayout copies) throws IOException;
+  /** Reads the signing state from a home layout. */
+  public interface SigningReader<T> {
+    T read(HomeLayout copies) throws IOException;
   }
 
-  /** Looks at what was signed, wherever a home has it. */
-  public static <T> T look(Home home, CliContext context, Looking<T> looking) throws IOException {
+  /**
+   * Applies {@code reader} to the home's signing state. For a clustered validator, it reads a
+   * temporary copy from the database.
+   */
+  public static <T> T readSigning(Home home, CliContext context, SigningReader<T> reader)
+      throws IOException {
     Optional<NodeConfig> config = shared(home, context);
     if (config.isEmpty()) {
-      return looking.at(HomeFiles.layout(home));
+      return reader.read(HomeFiles.layout(home));
     }
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
       HomeLayout copies = new HomeLayout(home.root(), scratch.path());
       DatabaseRecords.copySigning(config.get(), copies);
-      return looking.at(copies);
+      return reader.read(copies);
     }
   }
 }

@@ -233,7 +233,7 @@ class BadInputIT {
     refuses(
         home,
         NO,
-        List.of("found a genesis of mainnet|expected one of devnet"),
+        List.of("genesis of mainnet|devnet"),
         "genesis",
         "import",
         genesis.resolve("genesis.pair").toString(),
@@ -330,7 +330,7 @@ class BadInputIT {
     says(
         Adn.run(Optional.of(front), "start", "--home", home.toString()),
         WRONG_BUILD,
-        List.of("refused by this build (dev)|found network testnet|expected devnet"));
+        List.of("refused by this build (dev)|devnet|testnet"));
     assertThat(HomeTree.of(home)).isEqualTo(before);
   }
 

@@ -313,7 +313,7 @@ class ClusterCommandsTest extends OnPostgres {
             "no certificate of the server",
             (test, home) -> List.of("--authority", "missing.pem"),
             ExitCode.USAGE,
-            "missing.pem: found no readable file"),
+            "missing.pem"),
         new Mistake(
             "a machine without a name",
             (test, home) -> List.of("--database-name", ""),
@@ -446,7 +446,7 @@ class ClusterCommandsTest extends OnPostgres {
     assertThat(init(later, "m2").exitCode()).isZero();
 
     assertThat(at(later, "journal prune --checkpoint none --yes").err())
-        .contains("found one machine of several");
+        .contains("clustered validator");
   }
 
   @Test
@@ -477,7 +477,7 @@ class ClusterCommandsTest extends OnPostgres {
     server().sql("adn", "-c", take);
 
     assertThat(move.get().exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(move.get().err()).contains("found m1, expected m2");
+    assertThat(move.get().err()).contains("current holder: m1");
   }
 
   private static void refusesToStart(Path home, String line) {

@@ -151,7 +151,7 @@ class GovernanceIT {
 
     adn(3, "proposal", "vote", id, "no", "--home", node.home(), "--yes");
     assertThat(adn(0, "proposal", "tally", id, "--home", node.home()))
-        .contains("yes 1, no 0, abstain 0, silent 0 of 1");
+        .contains("yes 1, no 0, abstain 0, not voted 0 of 1");
   }
 
   @Test

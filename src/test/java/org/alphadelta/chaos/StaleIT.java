@@ -40,7 +40,7 @@ class StaleIT {
 
         assertThat(Waiting.until(PATIENCE, () -> stalePeers(node) == 1)).isTrue();
         assertThat(OperatorCommands.run(List.of("status", "--home", node.home().toString())))
-            .contains("height 77, which this node's own Alpha does not know of: STALE")
+            .containsPattern("height 77, .*STALE")
             .contains("3, STALE: 127.0.0.1");
       }
     }

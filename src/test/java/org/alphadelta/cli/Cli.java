@@ -22,9 +22,7 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.NodeEvents;
 import picocli.CommandLine;
 
-/**
- * Runs commands in this process as a script would: arguments in, two streams and an exit code out.
- */
+/** Runs commands in this process and captures their stdout, stderr and exit code. */
 public final class Cli {
   private final Map<String, String> environment = new LinkedHashMap<>();
   private Optional<String> answer = Optional.empty();
@@ -52,7 +50,7 @@ public final class Cli {
     return this;
   }
 
-  /** Somebody sits at the terminal and will answer this. */
+  /** Simulates a user at a terminal who gives this answer to a prompt. */
   public Cli answering(String text) {
     answer = Optional.of(text);
     return this;
@@ -91,7 +89,10 @@ public final class Cli {
     return run(words.toArray());
   }
 
-  /** Copies what is in a directory, rights included. Making keys anew takes long. */
+  /**
+   * Copies a directory with its permissions. Copying a home is much faster than generating new
+   * keys.
+   */
   public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(f -> !f.equals(from)).toList()) {

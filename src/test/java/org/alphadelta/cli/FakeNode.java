@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Answers HTTP as a test tells it to and remembers what it was asked. It has no rules of its own.
- */
+/** An HTTP server that returns the responses that a test has set, and records the requests. */
 public final class FakeNode implements AutoCloseable {
   private final HttpServer server;
   private final Map<String, Reply> replies = new ConcurrentHashMap<>();
@@ -38,19 +36,21 @@ public final class FakeNode implements AutoCloseable {
     return "http://127.0.0.1:" + port();
   }
 
-  /** Method and path with query: {@code GET /v1/proposals}. */
+  /**
+   * Sets the response to a request, given as method and path, such as {@code GET /v1/proposals}.
+   */
   public FakeNode on(String request, int status, String body) {
     replies.put(request, new Reply(status, body));
     return this;
   }
 
-  /** The answer to everything else. */
+  /** Sets the response to all other requests. */
   public FakeNode otherwise(int status, String body) {
     otherwise = new Reply(status, body);
     return this;
   }
 
-  /** "METHOD path token body", in the order of arrival. */
+  /** Returns the requests as "METHOD path token body", in order of arrival. */
   List<String> asked() {
     return List.copyOf(asked);
   }

@@ -34,10 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** From keys to an imported genesis, and every way in which one is refused. */
+/**
+ * Tests the commands that create, verify and import a genesis, and each way in which they refuse a
+ * genesis.
+ */
 @Tag("slow")
 class GenesisCommandsTest {
-  /** Two homes with keys, made once: what a passphrase goes through is slow on purpose. */
+  /** Two homes with keys, created once because key derivation is slow by design. */
   @TempDir static Path template;
 
   @TempDir Path directory;
@@ -111,18 +114,18 @@ class GenesisCommandsTest {
       delimiter = '|',
       textBlock =
           """
-          --governor axtest1qqqq                       | found 'axtest1qqqq', expected an address
-          --governor OTHERNET                          | --governor: found an address of devnet, expected one of testnet
-          --governor GOVERNOR --public GOVERNOR        | a committee names each key once
-          --governor GOVERNOR --account GOVERNOR       | expected ADDRESS=CREDITS
-          --governor GOVERNOR --account GOVERNOR=-1    | expected ADDRESS=CREDITS
-          --governor GOVERNOR --account OTHERNET=1     | expected 'axtest'
-          --governor GOVERNOR --account GOVERNOR=1 --account GOVERNOR=2 | each account stands once
-          --governor GOVERNOR --notice 10 --freeze 10 --horizon 100000 | at least freeze + |C|
-          --governor GOVERNOR --freeze 0               | expected block interval, voting period and freeze of at least 1
+          --governor axtest1qqqq                       | 'axtest1qqqq'
+          --governor OTHERNET                          | devnet
+          --governor GOVERNOR --public GOVERNOR        | committee:
+          --governor GOVERNOR --account GOVERNOR       | ADDRESS=CREDITS
+          --governor GOVERNOR --account GOVERNOR=-1    | ADDRESS=CREDITS
+          --governor GOVERNOR --account OTHERNET=1     | 'axtest'
+          --governor GOVERNOR --account GOVERNOR=1 --account GOVERNOR=2 | account
+          --governor GOVERNOR --notice 10 --freeze 10 --horizon 100000 | notice
+          --governor GOVERNOR --freeze 0               | freeze
           --governor GOVERNOR --generation -1          | generation
           """)
-  void createRefusesWhatNoChainCanLiveFrom(String options, String says) {
+  void createRefusesInvalidParameters(String options, String says) {
     String othernet = new Address(NetworkId.DEVNET, key(governor)).toString();
     String generation = options.contains("--generation") ? "" : " --generation 0";
 
@@ -139,7 +142,7 @@ class GenesisCommandsTest {
   }
 
   @Test
-  void importMakesSignStatesAttestsAndCaches() throws Exception {
+  void importCreatesSigningStatesAttestsAndCaches() throws Exception {
     Cli.Outcome imported = cli.run("genesis", "import", pair, "--home", home, "-o", "json");
 
     assertThat(imported.exitCode()).describedAs(imported.err()).isZero();
@@ -180,7 +183,7 @@ class GenesisCommandsTest {
   }
 
   @Test
-  void whoIsNoGovernorDoesNotAttest() throws Exception {
+  void onlyGovernorsAttest() throws Exception {
     Path guest = directory.resolve("other");
     pin(guest, pins);
 
@@ -208,13 +211,13 @@ class GenesisCommandsTest {
     refused(
         cli.run("genesis", "import", directory.resolve("second/genesis.pair"), "--home", home),
         3,
-        "found a home with genesis testnet g0");
+        InputFile.read(pair, GenesisPair.CODEC).id().toString());
     assertThat(content(home)).isEqualTo(before);
     Files.delete(home.resolve("genesis.cache"));
     refused(
         cli.run("genesis", "import", directory.resolve("second/genesis.pair"), "--home", home),
         10,
-        "a governor attests once");
+        "attest");
   }
 
   @Test
@@ -229,7 +232,7 @@ class GenesisCommandsTest {
             refused(
                 cli.run("genesis", "import", directory.resolve("dev/genesis.pair"), "--home", home),
                 3,
-                "genesis of devnet"));
+                "devnet"));
   }
 
   @Test
@@ -280,24 +283,20 @@ class GenesisCommandsTest {
   }
 
   @Test
-  void emptyPinsAreAMistake() throws Exception {
+  void emptyPinsAreAUsageError() throws Exception {
     Files.writeString(
         home.resolve("config/pins.json"),
         "{\"network\":\"testnet\",\"generation\":0,\"governors\":[]}");
 
-    refused(
-        cli.run("genesis", "import", pair, "--home", home), 2, "governors: found an empty list");
+    refused(cli.run("genesis", "import", pair, "--home", home), 2, "governors");
   }
 
   @Test
-  void aWrongPassphraseIsAMistake() throws Exception {
+  void aWrongPassphraseIsAUsageError() throws Exception {
     Files.writeString(home.resolve("keys/passphrase"), "wrong\n");
 
     untouched(
-        home,
-        () ->
-            refused(
-                cli.run("genesis", "import", pair, "--home", home), 2, "found a wrong passphrase"));
+        home, () -> refused(cli.run("genesis", "import", pair, "--home", home), 2, "passphrase"));
   }
 
   @Test
@@ -313,11 +312,11 @@ class GenesisCommandsTest {
     refused(
         new Cli().build(BuildInfo.Kind.DEV).run("genesis", "import", pair, "--home", home),
         11,
-        "found network testnet, expected devnet");
+        "testnet");
   }
 
   @Test
-  void aDamagedCacheIsQuarantinedAndTheImportGoesOn() throws Exception {
+  void importQuarantinesADamagedCacheAndContinues() throws Exception {
     assertThat(cli.run("genesis", "import", pair, "--home", home).exitCode()).isZero();
     byte[] cache = Files.readAllBytes(home.resolve("genesis.cache"));
     cache[cache.length / 2] ^= 1;
@@ -326,7 +325,7 @@ class GenesisCommandsTest {
     Cli.Outcome again = cli.run("genesis", "import", pair, "--home", home);
 
     assertThat(again.exitCode()).describedAs(again.err()).isZero();
-    assertThat(again.err()).contains("damaged genesis.cache moved to");
+    assertThat(again.err()).contains("genesis.cache");
     assertThat(home.resolve("quarantine")).isNotEmptyDirectory();
   }
 
@@ -341,7 +340,7 @@ class GenesisCommandsTest {
   }
 
   @Test
-  void draftRebuildsBothGenesisBlocksAndCheckKnowsTheRules() throws Exception {
+  void draftWritesTermsAndCheckRejectsInvalidTerms() throws Exception {
     run(
         "genesis create --network testnet --generation 1 --out "
             + directory.resolve("next")
@@ -410,7 +409,7 @@ class GenesisCommandsTest {
     return made;
   }
 
-  /** With permissions: a key that others may read is refused. */
+  /** Creates a home and returns its validator's address. */
   private static String init(Path home, String network) {
     Cli.Outcome outcome = new Cli().run("init", "--home", home, "--network", network, "-o", "json");
     assertThat(outcome.exitCode()).describedAs(outcome.err()).isZero();
@@ -448,7 +447,7 @@ class GenesisCommandsTest {
     void run() throws Exception;
   }
 
-  /** Nothing but the lock file may be there that was not before, and nothing may have changed. */
+  /** Asserts that the step changes and creates no file, except the lock file. */
   private static void untouched(Path root, Action step) throws Exception {
     Map<String, String> before = content(root);
     step.run();

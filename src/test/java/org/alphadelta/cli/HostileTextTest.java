@@ -17,12 +17,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Texts that would take over a terminal, in every place where somebody else can put them. */
+/**
+ * Checks that terminal control sequences from a node, a file or an argument never reach the
+ * terminal.
+ */
 @Tag("slow")
 class HostileTextTest {
   private static final String ID = "5f".repeat(32);
 
-  /** Title and bell, line breaks, C1 controls, bidirectional marks. */
+  /** A set-title sequence, a bell, line breaks, C1 controls and bidirectional marks. */
   private static final String HOSTILE =
       "a\u001b]0;t\u0007\r\nadn: ok\u009b2J\u0085\u202eb\u2066\u200f\u2028c\u007f";
 
@@ -100,7 +103,7 @@ class HostileTextTest {
         "journal verify",
         "genesis fetch none"
       })
-  void aNodeThatIsAskedCannotWriteOnTheTerminal(String command) throws IOException {
+  void escapesControlCharactersFromANode(String command) throws IOException {
     compare(command, 200, "text");
     compare(command, 200, "json");
     compare(command, 409, "text");
@@ -119,8 +122,8 @@ class HostileTextTest {
   }
 
   @Test
-  void aFileNameCannot() throws Exception {
-    // In a locale that has no other characters, file names have none either.
+  void escapesControlCharactersInFileNames() throws Exception {
+    // Outside a UTF-8 locale, file names can contain only ASCII.
     boolean isUtf8 = System.getProperty("sun.jnu.encoding", "").equals("UTF-8");
     Path home = directory.resolve(isUtf8 ? HOSTILE : HOSTILE.replaceAll("[^\u0000-\u007f]", ""));
     Cli.Outcome made = new Cli().run("init", "--home", home, "--network", "testnet");
@@ -138,7 +141,7 @@ class HostileTextTest {
   }
 
   @Test
-  void theContentOfAFileCannot() throws Exception {
+  void escapesControlCharactersFromFiles() throws Exception {
     Path home = directory.resolve("home");
     new Cli().run("init", "--home", home, "--network", "testnet");
     Path conf = home.resolve("config/adn.conf");
@@ -164,7 +167,7 @@ class HostileTextTest {
   }
 
   @Test
-  void aLineOfALongListCannot() throws Exception {
+  void escapesControlCharactersInStreamedOutput() throws Exception {
     Typed typed = new Typed();
 
     new AdnCommand(typed.shell()) {
@@ -178,16 +181,16 @@ class HostileTextTest {
   }
 
   @Test
-  void anArgumentNamesNoFileWithMoreOfThem() throws IOException {
+  void doesNotExpandArgumentFiles() throws IOException {
     Path more = Files.writeString(directory.resolve("more"), "--help");
 
     assertThat(new Cli().run("status", "@" + more).exitCode()).isEqualTo(ExitCode.USAGE);
   }
 
   @Test
-  void digitsOfOtherScriptsAreNoNumber() {
+  void rejectsNonAsciiDigits() {
     assertThat(new Cli().run("genesis", "create", "--generation", "\u0664").err())
-        .contains("expected a whole number");
+        .contains("'\u0664' is not");
   }
 
   private static Cli.Outcome run(FakeNode node, String command, String format) {
@@ -202,7 +205,7 @@ class HostileTextTest {
     return all;
   }
 
-  /** One document with every field that a view shows. */
+  /** Returns a JSON document with {@code text} in every field that a command prints. */
   private static String document(String text) {
     ObjectNode flat = JsonNodeFactory.instance.objectNode();
     TEXTS.forEach(name -> flat.put(name, text));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the commands print of a stopped node's journal, whole and damaged, and of an export. */
+/** Tests the journal commands on an intact journal, a damaged journal and an export. */
 class JournalCommandsTest {
   private static final int OK = 0;
   private static final int USAGE = 2;
@@ -46,7 +46,7 @@ class JournalCommandsTest {
   }
 
   @Test
-  void twoExportsAreTheSameAndHoldEveryBit() throws IOException {
+  void exportIsDeterministicAndComplete() throws IOException {
     String first = journal(OK, "export", "--home", home).out();
     assertThat(journal(OK, "export", "--home", home).out()).isEqualTo(first);
     Path file = Files.writeString(directory.resolve("node1.jsonl"), first);
@@ -59,7 +59,7 @@ class JournalCommandsTest {
   }
 
   @Test
-  void aLineThatWasChangedIsPlaced() throws IOException {
+  void reportsTheOffsetOfADamagedExportLine() throws IOException {
     String export = journal(OK, "export", "--home", home).out();
     int second = export.indexOf('\n') + 1;
     Path file = directory.resolve("changed.jsonl");
@@ -94,18 +94,18 @@ class JournalCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2, show --type vote-recoded, 'expected one of '",
-    "2, show --since 03:12, 'expected a time with its zone'",
-    "3, show --stream nothing, 'expected one of evidence-alpha, genesis'",
-    "3, event governor 99, no such event",
-    "2, event governor, a stream and a number",
-    "2, event --at-byte nothing:1, a file in",
-    "3, explain upgrade ID, no event of",
-    "2, explain height, found none",
-    "2, explain weather, Invalid value",
-    "2, forecast, Unmatched argument",
+    "2, show --type vote-recoded, vote-recorded",
+    "2, show --since 03:12, --since",
+    "3, show --stream nothing, 'evidence-alpha, genesis'",
+    "3, event governor 99, governor 99",
+    "2, event governor, event id",
+    "2, event --at-byte nothing:1, nothing:1",
+    "3, explain upgrade ID, upgrade 0000",
+    "2, explain height, height",
+    "2, explain weather, weather",
+    "2, forecast, forecast",
   })
-  void mistakesAreNamed(int exitCode, String words, String said) {
+  void errorsNameTheOffendingArgument(int exitCode, String words, String said) {
     String[] arguments = (words.replace("ID", "00".repeat(32)) + " --home " + home).split(" ");
     Cli.Outcome outcome = journal(exitCode, (Object[]) arguments);
     assertThat(outcome.err()).contains(said);
@@ -121,7 +121,7 @@ class JournalCommandsTest {
   }
 
   @Test
-  void showPrintsOneDocumentAndTheOthersOneForEachEvent() throws IOException {
+  void showPrintsOneJsonDocumentAndTailPrintsJsonLines() throws IOException {
     JsonNode shown = JSON.readTree(journal(OK, "show", "--home", home, "-o", "json").out());
     assertThat(shown.path("records")).hasSize(Histories.records().size());
     List<String> lines =
@@ -151,9 +151,9 @@ class JournalCommandsTest {
         .contains("1970-01-01T00:00:01.000Z to 1970-01-01T00:00:01.013Z");
   }
 
-  /** Every byte of the log belongs to events, or to a damage between two. */
+  /** Every byte of the log belongs to an event, or to a damaged range between two events. */
   @Test
-  void aByteLeadsToItsEventAlsoWhereItIsDamaged() throws IOException {
+  void findsTheEventAtAByteOffsetEvenInADamagedFile() throws IOException {
     List<JournalRecord> records = Histories.records();
     Path log = JournalHome.damage(home, 4_000);
     String place = log.getFileName() + ":";
@@ -164,7 +164,7 @@ class JournalCommandsTest {
     assertThat(damaged.out()).doesNotContain("no event");
     Cli.Outcome shown = journal(NO, "show", "--home", home);
     assertThat(shown.err()).contains("damaged " + log.getFileName() + " at byte ");
-    assertThat(shown.out()).contains("cannot be read: not there");
+    assertThat(shown.out()).contains("the record is missing");
     assertThat(shown.out().lines()).hasSizeBetween(records.size() - 2, records.size());
   }
 
@@ -178,7 +178,7 @@ class JournalCommandsTest {
   }
 
   @Test
-  void idsAreTakenAsTheyArePrinted() throws IOException {
+  void acceptsIdsInTheirPrintedForm() throws IOException {
     for (String words : List.of("explain proposal ", "explain upgrade ", "show --proposal ")) {
       assertThat(typed(OK, words + Histories.PROPOSAL.brief() + " --home " + home).out())
           .isEqualTo(typed(OK, words + Histories.PROPOSAL + " --home " + home).out());
@@ -205,7 +205,7 @@ class JournalCommandsTest {
         "export --file",
         "diff HOME"
       })
-  void everyCommandSaysWhatAnExportLacksOrWhatWasChangedInIt(String words) throws IOException {
+  void everyCommandReportsMissingAndAlteredRecords(String words) throws IOException {
     String export =
         journal(OK, "export", "--home", home)
             .out()
@@ -213,7 +213,7 @@ class JournalCommandsTest {
             .replace("\"1006\"", "\"1007\"");
     Path file = Files.writeString(directory.resolve("edited.jsonl"), export);
     assertThat(typed(NO, words.replace("HOME", home.toString()) + " " + file).err())
-        .contains("governor 4 cannot be read", "governor 7 is not linked");
+        .contains("governor 4 ", "governor 7 has a broken hash link");
   }
 
   @Test

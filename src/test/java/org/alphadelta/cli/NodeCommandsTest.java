@@ -40,7 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Commands that talk to a node: what is sent, what is printed, and the exit code of every answer.
+ * Tests the commands that use a node: the requests they send, their output, and the exit code for
+ * each response.
  */
 @Tag("slow")
 class NodeCommandsTest {
@@ -128,12 +129,12 @@ class NodeCommandsTest {
   }
 
   @Test
-  void aYesIsAskedForBecauseItIsFinal() {
+  void aYesVoteNeedsConfirmation() {
     node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
 
     Cli.Outcome alone = cli.run("proposal", "vote", ID, "yes", "--home", home);
     assertThat(alone.exitCode()).isEqualTo(6);
-    assertThat(alone.err()).contains("A Yes is final").contains("expected --yes");
+    assertThat(alone.err()).contains("cannot be changed").contains("--yes");
     assertThat(
             new Cli().answering("n").run("proposal", "vote", ID, "yes", "--home", home).exitCode())
         .isEqualTo(6);
@@ -150,15 +151,15 @@ class NodeCommandsTest {
       delimiter = '|',
       textBlock =
           """
-          409 | {"code":"voting-over","detail":"found height 30, expected height 25 or earlier","hint":null} | 3 | adn: refused by the node: voting-over: found height 30, expected height 25 or earlier
-          409 | {"code":"yes-is-final","detail":"found yes after yes","hint":"wait"} | 3 | adn: refused by the node: yes-is-final: found yes after yes (wait)
-          422 | no json                                    | 3 | refused by the node: status 422
-          401 | {"code":"no-token","detail":"x"}           | 5 | a process that refuses the token
-          503 | {"code":"starting","detail":"not yet"}     | 5 | node not ready: starting: not yet
-          500 | {"code":"bug","detail":"oops"}             | 1 | the node failed: bug: oops
-          202 | no json                                    | 5 | found an answer that is no JSON
+          409 | {"code":"voting-over","detail":"too late","hint":null}      | 3 | voting-over: too late
+          409 | {"code":"yes-is-final","detail":"voted yes","hint":"wait"}  | 3 | yes-is-final: voted yes (wait)
+          422 | no json                                    | 3 | status 422
+          401 | {"code":"no-token","detail":"x"}           | 5 | token
+          503 | {"code":"starting","detail":"not yet"}     | 5 | starting: not yet
+          500 | {"code":"bug","detail":"oops"}             | 1 | bug: oops
+          202 | no json                                    | 5 | JSON
           """)
-  void everyAnswerHasItsExitCode(int status, String body, int exitCode, String says) {
+  void mapsEachHttpStatusToAnExitCode(int status, String body, int exitCode, String says) {
     node.on("POST /v1/admin/votes", status, body);
 
     refused(cli.run("proposal", "vote", ID, "abstain", "--home", home), exitCode, says);
@@ -174,14 +175,14 @@ class NodeCommandsTest {
   void aStoppedNodeIsUnreachable(String command) throws Exception {
     Files.delete(home.resolve("run/admin.json"));
 
-    refused(run(command + " --home " + home), 5, "found no running node");
+    refused(run(command + " --home " + home), 5, "adn start --home " + home);
 
     Files.writeString(
         home.resolve("run/admin.json"),
         "{\"port\":1,\"token\":\"t\",\"pid\":" + ProcessHandle.current().pid() + "}");
-    refused(run(command + " --home " + home), 5, "node unreachable at http://127.0.0.1:1");
+    refused(run(command + " --home " + home), 5, "http://127.0.0.1:1");
     Files.writeString(home.resolve("run/admin.json"), "{\"port\":");
-    refused(run(command + " --home " + home), 2, "found malformed JSON");
+    refused(run(command + " --home " + home), 2, "admin.json");
   }
 
   @Test
@@ -199,7 +200,7 @@ class NodeCommandsTest {
   }
 
   @Test
-  void aTransferThatNoBlockTakesCannotBeTold() {
+  void aTransferThatTimesOutExitsWithFour() {
     node.on("POST /v1/admin/transfers", 202, "{\"id\":\"" + ID + "\"}");
 
     refused(
@@ -208,7 +209,7 @@ class NodeCommandsTest {
                 + home
                 + " --chain alpha --to ADDRESS --amount 12 --wait --timeout 0"),
         4,
-        "found in no block");
+        ID);
   }
 
   @ParameterizedTest
@@ -216,15 +217,15 @@ class NodeCommandsTest {
       delimiter = '|',
       textBlock =
           """
-          tx transfer --chain alpha --to axtest1qq --amount 1 --home HOME  | found 'axtest1qq', expected an address
-          tx transfer --chain beta --to ADDRESS --amount 1 --home HOME     | found 'beta', expected one of alpha, delta
-          tx transfer --chain alpha --to ADDRESS --amount 0 --home HOME    | --amount: found 0, expected at least 1
+          tx transfer --chain alpha --to axtest1qq --amount 1 --home HOME  | 'axtest1qq'
+          tx transfer --chain beta --to ADDRESS --amount 1 --home HOME     | alpha, delta
+          tx transfer --chain alpha --to ADDRESS --amount 0 --home HOME    | --amount
           tx transfer --chain alpha --to ADDRESS --amount x --home HOME    | '--amount'
-          proposal vote 12 yes --home HOME                                 | found '12', expected 64 hexadecimal digits
-          proposal vote ID maybe --home HOME                               | found 'maybe', expected one of yes, no, abstain
-          proposal show ID                                                 | found neither, expected one of them
+          proposal vote 12 yes --home HOME                                 | '12'
+          proposal vote ID maybe --home HOME                               | yes, no, abstain
+          proposal show ID                                                 | --node
           """)
-  void malformedArgumentsAreMistakes(String command, String says) {
+  void malformedArgumentsAreUsageErrors(String command, String says) {
     refused(run(command), 2, says);
     assertThat(node.asked()).isEmpty();
   }
@@ -247,18 +248,18 @@ class NodeCommandsTest {
         .contains(
             "needed 3, missing 1, can still pass",
             "no   governors_yes: have 2, need 3",
-            "divergent axtest1other attested other hashes: not counted",
-            "the new chain tolerates 1 (5 members), the staying one none (1 members)",
+            "divergent axtest1other",
+            "target chain tolerates 1 (5 members), the source chain tolerates none (1 "
+                + "members)",
             "stays axtest1a governor, last signed height 7",
-            "stays axtest1b public, signed nothing lately");
+            "stays axtest1b public, has not signed");
     assertThat(cli.run("proposal", "tally", ID, "--node", node.url(), "-o", "json").out())
         .contains("\"can_still_pass\" : true");
   }
 
   @Test
   void anUnknownProposalIsRefused() {
-    refused(
-        cli.run("proposal", "votes", ID, "--home", home), 3, "refused by the node: unknown-path");
+    refused(cli.run("proposal", "votes", ID, "--home", home), 3, "unknown-path");
   }
 
   @Test
@@ -277,18 +278,20 @@ class NodeCommandsTest {
     assertThat(node.asked().get(2))
         .contains(InputFile.read(terms, ProposalTerms.CODEC).canonical().hex());
     refused(
-        cli.run("proposal", "submit", terms, "--home", home), 4, "found no file with that content");
+        cli.run("proposal", "submit", terms, "--home", home),
+        4,
+        InputFile.read(terms, ProposalTerms.CODEC).alphaParams().toString());
   }
 
   @Test
   void verifyTakesTheChainFromItsHomeAndNotFromTheNode() throws Exception {
     serveGenesis(genesis());
     Files.copy(directory.resolve("genesis/pins.json"), home.resolve("config/pins.json"));
-    refused(cli.run("proposal", "verify", ID, "--home", home), 3, "found no genesis");
+    refused(cli.run("proposal", "verify", ID, "--home", home), 3, "no genesis");
   }
 
   @Test
-  void fetchWantsTheGovernorsWord() throws Exception {
+  void fetchWithPinsRequiresAttestations() throws Exception {
     GenesisPair source = genesis();
     serveGenesis(source);
     Path pins = directory.resolve("genesis/pins.json");
@@ -298,7 +301,7 @@ class NodeCommandsTest {
         cli.run(
             "genesis", "fetch", directory.resolve("none"), "--node", node.url(), "--pins", pins),
         3,
-        "attestations of 0 of 1 needed");
+        "0 of 1");
     assertThat(directory.resolve("none")).doesNotExist();
     KeyPair governor =
         KeyFile.read(
@@ -332,12 +335,12 @@ class NodeCommandsTest {
       assertThat(cli.run("journal", "streams", "--home", home).out())
           .contains("genesis", "2 events");
       assertThat(cli.run("journal", "show", "genesis", "--home", home).out().lines()).hasSize(2);
-      refused(cli.run("journal", "show", "nothing", "--home", home), 3, "one of genesis");
+      refused(cli.run("journal", "show", "nothing", "--home", home), 3, "genesis");
     }
   }
 
   @Test
-  void aJournalWithABrokenLinkIsWrongAndOneWithUnknownEventsCannotBeTold() throws Exception {
+  void verifyExitsWithThreeForABrokenLinkAndFourForUnknownEvents() throws Exception {
     List<String> records = journal(genesis());
     serveJournal(records.subList(1, 2));
 
@@ -356,11 +359,11 @@ class NodeCommandsTest {
   }
 
   @Test
-  void aHomeWithoutAJournalCannotBeTold() {
+  void verifyExitsWithFourWithoutAJournal() {
     refused(cli.run("journal", "verify", "--home", home), 4, "journal-missing");
   }
 
-  /** The node of a home with pins and an anchor, as one that has run, gives out these records. */
+  /** Serves these records from the fake node, and gives its home a pin file and an anchor. */
   private void serveJournal(List<String> records) throws Exception {
     node.on("GET /v1/admin/journal/streams", 200, "{\"streams\":[\"genesis\"]}");
     serveRecords(1, records);

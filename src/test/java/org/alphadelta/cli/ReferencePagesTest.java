@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
- * The reference pages say what the code says. Run with {@code -Dadn.docs.write=true} to write them
- * anew.
+ * Checks that the reference pages match the code. Run with {@code -Dadn.docs.write=true} to
+ * regenerate them.
  */
 class ReferencePagesTest {
   private static final Path DOCS = Path.of(System.getProperty("adn.basedir", "."), "docs");
@@ -29,9 +29,13 @@ class ReferencePagesTest {
             """
             # Configuration
 
-            Generated from the code. A home has its configuration in `config/adn.conf` (HOCON); `conf/adn.conf` is the commented template. Precedence: command-line
-            option, environment variable, file, default. An unknown key, and an unknown variable that begins with `ADN_`, is an error with the nearest known one; all errors are reported
-            at once, one line each with key, found, expected and place, and the exit code is 2. `ADN_BUILD`, `ADN_JAVA_OPTS` and `ADN_LOG` belong to the launcher.
+            This page lists every configuration key. It is generated from the code.
+
+            A node reads `config/adn.conf` (HOCON) in its home directory. `conf/adn.conf` is a commented template.
+            A command-line option overrides an environment variable, which overrides the file, which overrides the default.
+
+            An unknown key is an error, and so is an unknown variable that begins with `ADN_`. The node reports all errors at once,
+            one per line, and exits with code 2. The variables `ADN_BUILD`, `ADN_JAVA_OPTS` and `ADN_LOG` are reserved for the launcher.
 
             | key | default | expected | variable | meaning |
             |---|---|---|---|---|
@@ -56,8 +60,10 @@ class ReferencePagesTest {
             """
             # Commands
 
-            Generated from the code: what `--help` prints. Every command takes `-o text|json`; data goes to stdout, messages to stderr. `start`, `cluster`, in builds that have it
-            `upgrade`, and `testnet`, `chaos` and `bench`, which come in `adn-tools.jar`, print their own help.
+            This page shows the `--help` text of each command. It is generated from the code.
+
+            Every command accepts `-o text|json`. Results go to stdout, and messages go to stderr.
+            The commands `start`, `cluster`, `upgrade`, `testnet`, `chaos` and `bench` are not listed here. Run them with `--help`.
             """);
     append(
         page,

@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a command prints when nobody sits at the terminal. */
+/** Captures the output of a command that runs without a terminal. */
 public final class Typed {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();

@@ -227,8 +227,8 @@ class ChainSwapTest {
     assertThat(told(0, "upgrade", "status")).contains("completed", WORLD.targetId().directory());
     assertThat(told(0, "journal", "streams")).contains("9 events");
     assertThat(told(31, "upgrade", "preflight", WORLD.proposal.id().hex()))
-        .contains("found none with id");
-    assertThat(told(31, "upgrade", "preflight")).contains("found none in this node's journal");
+        .contains("no proposal with id");
+    assertThat(told(31, "upgrade", "preflight")).contains("has no proposal");
   }
 
   @Test

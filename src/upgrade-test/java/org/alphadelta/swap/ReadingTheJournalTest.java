@@ -58,7 +58,7 @@ class ReadingTheJournalTest {
       Files.writeString(PAGE, told.toString());
     }
     assertThat(Files.readString(PAGE)).isEqualTo(told.toString());
-    assertThat(told.toString()).as("its ids are of this book").doesNotContain("found no event");
+    assertThat(told.toString()).as("its ids are of this book").doesNotContain("has no event");
     assertThat(page.lines().filter(line -> line.startsWith("## "))).hasSize(QUESTIONS);
   }
 

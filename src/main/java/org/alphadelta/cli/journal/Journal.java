@@ -120,7 +120,8 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
     Home home = HomeFiles.existing(directory);
     Optional<NodeConfig> config = SharedRecords.shared(home, context);
     if (config.isPresent()) {
-      AnchorFindings.Comparison anchor = SharedRecords.look(home, context, AnchorFindings::begin);
+      AnchorFindings.Comparison anchor =
+          SharedRecords.readSigning(home, context, AnchorFindings::begin);
       RecordSource source = DatabaseRecords.journal(config.get());
       return new Journal(source, anchor.with(source), Optional.empty(), true);
     }

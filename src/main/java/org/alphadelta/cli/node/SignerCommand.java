@@ -88,7 +88,8 @@ public final class SignerCommand extends CommandGroup {
     @Override
     protected int run() throws IOException {
       SigningReport report =
-          new SigningReport(SharedRecords.look(home.existing(), context, SignerCommand::seen));
+          new SigningReport(
+              SharedRecords.readSigning(home.existing(), context, SignerCommand::seen));
       print(report.text(), report.json());
       return report.anyDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }
@@ -136,7 +137,7 @@ public final class SignerCommand extends CommandGroup {
     @Override
     protected int run() throws IOException {
       List<SigningFolder.Entry> entries =
-          SharedRecords.look(home.existing(), context, SignerCommand::seen).stream()
+          SharedRecords.readSigning(home.existing(), context, SignerCommand::seen).stream()
               .filter(this::wanted)
               .toList();
       List<String> lines = new ArrayList<>();

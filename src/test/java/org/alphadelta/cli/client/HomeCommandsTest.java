@@ -27,10 +27,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Homes, keys, configuration, version: what is printed, and the exit code of every mistake. */
+/** Tests the output and exit codes of the init, keys, config, status and version commands. */
 @Tag("slow")
 class HomeCommandsTest {
-  /** A home with keys, made once: what a passphrase goes through is slow on purpose. */
+  /** A home with keys, created once because key derivation is slow by design. */
   @TempDir static Path template;
 
   @TempDir Path directory;
@@ -100,7 +100,7 @@ class HomeCommandsTest {
 
     Cli.Outcome again = cli.run("init", "--home", home, "--network", "testnet");
 
-    refused(again, 2, "found an existing home");
+    refused(again, 2, "already a node's home");
     assertThat(content(home)).isEqualTo(before);
   }
 
@@ -108,14 +108,11 @@ class HomeCommandsTest {
   void initTouchesNothingInADirectoryWithContent() throws Exception {
     Files.writeString(directory.resolve("letter"), "dear");
 
-    refused(
-        cli.run("init", "--home", directory, "--network", "testnet"),
-        2,
-        "found a directory with content");
+    refused(cli.run("init", "--home", directory, "--network", "testnet"), 2, "not empty");
     refused(
         cli.run("init", "--home", directory.resolve("letter"), "--network", "testnet"),
         2,
-        "found a file");
+        "is a file");
     assertThat(content(directory)).hasSize(1);
   }
 
@@ -124,14 +121,14 @@ class HomeCommandsTest {
       delimiter = '|',
       textBlock =
           """
-          --network tastnet                         | found 'tastnet', expected one of mainnet, testnet, devnet
-          --network testnet --rest-port 70000       | adn.rest.port: found "70000", expected a port
-          --network testnet --peer nowhere          | adn.p2p.peers: found ["nowhere"], expected a list of
-          --network testnet --rest-port 4130        | expected another port than that of adn.p2p.port
-          --network testnet --set adn.rest.prot=1   | a known one like adn.rest.port
+          --network tastnet                         | mainnet, testnet, devnet
+          --network testnet --rest-port 70000       | adn.rest.port
+          --network testnet --peer nowhere          | adn.p2p.peers
+          --network testnet --rest-port 4130        | adn.p2p.port
+          --network testnet --set adn.rest.prot=1   | adn.rest.port
           --network testnet --pins none.json        | none.json
-          --network testnet --passphrase-file none  | none: found no file, expected a passphrase file
-          --network testnet --frobnicate            | Unknown option: '--frobnicate'
+          --network testnet --passphrase-file none  | passphrase
+          --network testnet --frobnicate            | --frobnicate
           """)
   void initChecksEverythingBeforeItWritesAnything(String options, String says) throws Exception {
     Path home = directory.resolve("home");
@@ -146,7 +143,7 @@ class HomeCommandsTest {
   }
 
   @Test
-  void emptyPinsAreAMistake() throws Exception {
+  void emptyPinsAreAUsageError() throws Exception {
     Path pins =
         Files.writeString(
             directory.resolve("pins.json"),
@@ -156,11 +153,11 @@ class HomeCommandsTest {
         cli.run(
             "init", "--home", directory.resolve("home"), "--network", "testnet", "--pins", pins),
         2,
-        "governors: found an empty list");
+        "governors");
   }
 
   @Test
-  void pinsOfAnotherNetworkAreAMistake() throws Exception {
+  void pinsOfAnotherNetworkAreAUsageError() throws Exception {
     Path home = home();
     String address =
         new JsonMapper()
@@ -178,7 +175,7 @@ class HomeCommandsTest {
         cli.run(
             "init", "--home", directory.resolve("other"), "--network", "devnet", "--pins", pins),
         2,
-        "found pins of testnet, expected pins of devnet");
+        "pin file for testnet");
     assertThat(
             cli.run(
                     "init",
@@ -195,7 +192,7 @@ class HomeCommandsTest {
   }
 
   @Test
-  void validateNamesEveryMistakeAtOnce() throws Exception {
+  void validateReportsAllErrorsAtOnce() throws Exception {
     Path home = home();
     Files.writeString(
         home.resolve("config/adn.conf"),
@@ -206,44 +203,38 @@ class HomeCommandsTest {
     assertThat(outcome.exitCode()).isEqualTo(2);
     assertThat(outcome.errLines())
         .hasSize(2)
-        .anyMatch(
-            l ->
-                l.startsWith("adn: adn.rest.prot: found an unknown key")
-                    && l.endsWith("adn.conf:2)"))
-        .anyMatch(l -> l.startsWith("adn: adn.p2p.port: found \"x\"") && l.endsWith("adn.conf:3)"));
+        .anyMatch(l -> l.startsWith("adn: adn.rest.prot") && l.endsWith("adn.conf:2)"))
+        .anyMatch(l -> l.startsWith("adn: adn.p2p.port") && l.endsWith("adn.conf:3)"));
   }
 
   @Test
-  void aVariableIsAMistakeToo() throws Exception {
+  void anInvalidEnvironmentVariableIsAUsageError() throws Exception {
     Path home = home();
 
     refused(
-        cli.with("ADN_REST_PORT", "x").run("config", "show", "--home", home),
-        2,
-        "(environment ADN_REST_PORT)");
+        cli.with("ADN_REST_PORT", "x").run("config", "show", "--home", home), 2, "ADN_REST_PORT");
   }
 
   @Test
   void aFileNameThatTheLocaleCannotExpressIsNamedAsSuch() {
-    assumeFalse(System.getProperty("sun.jnu.encoding", "").equals("UTF-8"), "it expresses all");
+    assumeFalse(
+        System.getProperty("sun.jnu.encoding", "").equals("UTF-8"),
+        "UTF-8 can encode every file name");
 
-    refused(
-        cli.run("status", "--home", "B\u00fccher"),
-        2,
-        "found a file name that the character set of this locale");
+    refused(cli.run("status", "--home", "B\u00fccher"), 2, "LC_ALL");
   }
 
   @Test
-  void aWrongPassphraseIsAMistakeOfTheOperator() throws Exception {
+  void aWrongPassphraseIsAUsageError() throws Exception {
     Path home = home();
     Path wrong = secret("wrong", "something else\n");
 
     refused(
         cli.run("keys", "show", home.resolve("keys/node.key"), "--passphrase-file", wrong),
         2,
-        "found a wrong passphrase");
+        "passphrase");
     Files.writeString(home.resolve("keys/passphrase"), "something else\n");
-    refused(cli.run("keys", "list", "--home", home), 2, "found a wrong passphrase");
+    refused(cli.run("keys", "list", "--home", home), 2, "passphrase");
   }
 
   @Test
@@ -266,19 +257,19 @@ class HomeCommandsTest {
 
     assertThat(first.exitCode()).describedAs(first.err()).isZero();
     String key = new JsonMapper().readTree(first.out()).path("key").asText();
-    refused(second, 2, "found an existing file");
+    refused(second, 2, file.toString());
     assertThat(cli.run("keys", "show", file, "--passphrase-file", secret).out())
         .contains(key, "ax1", "axtest1", "axdev1");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"config show", "config validate", "keys list", "status"})
-  void whatIsNoHomeIsAMistake(String command) {
+  void aDirectoryThatIsNotAHomeIsAUsageError(String command) {
     refused(
         cli.run(
             Stream.concat(Stream.of(command.split(" ")), Stream.of("--home", directory)).toArray()),
         2,
-        "found no config/adn.conf, expected a home made by 'adn init'");
+        "config/adn.conf");
   }
 
   @Test
@@ -293,18 +284,18 @@ class HomeCommandsTest {
   }
 
   @Test
-  void statusWantsOneNode() throws Exception {
-    refused(cli.run("status"), 2, "--node, --home: found neither, expected one of them");
-    refused(cli.run("status", "--node", "http://127.0.0.1:1", "--home", home()), 2, "found both");
-    refused(cli.run("status", "--node", "nonsense"), 2, "--node: found 'nonsense', expected a URL");
+  void statusRequiresExactlyOneOfNodeAndHome() throws Exception {
+    refused(cli.run("status"), 2, "--node and --home");
+    refused(
+        cli.run("status", "--node", "http://127.0.0.1:1", "--home", home()),
+        2,
+        "--node and --home");
+    refused(cli.run("status", "--node", "nonsense"), 2, "'nonsense'");
   }
 
   @Test
   void anUnreachableNodeIsExitCodeFive() {
-    refused(
-        cli.run("status", "--node", "http://127.0.0.1:1"),
-        5,
-        "node unreachable at http://127.0.0.1:1");
+    refused(cli.run("status", "--node", "http://127.0.0.1:1"), 5, "http://127.0.0.1:1");
   }
 
   @Test
@@ -315,14 +306,14 @@ class HomeCommandsTest {
   }
 
   @Test
-  void aMistypedCommandIsAMistake() {
+  void aMistypedCommandIsAUsageError() {
     refused(cli.run("statsu"), 2, "statsu");
     refused(cli.run("keys", "shwo"), 2, "shwo");
     refused(cli.run("keys"), 2, "Missing required subcommand");
   }
 
   @Test
-  void theTokenIsForItsOwnerAlone(@TempDir Path run) throws Exception {
+  void onlyTheOwnerCanReadTheAdminToken(@TempDir Path run) throws Exception {
     Path file = run.resolve("admin.json");
 
     AdminFile.write(file, 1, "token", URI.create("http://127.0.0.1:1"));

@@ -80,7 +80,7 @@ class CertificateCommandTest {
   }
 
   @Test
-  void twoThatContradictEachOtherAreASafetyStop() {
+  void contradictingCertificatesAreASafetyStop() {
     Cli.Outcome both = verify("one", "other");
     assertThat(both.exitCode()).isEqualTo(10);
     assertThat(both.err()).contains(ONE.activation().hash().hex());

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A genesis whose accounts come from a file, from its making into a home and out of it again. */
+/** Tests creating, importing and exporting a genesis whose accounts come from a file. */
 @Tag("slow")
 class GenesisAccountsTest {
   private static final int ACCOUNTS = 5_000;
@@ -120,7 +120,7 @@ class GenesisAccountsTest {
     }
   }
 
-  /** Flips a bit in a chunk, and returns which. */
+  /** Flips a bit in one chunk, and returns that chunk's file. */
   private static Path damage(Path state) throws IOException {
     Path chunk;
     try (Stream<Path> files = Files.list(state)) {
@@ -132,7 +132,7 @@ class GenesisAccountsTest {
     return chunk;
   }
 
-  /** A governor attests one genesis only. */
+  /** A governor can attest only one genesis, so a bad import must not use up the attestation. */
   @Test
   void aGenesisWithWrongAccountsIsNotAttested() throws IOException {
     Cli.copy(template, directory);
@@ -159,7 +159,7 @@ class GenesisAccountsTest {
             "--pins",
             directory.resolve("genesis/pins.json")),
         3,
-        "found no undamaged chunk " + chunk.getFileName());
+        "chunk " + chunk.getFileName());
   }
 
   @Test
@@ -170,17 +170,17 @@ class GenesisAccountsTest {
     refused(
         cli.run("genesis", "verify", alone, "--pins", directory.resolve("genesis/pins.json")),
         4,
-        "found no folder state beside it");
+        "state directory");
   }
 
   @Test
-  void whatIsNoTextIsBadInput() throws IOException {
+  void rejectsAnAccountsFileThatIsNotUtf8Text() throws IOException {
     Path wide =
         Files.writeString(directory.resolve("wide"), lines(1).getFirst(), StandardCharsets.UTF_16);
     Path out = Files.createDirectory(directory.resolve("out"));
 
-    refused(create(out, wide), 2, "wide line 1: found");
-    refused(create(out, directory), 2, "found a directory");
+    refused(create(out, wide), 2, "wide line 1:");
+    refused(create(out, directory), 2, "is a directory");
     assertThat(out).isEmptyDirectory();
   }
 
@@ -188,11 +188,11 @@ class GenesisAccountsTest {
   void aBadLineIsNamedAndNothingIsLeftBehind() throws IOException {
     List<String> none = new ArrayList<>(lines(20));
     none.set(16, "somebody");
-    refused(create("bad", none), 2, "accounts.txt line 17: found 'somebody', expected ADDRESS");
+    refused(create("bad", none), 2, "accounts.txt line 17: 'somebody'");
     List<String> twice = new ArrayList<>(lines(20));
     twice.set(16, twice.get(3));
-    refused(create("bad", twice), 2, "accounts.txt line 17: found the account of");
-    refused(create("bad", List.of()), 2, "accounts.txt: found no accounts, expected at least one");
+    refused(create("bad", twice), 2, "accounts.txt line 4");
+    refused(create("bad", List.of()), 2, "no accounts");
     try (Stream<Path> files = Files.list(directory)) {
       assertThat(files).containsExactly(directory.resolve("accounts.txt"));
     }

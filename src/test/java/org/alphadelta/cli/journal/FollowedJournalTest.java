@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code adn journal tail -f} beside a node that starts, restarts and is gone for a while. */
+/** Tests {@code adn journal tail -f} while the node starts, restarts and is temporarily down. */
 @Tag("slow")
 class FollowedJournalTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -30,7 +30,7 @@ class FollowedJournalTest {
 
   @TempDir private Path directory;
 
-  /** A node that runs here, which has one record of the ratifier more each time it is started. */
+  /** Starts a fake node in this home that serves the given records of the ratifier stream. */
   private FakeNode node(HomeLayout home, List<JournalRecord> ratifier) throws IOException {
     FakeNode node = new FakeNode().otherwise(200, "{\"records\":[]}");
     node.on("GET /v1/admin/journal/streams", 200, "{\"streams\":[\"ratifier\"]}");
@@ -43,7 +43,7 @@ class FollowedJournalTest {
   }
 
   @Test
-  void goesOnWhenTheAdminFileVanishesAndComesBack() throws Exception {
+  void keepsFollowingAcrossANodeRestart() throws Exception {
     List<JournalRecord> ratifier = Histories.decisions(3);
     HomeLayout home =
         new HomeLayout(JournalHome.of(directory.resolve("node1"), ratifier.subList(0, 1)));
@@ -58,7 +58,7 @@ class FollowedJournalTest {
       try (FakeNode first = node(home, ratifier.subList(0, 2))) {
         await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 2);
         Files.delete(home.admin());
-        await().atMost(PATIENCE).until(() -> cli.err().contains("found no running node"));
+        await().atMost(PATIENCE).until(() -> cli.err().contains("adn start"));
       }
       try (FakeNode second = node(home, ratifier)) {
         await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 3);

@@ -29,7 +29,7 @@ import org.alphadelta.journal.Streams;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is a difference between two journals, and what is none. */
+/** Tests which differences between two journals count as contradictions. */
 class JournalDiffTest {
   @TempDir private Path directory;
 
@@ -53,14 +53,14 @@ class JournalDiffTest {
   }
 
   @Test
-  void timesAndTheOrderOfHearingAreNone() throws IOException {
+  void ignoresEventTimesAndOrder() throws IOException {
     List<GovernorEvent> other = Histories.governor();
     Collections.swap(other, 5, 7);
     assertThat(diff(0, Histories.governor(), other)).hasLineCount(1);
   }
 
   @Test
-  void aNodeThatIsBehindContradictsNobodyThoughAVoterChangedItsMind() throws IOException {
+  void aChangedVoteIsNoContradictionForANodeThatIsBehind() throws IOException {
     assertThat(diff(0, Histories.governor().subList(0, 3), Histories.governor()))
         .contains("[governor 5]")
         .doesNotContain("only a");

@@ -51,7 +51,7 @@ class ProofCommandTest {
     return chains.alphaBlocks.getLast();
   }
 
-  /** What a node answers, as far as the command reads it. */
+  /** Returns a node's responses, with only the fields that the command reads. */
   private static String answers(StateProof proof, CertifiedBlock block) {
     return "{\"proof\":{\"canonical\":\"" + proof.canonical().hex() + "\"}}\n" + answer(block);
   }
@@ -95,7 +95,7 @@ class ProofCommandTest {
   }
 
   @Test
-  void whatIsNotProvenIsRefused() throws IOException {
+  void rejectsInvalidProofs() throws IOException {
     StateProof other = Records.with(proof(1), "at", account(2));
     CertifiedBlock early = chains.alphaBlocks.getFirst();
     chains.alphaBlock(
@@ -119,7 +119,7 @@ class ProofCommandTest {
   }
 
   @Test
-  void anAnswerThatShowsSomethingElseThanItProvesIsRefused() throws IOException {
+  void rejectsReadableFieldsThatDifferFromTheProof() throws IOException {
     long balance = chains.alpha.state().existing(Actors.v(1)).orElseThrow().balance();
     assertThat(verifyShowing("\"value\":{\"balance\":\"" + balance + "\"}", 1).exitCode()).isZero();
     assertThat(verifyShowing("\"value\":null", 9).exitCode()).isZero();
@@ -133,7 +133,8 @@ class ProofCommandTest {
                 verify(
                     answers(proof(1), newest())
                         .replace("{\"proof\":{", "{\"proof\":{\"siblings\":[],"))))
-        .allSatisfy(outcome -> assertThat(outcome.err()).contains("found another"))
+        .allSatisfy(
+            outcome -> assertThat(outcome.err()).contains("differs from the canonical proof"))
         .extracting(Cli.Outcome::exitCode)
         .containsOnly(3);
   }
@@ -158,13 +159,13 @@ class ProofCommandTest {
   }
 
   @Test
-  void aCommitteeThatTheGenesisDoesNotNameIsNotJudged() throws IOException {
+  void exitsWithFourForAnUnknownCommittee() throws IOException {
     split();
     assertThat(verify(answers(proof(1), newest())).exitCode()).isEqualTo(4);
   }
 
   @Test
-  void thoseWhoStayAreBelievedOnlyOnTheBlockThatHandsTheChainToThem() throws IOException {
+  void trustsTheRemainingValidatorsOnlyWithTheActivationBlock() throws IOException {
     split();
     Committee stayers = PAIR.committee().without(Set.copyOf(Actors.committee(3, 0).keys()));
     String proven = answers(proof(1), newest());

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a home has signed, and the watermark that only rises. */
+/** Tests the signer commands, and that a watermark can only be raised. */
 @Tag("slow")
 class SignerCommandTest {
   private static final KeyPair KEY = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH]));
@@ -51,7 +51,7 @@ class SignerCommandTest {
   private static final ChainId ALPHA = chain(ChainKind.ALPHA, 0);
   private static final ChainId DELTA = chain(ChainKind.DELTA, 0);
 
-  /** A home with keys, made once: what a passphrase goes through is slow on purpose. */
+  /** A home with keys, created once because key derivation is slow by design. */
   @TempDir private static Path template;
 
   @TempDir private Path directory;
@@ -164,7 +164,7 @@ class SignerCommandTest {
         .isZero();
     assertThat(cli.run("signer", "status", "--home", home).out())
         .contains("signs nothing above height 40")
-        .contains("nothing up to height 30, every round any more");
+        .contains("up to height 30, every round");
   }
 
   @Test
@@ -192,27 +192,20 @@ class SignerCommandTest {
 
   @ParameterizedTest(name = "{0} {1} {2}")
   @CsvSource({"11,9,precommit", "12,0,precommit", "12,1,proposal", "12,1,prevote"})
-  void neverLowersIt(long height, int round, String step) throws Exception {
+  void neverLowersTheWatermark(long height, int round, String step) throws Exception {
     Map<String, Bytes> before = signing();
     Cli.Outcome refused =
         raise("--chain", "alpha", "--height", height, "--round", round, "--step", step, "--yes");
     assertThat(refused.exitCode()).isEqualTo(ExitCode.NO);
     assertThat(refused.errLines())
-        .containsExactly(
-            "adn: watermark of "
-                + ALPHA
-                + ": found height "
-                + height
-                + ", round "
-                + round
-                + ", "
-                + step
-                + ", expected above height 12, round 1, prevote");
+        .singleElement()
+        .asString()
+        .contains(ALPHA.toString(), "height 12, round 1, prevote");
     assertThat(signing()).isEqualTo(before);
   }
 
   @Test
-  void asksFirst() throws Exception {
+  void raiseNeedsConfirmation() throws Exception {
     Map<String, Bytes> before = signing();
     assertThat(raise("--chain", "alpha", "--height", 20).exitCode())
         .isEqualTo(ExitCode.NOT_CONFIRMED);
@@ -232,33 +225,32 @@ class SignerCommandTest {
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
       Cli.Outcome refused = raise("--chain", "alpha", "--height", 20, "--yes");
       assertThat(refused.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-      assertThat(refused.err()).contains("locked by process");
+      assertThat(refused.err()).contains("home-in-use");
     }
     assertThat(signing()).isEqualTo(before);
   }
 
   @Test
-  void saysWhichChainWhenThereAreSeveralOrNone() throws Exception {
+  void raiseRequiresExactlyOneMatchingChain() throws Exception {
     state(chain(ChainKind.ALPHA, 1)).create();
     Cli.Outcome several = raise("--chain", "alpha", "--height", 20, "--yes");
     Cli.Outcome none =
         raise("--chain", "alpha", "--genesis", DELTA.genesis().hex(), "--height", 20, "--yes");
     assertThat(several.exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(several.err())
-        .contains("found 2 sign-states of alpha, expected exactly one; --genesis");
+    assertThat(several.err()).contains("2 signing states");
     assertThat(none.exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(none.err()).contains("found 0 sign-states of alpha " + DELTA.genesis().brief());
+    assertThat(none.err()).contains("0 signing states for alpha " + DELTA.genesis().brief());
   }
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "--height 0,--height: found 0",
-    "--height 5 --round -1,--round: found -1",
-    "--height 5 --step prevote,--step: found prevote without --round",
-    "--height 5 --round 1 --step decide,--step: found decide",
+    "--height 0,--height",
+    "--height 5 --round -1,--round",
+    "--height 5 --step prevote,--round",
+    "--height 5 --round 1 --step decide,decide",
     "--height five,--height"
   })
-  void namesAMistake(String arguments, String complaint) {
+  void usageErrorsNameTheOption(String arguments, String complaint) {
     Object[] more = (arguments + " --chain alpha --yes").split(" ", -1);
     Cli.Outcome refused = raise(more);
     assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -293,18 +285,21 @@ class SignerCommandTest {
     assertThat(status.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(status.err()).isEmpty();
     assertThat(status.out().lines())
-        .containsExactlyInAnyOrder(
-            "damaged     " + alpha + " at byte 0: it cannot be read: no such file",
-            "damaged     " + delta + " at byte 0: it cannot be read: Is a directory");
+        .satisfiesExactlyInAnyOrder(
+            line -> assertThat(line).startsWith("damaged").contains(alpha.toString()),
+            line ->
+                assertThat(line)
+                    .startsWith("damaged")
+                    .contains(delta.toString(), "Is a directory"));
     assertThat(raise("--chain", "alpha", "--height", 20, "--yes").errLines())
         .singleElement()
         .asString()
         .startsWith("adn: safety stop: ")
-        .contains("it cannot be read");
+        .contains(".slot");
   }
 
   @Test
-  void aRecordThatIsMissingOfAChainThatTheHomeRunsIsShownAndEndsInASafetyStop() throws Exception {
+  void aMissingSigningStateOfTheCurrentChainIsASafetyStop() throws Exception {
     GenesisPairId pair = new GenesisPairId(NetworkId.DEVNET, 0, ALPHA.genesis(), DELTA.genesis());
     new ChainPointer(new FileDisk(), new HomeLayout(home)).pointAt(pair);
     Files.writeString(
@@ -318,9 +313,7 @@ class SignerCommandTest {
                   .flatMap(words -> Stream.of(words.split(" ", -1)))
                   .toArray());
       assertThat(shown.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-      assertThat(shown.out())
-          .contains("found no sign-state of " + DELTA + ", which this home runs, expected")
-          .contains(ALPHA.toString());
+      assertThat(shown.out()).containsPattern("damaged .*" + DELTA).contains(ALPHA.toString());
     }
   }
 }

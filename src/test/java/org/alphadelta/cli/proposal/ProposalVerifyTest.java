@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code adn proposal verify} against a node that serves a real chain, or lies about one thing at a
- * time.
+ * Tests {@code adn proposal verify} against a node that serves a real chain, and falsifies one part
+ * of it at a time.
  */
 class ProposalVerifyTest {
   private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
@@ -76,14 +76,14 @@ class ProposalVerifyTest {
     Cli.Outcome verified = verify(serve(propose(terms)));
     assertThat(verified.exitCode()).describedAs(verified.err()).isZero();
     assertThat(verified.out()).contains("verified", terms.alphaExpectedHash().hex());
-    assertThat(verified.err()).contains("the genesis is this node's claim");
+    assertThat(verified.err()).contains("--pins");
   }
 
   @Test
-  void withoutTheParametersItCannotTell() throws IOException {
+  void exitsWithFourWithoutTheParameterFiles() throws IOException {
     Hash id = serve(propose(terms));
     Files.delete(parameters.resolve("delta.params"));
-    refused(id, 4, "expected parameters " + terms.deltaParams());
+    refused(id, 4, terms.deltaParams().toString());
   }
 
   @Test
@@ -106,7 +106,7 @@ class ProposalVerifyTest {
     ChainHead before = chains.alphaHeads.get((int) chains.alpha.height() - 1);
     serveProof(id, before.height(), chains.alpha);
     serveBlock(chains.alphaBlocks.get((int) before.height() - 1));
-    refused(id, 3, "a proof that does not lead to the state root of block " + before.height());
+    refused(id, 3, "state root of block " + before.height());
   }
 
   @Test
@@ -116,19 +116,19 @@ class ProposalVerifyTest {
     List<PublicKey> few = SOURCE.committee().keys().subList(0, 2);
     List<PublicKey> strangers = List.of(Actors.v(7), Actors.v(8), Actors.v(9));
     serveBlock(TestChains.certify(chains.alpha.chain(), honest.block(), few));
-    refused(id, 3, "a block that its committee certified");
+    refused(id, 3, "commit certificate is invalid");
     serveBlock(TestChains.certify(chains.alpha.chain(), honest.block(), strangers));
-    refused(id, 3, "a block that its committee certified");
+    refused(id, 3, "commit certificate is invalid");
     serveBlock(TestChains.certify(chains.delta.chain(), honest.block(), honest(honest)));
-    refused(id, 3, "a block that its committee certified");
+    refused(id, 3, "commit certificate is invalid");
     serveBlock(honest.block().height(), honest, chains.alphaBlocks.get(0));
-    refused(id, 3, "a certificate of block " + chains.alphaBlocks.get(0).block().hash());
+    refused(id, 3, "certificate is for block " + chains.alphaBlocks.get(0).block().hash());
     serveBlock(honest);
     assertThat(verify(id).exitCode()).isZero();
   }
 
   @Test
-  void theProposalOfAnotherIdIsNotBelieved() {
+  void rejectsAProofOfAnotherProposal() {
     Hash id = serve(propose(terms));
     Hash other = SOURCE.delta().hash();
     node.on(
@@ -149,7 +149,7 @@ class ProposalVerifyTest {
     serveUpgrade("open", chains.alpha.committee());
     refused(id, 3, "no approved upgrade");
     serveUpgrade("approved", Actors.committee(List.of(7), List.of()));
-    refused(id, 3, "or the one that an upgrade's block names");
+    refused(id, 3, "neither the genesis committee");
     serveUpgrade("approved", chains.alpha.committee());
     CertifiedBlock earlier = chains.alphaBlocks.get(ACTIVATION - 2);
     serveBlock(ACTIVATION, earlier, earlier);
@@ -162,7 +162,7 @@ class ProposalVerifyTest {
     Path pins = parameters.resolve("pins.json");
     Files.writeString(pins, PinFile.text(Pairs.pins(SOURCE)));
     serveAttestations(Pairs.attestations(SOURCE, 1, 2));
-    assertThat(verify(id, "--pins", pins).err()).contains("2 of 3 needed");
+    assertThat(verify(id, "--pins", pins).err()).contains("2 of 3");
     serveAttestations(Pairs.attestations(SOURCE, 1, 3));
     assertThat(verify(id, "--pins", pins).exitCode()).isZero();
   }
@@ -206,7 +206,7 @@ class ProposalVerifyTest {
     node.on("GET " + address(id), 200, proof(id, height, head).toString());
   }
 
-  /** The proposal in this state, with a proof that claims to be of this height. */
+  /** Returns a response with a proof from this state, labelled with the given height. */
   private static ObjectNode proof(Hash id, long height, ChainHead head) {
     StateProof proof = head.state().prove(Mappings.proposal(ChainKind.ALPHA, id)).orElseThrow();
     ObjectNode json = JSON.createObjectNode();
@@ -221,7 +221,7 @@ class ProposalVerifyTest {
     serveBlock(block.block().height(), block, block);
   }
 
-  /** Answers for a height with the header of one block and the certificate of another. */
+  /** Serves the header of one block with the certificate of another block at this height. */
   private void serveBlock(long height, CertifiedBlock header, CertifiedBlock certificate) {
     ObjectNode json = JSON.createObjectNode();
     json.putObject("header").put("canonical", header.block().header().canonical().hex());

@@ -45,7 +45,9 @@ class NodeChecksTest {
     return "{\"header\":{\"proposer\":\"" + proposer + "\",\"time_millis\":" + TIME + "}}";
   }
 
-  /** Compares a clock that shows this time, while the chain grows by blocks of one proposer. */
+  /**
+   * Runs the clock check with a clock fixed at {@code now}, while one proposer keeps adding blocks.
+   */
   private Check clock(long now, String proposer, Duration patience) throws InterruptedException {
     node.otherwise(200, block(proposer));
     AtomicLong height = new AtomicLong(7);
@@ -65,15 +67,14 @@ class NodeChecksTest {
 
   @ParameterizedTest
   @CsvSource({"0, OK", "10000, OK", "10001, FAILS", "-10000, OK", "-10001, FAILS"})
-  void theClockMayDifferFromAnotherValidatorsByWhatProposalsMay(long ahead, Answer answer)
-      throws Exception {
+  void allowsTheSameClockDriftAsBlockValidation(long ahead, Answer answer) throws Exception {
     Check check = clock(TIME + ahead, "axtest1other", Duration.ofMinutes(1));
     assertThat(check.answer()).describedAs(check.detail()).isEqualTo(answer);
     assertThat(check.detail()).contains("the proposer of block");
   }
 
   @Test
-  void ownBlocksAndOldOnesSayNothingAboutTheClock() throws Exception {
+  void clockCheckIgnoresOwnAndOldBlocks() throws Exception {
     assertThat(clock(TIME, "axtest1self", Duration.ofMillis(500)).answer())
         .isEqualTo(Answer.NOT_YET);
     node.on(LATEST, 200, "{\"height\":\"7\"}").otherwise(200, block("axtest1other"));
@@ -95,13 +96,13 @@ class NodeChecksTest {
   }
 
   @Test
-  void saysWhatTheSplitWillLeaveAndWhetherItCanStillCome() {
+  void reportsBothCommitteesAndWhetherTheProposalCanPass() {
     NodeChecks checks = new NodeChecks(client(), InstantSource.system());
     assertThat(checks.split(PROPOSAL).answer()).isEqualTo(Answer.FAILS);
     tally(true);
     assertThat(checks.split(PROPOSAL).answer()).isEqualTo(Answer.OK);
     assertThat(checks.split(PROPOSAL).detail())
-        .contains("1 stay and tolerate none", "the new chain has 5 and tolerates 1");
+        .contains("keeps 1 validators (faults tolerated: none)", "has 5 (faults tolerated: 1)");
     tally(false);
     assertThat(checks.split(PROPOSAL).answer()).isEqualTo(Answer.FAILS);
   }
