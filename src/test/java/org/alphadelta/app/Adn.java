@@ -9,17 +9,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.harness.Launch;
 
-/**
- * Commands of adn as an operator runs them: processes of their own, of the built jar where there is
- * one. It knows nothing of what they do.
- */
+/** Runs adn commands, either in this JVM or as processes of the built jar. */
 final class Adn {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String MAIN = "org.alphadelta.app.Main";
@@ -33,15 +33,22 @@ final class Adn {
     }
   }
 
-  /** Runs a command to its end. */
+  /** Runs a command in this JVM, which is much faster. A node must be refused before it starts. */
   static Outcome run(String... arguments) {
-    return run(Optional.empty(), arguments);
+    Typed typed = new Typed();
+    int exitCode = Main.run(typed.shell(), arguments);
+    return new Outcome(exitCode, typed.out(), typed.err());
+  }
+
+  /** Runs a command as a process and waits for it to exit. */
+  static Outcome process(String... arguments) {
+    return process(Optional.empty(), arguments);
   }
 
   /**
    * Runs a command with the content of a directory in front of everything else on the class path.
    */
-  static Outcome run(Optional<Path> front, String... arguments) {
+  static Outcome process(Optional<Path> front, String... arguments) {
     return run(
         front.isEmpty()
             ? Launch.ofBuiltJar().adn(List.of(arguments), false)
@@ -63,8 +70,14 @@ final class Adn {
       Path out = Files.createTempFile("adn", ".out");
       Path err = Files.createTempFile("adn", ".err");
       try {
-        Process process =
-            builder(command).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+        ProcessBuilder builder =
+            new ProcessBuilder(command)
+                .redirectInput(new File("/dev/null"))
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile());
+        builder.environment().clear();
+        builder.environment().putAll(environment());
+        Process process = builder.start();
         end(process, arguments);
         return new Outcome(process.exitValue(), Files.readString(out), Files.readString(err));
       } finally {
@@ -110,8 +123,10 @@ final class Adn {
     }
 
     /** As {@link #start(Path, Path)}, by another main class of the tests and system properties. */
-    static RunningNode start(String main, List<String> properties, Path home, Path log) {
-      List<String> arguments = List.of("start", "--home", home.toString());
+    static RunningNode start(
+        String main, List<String> properties, Path home, Path log, String... more) {
+      List<String> arguments = new ArrayList<>(List.of("start", "--home", home.toString()));
+      arguments.addAll(List.of(more));
       return start(ofTests(Optional.empty(), main, properties, arguments), log);
     }
 
@@ -123,10 +138,7 @@ final class Adn {
     private static RunningNode start(List<String> command, Path log) {
       try {
         Files.writeString(log, "");
-        RunningNode node =
-            new RunningNode(
-                builder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start(),
-                log);
+        RunningNode node = new RunningNode(Launch.start(command, environment(), log), log);
         node.awaitPorts();
         return node;
       } catch (IOException e) {
@@ -200,13 +212,11 @@ final class Adn {
     }
   }
 
-  private static ProcessBuilder builder(List<String> command) {
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
-    builder.environment().keySet().removeIf(name -> name.startsWith("ADN_"));
-    builder.environment().put("ADN_LOG", "WARN");
-    return builder;
+  private static Map<String, String> environment() {
+    Map<String, String> environment = new TreeMap<>(System.getenv());
+    environment.keySet().removeIf(name -> name.startsWith("ADN_"));
+    environment.put("ADN_LOG", "WARN");
+    return environment;
   }
 
   /** With everything that this process has on its class path, behind the built jar. */

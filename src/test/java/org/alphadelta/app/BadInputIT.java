@@ -25,13 +25,13 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.ledger.SignedTransaction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -39,11 +39,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What operators and strangers get wrong, done to real processes: each mistake has its line and its
- * exit code, and the files that must not change do not. One node runs all along; the vote after the
- * end waits for its chain and comes last.
+ * Mistakes of operators and untrusted clients. Each has its message and exit code, and leaves the
+ * files unchanged. One real node runs throughout.
  */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @NotInMainnetBuild
 class BadInputIT {
   private static final int USAGE = 2;
@@ -51,18 +49,14 @@ class BadInputIT {
   private static final int SAFETY_STOP = 10;
   private static final int WRONG_BUILD = 11;
 
-  /** Blocks; two commands start as processes between a proposal and its withdrawal. */
-  private static final int VOTING_PERIOD = 300;
-
   @TempDir private static Path directory;
   private static Optional<SoleValidator> founded = Optional.empty();
-  private static Optional<JsonNode> unvoted = Optional.empty();
 
   @BeforeAll
   static void runOneNode() {
-    SoleValidator validator = SoleValidator.found(directory.resolve("network"), VOTING_PERIOD);
+    SoleValidator validator = SoleValidator.onDemand(directory.resolve("network"));
     founded = Optional.of(validator);
-    HomeTree.copy(validator.home(), directory.resolve("untouched"));
+    VictimHome.copy(validator.home(), directory.resolve("untouched"));
     validator.start();
   }
 
@@ -78,7 +72,7 @@ class BadInputIT {
   /** A home like the validator's before its first start. */
   private static Path home(String name) {
     Path home = directory.resolve(name);
-    HomeTree.copy(directory.resolve("untouched"), home);
+    VictimHome.copy(directory.resolve("untouched"), home);
     return home;
   }
 
@@ -175,7 +169,7 @@ class BadInputIT {
   void refusesAHomeThatAnotherProcessUses() {
     String pid = String.valueOf(validator().node().pid());
     says(
-        Adn.run("start", "--home", validator().home().toString()),
+        Adn.process("start", "--home", validator().home().toString()),
         SAFETY_STOP,
         List.of(
             "found "
@@ -207,10 +201,10 @@ class BadInputIT {
   @Test
   void refusesAGenesisOfOtherGovernorsThanThePinnedOnes() {
     Path home = directory.resolve("other-governors");
-    String address = addressIn(SoleValidator.initialize(home, SoleValidator.NETWORK));
-    SoleValidator.pin(validator().genesis(0), home);
+    String address = SoleValidator.initialize(home, SoleValidator.NETWORK);
+    HomeSetup.pin(validator().genesis(0), home);
     Path other = directory.resolve("other-genesis");
-    SoleValidator.genesis(other, SoleValidator.NETWORK, 0, address, Optional.empty());
+    SoleValidator.genesis(other, SoleValidator.NETWORK, address);
     refuses(
         home,
         NO,
@@ -226,10 +220,10 @@ class BadInputIT {
   void refusesAGenesisOfAnotherNetwork() {
     Path home = bare("other-network");
     Path foreign = directory.resolve("foreign");
-    String address = addressIn(SoleValidator.initialize(foreign, NetworkId.MAINNET));
+    String address = SoleValidator.initialize(foreign, NetworkId.MAINNET);
     Path genesis = directory.resolve("foreign-genesis");
-    SoleValidator.genesis(genesis, NetworkId.MAINNET, 0, address, Optional.empty());
-    SoleValidator.pin(validator().genesis(0), home);
+    SoleValidator.genesis(genesis, NetworkId.MAINNET, address);
+    HomeSetup.pin(validator().genesis(0), home);
     refuses(
         home,
         NO,
@@ -255,7 +249,7 @@ class BadInputIT {
   void refusesADamagedGenesisFile(String name, double share, Consumer<byte[]> change)
       throws IOException {
     Path home = bare("damaged-" + name.replace(' ', '-'));
-    SoleValidator.pin(validator().genesis(0), home);
+    HomeSetup.pin(validator().genesis(0), home);
     Path damaged = directory.resolve("damaged-" + name.replace(' ', '-') + ".pair");
     Files.copy(validator().pair(), damaged);
     damage(damaged, share, change);
@@ -270,6 +264,13 @@ class BadInputIT {
         home.toString());
   }
 
+  @Test
+  void fetchesTheGenesisAgainWhenOneBitOfTheCacheIsFlipped() throws IOException {
+    fetchesTheGenesisAgainWhenTheCacheIsDamaged(
+        "flipped", 1.0, bytes -> bytes[bytes.length / 2] ^= 1);
+  }
+
+  @Tag("full")
   @ParameterizedTest(name = "{0}")
   @MethodSource("damage")
   void fetchesTheGenesisAgainWhenTheCacheIsDamaged(
@@ -301,10 +302,7 @@ class BadInputIT {
 
   @Test
   void refusesToSignWithoutTheSignStateOfAChainItWorkedOn() throws IOException {
-    Path home = home("sign-state");
-    try (Adn.RunningNode node = Adn.RunningNode.start(home, directory.resolve("sign-state.log"))) {
-      validator().until(node, "/network/alpha/height/latest", answer -> answer.status() == 200);
-    }
+    Path home = SoleValidator.used(directory.resolve("sign-state")).home();
     try (Stream<Path> signing = Files.list(home.resolve("signing"))) {
       for (Path state : signing.filter(f -> f.toString().endsWith(".state")).toList()) {
         Files.delete(state);
@@ -312,7 +310,7 @@ class BadInputIT {
     }
     HomeTree before = HomeTree.of(home.resolve("chains"));
     says(
-        Adn.run("start", "--home", home.toString()),
+        Adn.process("start", "--home", home.toString()),
         SAFETY_STOP,
         List.of("safety stop: |signing|found no sign-state of|expected the newest"));
     assertThat(HomeTree.of(home.resolve("chains"))).isEqualTo(before);
@@ -328,7 +326,7 @@ class BadInputIT {
     Files.writeString(front.resolve("adn-build.properties"), "build=dev\nversion=1\n");
     HomeTree before = HomeTree.of(home);
     says(
-        Adn.run(Optional.of(front), "start", "--home", home.toString()),
+        Adn.process(Optional.of(front), "start", "--home", home.toString()),
         WRONG_BUILD,
         List.of("refused by this build (dev)|devnet|testnet"));
     assertThat(HomeTree.of(home)).isEqualTo(before);
@@ -392,8 +390,7 @@ class BadInputIT {
   }
 
   @Test
-  @Order(1)
-  void refusesASecondYes() {
+  void refusesASecondYesAndAVoteAfterTheEnd() {
     Path terms = validator().draft("far.terms", SoleValidator.FAR);
     String proposal = id(validator().propose(terms));
     assertThat(validator().vote(proposal, "yes").status()).isEqualTo(202);
@@ -409,7 +406,7 @@ class BadInputIT {
         .until(
             "/v1/proposals/" + proposal,
             answer -> answer.body().path("status").asText().equals("withdrawn"));
-    unvoted = Optional.of(validator().propose(terms));
+    refusesAVoteAfterTheEnd(validator().propose(terms));
   }
 
   @Test
@@ -434,11 +431,9 @@ class BadInputIT {
     refusal(validator().broadcast(transfer), "wrong-sequence");
   }
 
-  @Test
-  @Order(Integer.MAX_VALUE)
-  void refusesAVoteAfterTheEnd() {
-    JsonNode proposal = unvoted.orElseThrow();
+  private static void refusesAVoteAfterTheEnd(JsonNode proposal) {
     long end = proposal.path("voting_ends_height").asLong();
+    validator().runTo(end + 1);
     validator().until("/network/alpha/height/latest", a -> a.body().path("height").asLong() > end);
     says(vote(id(proposal), "yes"), NO, List.of("refused by the node: voting-over|found|expected"));
   }
@@ -476,12 +471,8 @@ class BadInputIT {
         "--peer",
         "127.0.0.1:" + validator().node().p2pPort(),
         "--observer");
-    SoleValidator.pin(validator().genesis(0), home);
+    HomeSetup.pin(validator().genesis(0), home);
     return home;
-  }
-
-  private static String addressIn(JsonNode initialized) {
-    return initialized.path("validator").path("address").asText();
   }
 
   private static Path pins(Path home) {

@@ -26,6 +26,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.harness.PgBouncer;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -299,7 +300,7 @@ class ClusterCommandsTest extends OnPostgres {
         new Mistake(
             "another validator",
             (test, home) -> {
-              init(test.found("two").home(), "m1");
+              init(SoleValidator.create(test.directory.resolve("two")).home(), "m1");
               return List.of();
             },
             ExitCode.USAGE,
@@ -436,7 +437,7 @@ class ClusterCommandsTest extends OnPostgres {
   void aLaterMachineIsOneOfSeveralBeforeItHasRun() throws IOException {
     Path home = found("one").home();
     Path later = directory.resolve("later");
-    HomeTree.copy(home, later);
+    VictimHome.copy(home, later);
     init(home, "m1");
     Files.copy(
         home.resolve("keys/cluster.key"),

@@ -18,8 +18,10 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -133,7 +135,7 @@ class ClusteredValidatorIT extends OnPostgres {
         sql("ALTER DATABASE adn SET synchronous_commit = off");
         until(() -> node.log().contains("could not take the seat: synchronous_commit: found off"));
         server().save();
-        HomeTree.copy(sole.home().resolve("signing"), directory.resolve("signing"));
+        VictimHome.copy(sole.home().resolve("signing"), directory.resolve("signing"));
         sql(MENDED);
         signsOn(sole, node);
       }
@@ -223,7 +225,7 @@ class ClusteredValidatorIT extends OnPostgres {
           home.resolve("keys").resolve(key),
           StandardCopyOption.REPLACE_EXISTING);
     }
-    SoleValidator.pin(sole.genesis(0), home);
+    HomeSetup.pin(sole.genesis(0), home);
     return home;
   }
 

@@ -17,12 +17,14 @@ import org.alphadelta.cli.Typed;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.wire.Samples;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -131,26 +133,36 @@ class DamageTableIT {
 
   @Test
   void everyDamageIsRefusedRestoredOrHarmless() throws IOException {
-    try (SoleValidator sole = SoleValidator.found(directory)) {
-      Path older = sole.backUpAndPropose(directory.resolve("older"));
-      sole.awaitAlphaBlocks(20);
-      Path admin = new HomeLayout(sole.home()).admin();
-      byte[] left = Files.readAllBytes(admin);
-      sole.stop();
-      Files.write(admin, left); // as a killed process leaves it
+    assertThat(steady(Files.readString(TABLE)))
+        .containsSubsequence(steady(tables(kind -> !kind.agreement)));
+  }
+
+  /** Adds the rows that need a real node for each cell. */
+  @Test
+  @Tag("full")
+  void theDocumentHasEveryRow() throws IOException {
+    String tables = tables(kind -> true);
+    if (Boolean.getBoolean("adn.docs.write")) {
+      Files.writeString(TABLE, tables);
+    }
+    assertThat(steady(tables)).isEqualTo(steady(Files.readString(TABLE)));
+  }
+
+  private String tables(Predicate<Kind> wanted) throws IOException {
+    try (SoleValidator sole = SoleValidator.used(directory)) {
+      Path older = sole.older();
+      // A killed process leaves this file behind.
+      Files.writeString(new HomeLayout(sole.home()).admin(), "{\"port\":1,\"token\":\"00\"}");
       new CertificateStore(new FileDisk(), new HomeLayout(sole.home()))
           .keep(new Samples(3).of(UpgradeCertificate.class));
       StringBuilder starts = new StringBuilder(HEAD + header());
       StringBuilder verdicts = new StringBuilder(VERIFY + header());
       for (Kind kind : Kind.values()) {
-        if (kind.in(sole.home()).isPresent()) {
+        if (wanted.test(kind) && kind.in(sole.home()).isPresent()) {
           row(kind, sole.home(), older, starts, verdicts);
         }
       }
-      if (Boolean.getBoolean("adn.docs.write")) {
-        Files.writeString(TABLE, starts.toString() + verdicts);
-      }
-      assertThat(steady(starts.toString() + verdicts)).isEqualTo(steady(Files.readString(TABLE)));
+      return starts.toString() + verdicts;
     }
   }
 
@@ -160,6 +172,7 @@ class DamageTableIT {
 
   /** A sample with real processes: what was restored runs on with the same history. */
   @Test
+  @Tag("full")
   void aRestoredHomeGoesOnWithTheSameHistory() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       Adn.RunningNode node = sole.start();
@@ -174,7 +187,7 @@ class DamageTableIT {
         sole.stop();
       }
       Files.delete(Kind.ATTESTATION.in(sole.home()).orElseThrow());
-      Adn.Outcome outcome = Adn.run("start", "--home", sole.home().toString());
+      Adn.Outcome outcome = Adn.process("start", "--home", sole.home().toString());
       assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(SAFETY_STOP);
       assertThat(outcome.complaints()).singleElement().asString().contains(".slot at byte 0");
     }
@@ -183,16 +196,10 @@ class DamageTableIT {
   /** A start does not read the data of tables, which may be large; the node does while it runs. */
   @Test
   void damageInTheDataOfATableEndsTheRunningNode() throws IOException {
-    try (SoleValidator sole = SoleValidator.found(directory)) {
-      sole.start();
-      sole.awaitAlphaBlocks(SoleValidator.TABLE_BLOCKS);
-      sole.stop();
-      sole.start(); // which makes a table of the log
-      sole.awaitAlphaBlocks(1);
-      sole.stop();
+    try (SoleValidator sole = SoleValidator.used(directory)) {
       Path table = Kind.BLOCKS_TABLE.in(sole.home()).orElseThrow();
       Damage.ONE_BIT.to(table, 100, table); // in the first block, which a start has no use for
-      Adn.Outcome outcome = Adn.run("start", "--home", sole.home().toString());
+      Adn.Outcome outcome = Adn.process("start", "--home", sole.home().toString());
       assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(SAFETY_STOP);
       assertThat(outcome.err()).as("it had opened its ports").contains("rest http");
       assertThat(outcome.err()).contains("safety stop: " + table + " at byte 100: one changed bit");
@@ -221,7 +228,7 @@ class DamageTableIT {
     verdicts.append("| ").append(kind.label).append(" |");
     for (Damage damage : Damage.values()) {
       Path copy = Files.createTempDirectory(directory, "damaged").resolve("v1");
-      HomeTree.copy(home, copy);
+      VictimHome.copy(home, copy);
       Path file = kind.in(copy).orElseThrow();
       Path before = older.resolve(copy.relativize(file).toString());
       if (damage == Damage.OLDER && !Files.exists(before)) {

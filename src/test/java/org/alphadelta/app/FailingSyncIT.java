@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A real validator whose disk fails to sync, its sign-state or its log of agreement: the process
@@ -22,9 +22,18 @@ class FailingSyncIT {
 
   @TempDir private Path directory;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"signing", "consensus.log"})
-  void aSyncThatFailsEndsTheProcessAndTheNextOneGoesOn(String failing) throws IOException {
+  @Test
+  void aFailedSyncOfTheSigningStateStopsTheNode() throws IOException {
+    aSyncThatFailsEndsTheProcessAndTheNextOneGoesOn("signing");
+  }
+
+  @Test
+  @Tag("full")
+  void aFailedSyncOfTheConsensusLogStopsTheNode() throws IOException {
+    aSyncThatFailsEndsTheProcessAndTheNextOneGoesOn("consensus.log");
+  }
+
+  private void aSyncThatFailsEndsTheProcessAndTheNextOneGoesOn(String failing) throws IOException {
     Path triggers = Files.createDirectory(directory.resolve("triggers"));
     Path log = directory.resolve("failing.log");
     try (SoleValidator sole = SoleValidator.found(directory)) {

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * was kept for days: it starts all the same, and its logs are small from then on.
  */
 @NotInMainnetBuild
+@Tag("full")
 class GrownLogIT {
   private static final long GROWN = 200L * 1024 * 1024;
   private static final long SMALL = 1024 * 1024;
@@ -26,10 +28,7 @@ class GrownLogIT {
 
   @Test
   void aValidatorStartsWithALogLargerThanItsHeap() throws IOException {
-    try (SoleValidator sole = SoleValidator.found(directory)) {
-      sole.start();
-      sole.awaitBlocks(2);
-      sole.stop();
+    try (SoleValidator sole = SoleValidator.used(directory)) {
       List<Path> logs = logs(sole.home());
       assertThat(logs).hasSize(2);
       for (Path log : logs) {

@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Hash;
@@ -34,7 +35,10 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.home.Takeover;
 import org.alphadelta.inspect.read.StoredAnchor;
@@ -71,7 +75,6 @@ class HandoverIT {
   /** What the network-upgrades build has left; every test copies it. */
   private static Path handedOver = Path.of("");
 
-  private static Path upgrades = Path.of("");
   private static Path mainnet = Path.of("");
   private static String proposal = "";
   private static long activation;
@@ -79,20 +82,14 @@ class HandoverIT {
 
   @BeforeAll
   static void handOver() throws IOException {
-    upgrades = build("network-upgrades");
-    mainnet = build("mainnet");
+    mainnet = Files.createDirectory(directory.resolve("mainnet"));
+    Files.writeString(mainnet.resolve("adn-build.properties"), "build=mainnet\nversion=1\n");
     compileMainnet();
     handedOver = directory.resolve("v1");
-    JsonNode approved = approve(handedOver);
+    JsonNode approved = approve();
     proposal = approved.path("proposal_id").asText();
     activation = approved.path("activation_height").asLong();
     validator = Optional.of(SoleValidator.of(handedOver).key());
-  }
-
-  private static Path build(String kind) throws IOException {
-    Path front = Files.createDirectory(directory.resolve(kind));
-    Files.writeString(front.resolve("adn-build.properties"), "build=" + kind + "\nversion=1\n");
-    return front;
   }
 
   /** The one class in which a mainnet build differs from the classes of this test. */
@@ -110,7 +107,7 @@ class HandoverIT {
 
   private static Path copy(String name) {
     Path home = directory.resolve(name);
-    HomeTree.copy(handedOver, home);
+    VictimHome.copy(handedOver, home);
     return home;
   }
 
@@ -119,11 +116,9 @@ class HandoverIT {
     Path home = copy("goes-on");
     JsonNode info = JSON.readTree(home.resolve("upgrade-info.json").toFile());
     assertThat(info.path("build").asText()).isEqualTo("mainnet");
-    assertThat(start(upgrades, home).exitCode()).isEqualTo(OTHER_BUILD);
+    assertThat(upgrades("start", "--home", home.toString()).exitCode()).isEqualTo(OTHER_BUILD);
     SoleValidator asked = SoleValidator.of(home);
-    String[] serve = {"start", "--archive", "--home", home.toString()};
-    try (Adn.RunningNode node =
-        Adn.RunningNode.start(upgrades, List.of(serve), directory.resolve("early.log"))) {
+    try (Adn.RunningNode node = testnet(home, "early", "--archive")) {
       asked.until(node, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
     }
     List<LinkChain> last = anchor(home).newest();
@@ -139,34 +134,31 @@ class HandoverIT {
           .isEqualTo(new NodeEvent.JournalBegan(last).canonical().hex());
       node.kill();
     }
-    assertThat(start(upgrades, home).exitCode()).isEqualTo(OTHER_BUILD);
-    assertThat(Adn.run(Optional.of(upgrades), serve).exitCode())
+    assertThat(upgrades("start", "--home", home.toString()).exitCode()).isEqualTo(OTHER_BUILD);
+    assertThat(upgrades("start", "--archive", "--home", home.toString()).exitCode())
         .as("mainnet is no archive")
         .isEqualTo(WRONG_BUILD);
     // An operator may bring configuration and pins up to date.
     Files.writeString(
         new HomeLayout(home).config(), "\nadn.network = mainnet\n", StandardOpenOption.APPEND);
     Files.delete(new HomeLayout(home).pins());
-    SoleValidator.pin(directory.resolve("next"), home);
+    HomeSetup.pin(directory.resolve("genesis1"), home);
     try (Adn.RunningNode again = run(mainnet, home, "mainnet-again")) {
       asked.until(again, "/mainnet/alpha/height/latest", a -> a.status() == 200);
     }
     assertThat(anchor(home).journal()).as("the name of the new journal").isPresent();
     assertThat(anchor(home).before()).isEmpty();
     Adn.Outcome verified =
-        Adn.run(Optional.of(mainnet), "journal", "verify", "--home", home.toString());
+        Adn.process(Optional.of(mainnet), "journal", "verify", "--home", home.toString());
     assertThat(verified.exitCode()).as(verified.out() + verified.err()).isZero();
 
     Path archive = home.resolve("archive");
     assertThat(
-            Adn.run(Optional.of(mainnet), "start", "--archive", "--home", archive.toString())
+            OtherBuild.run(
+                    BuildInfo.Kind.MAINNET, "start", "--archive", "--home", archive.toString())
                 .exitCode())
         .isEqualTo(WRONG_BUILD);
-    try (Adn.RunningNode node =
-        Adn.RunningNode.start(
-            upgrades,
-            List.of("start", "--archive", "--home", archive.toString()),
-            directory.resolve("archive.log"))) {
+    try (Adn.RunningNode node = testnet(archive, "archive", "--archive")) {
       asked.until(node, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
       assertThat(asked.get(node, "/v1/proposals/" + proposal).status()).isEqualTo(200);
       aLateComerGetsTheOldChainFrom(node, archive);
@@ -178,8 +170,8 @@ class HandoverIT {
     Path late = directory.resolve("late");
     SoleValidator.initialize(
         late, NetworkId.TESTNET, "--observer", "--peer", "127.0.0.1:" + archive.p2pPort());
-    SoleValidator.pin(pinned.resolve("config"), late);
-    try (Adn.RunningNode joiner = run(upgrades, late, "late")) {
+    HomeSetup.pin(pinned.resolve("config"), late);
+    try (Adn.RunningNode joiner = testnet(late, "late")) {
       SoleValidator.of(late)
           .until(joiner, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
     }
@@ -188,8 +180,7 @@ class HandoverIT {
   @Test
   void aHomeThatWasHandedOverVerifiesAndGetsTheCacheOfTestnetBack() throws IOException {
     Path home = copy("verified");
-    Adn.Outcome verified =
-        Adn.run(Optional.of(upgrades), "journal", "verify", "--home", home.toString());
+    Adn.Outcome verified = upgrades("journal", "verify", "--home", home.toString());
     assertThat(verified.exitCode()).as(verified.out() + verified.err()).isZero();
 
     HomeLayout layout = new HomeLayout(home);
@@ -274,7 +265,7 @@ class HandoverIT {
         .filter(pair -> !successor.equals(Optional.of(pair)))
         .forEach(pointer::pointAt);
 
-    assertThat(start(upgrades, home).exitCode()).isEqualTo(OTHER_BUILD);
+    assertThat(upgrades("start", "--home", home.toString()).exitCode()).isEqualTo(OTHER_BUILD);
     takeOver(new FileDisk(), home);
 
     assertThat(pointer.read()).isEqualTo(successor);
@@ -301,7 +292,8 @@ class HandoverIT {
     for (String name : new FileDisk().list(layout.certificates())) {
       Files.delete(layout.certificates().resolve(name));
     }
-    Adn.Outcome refused = start(mainnet, home);
+    Adn.Outcome refused =
+        OtherBuild.run(BuildInfo.Kind.MAINNET, "start", "--home", home.toString());
     assertThat(refused.exitCode()).isEqualTo(SAFETY_STOP);
     assertThat(refused.complaints())
         .singleElement()
@@ -341,69 +333,20 @@ class HandoverIT {
   /**
    * A testnet of one governor approves mainnet and ends with exit code 20; returns the proposal.
    */
-  private static JsonNode approve(Path home) throws IOException {
-    Path next = directory.resolve("next");
-    found(home, next);
-
-    SoleValidator asked = SoleValidator.of(home);
-    try (Adn.RunningNode node = run(upgrades, home, "testnet")) {
-      JsonNode proposed = asked.proposeSoon(node, height -> submit(home, next, height));
-      String id = proposed.path("proposal_id").asText();
-      command("proposal", "vote", id, "yes", "--home", home, "--yes");
-      assertThat(node.awaitEnd()).as(node.log()).isEqualTo(OTHER_BUILD);
-      return proposed;
-    }
-  }
-
-  private static void submit(Path home, Path next, long height) {
-    Path terms = directory.resolve(height + ".terms");
-    command(
-        "proposal",
-        "draft",
-        terms,
-        "--params",
-        next,
-        "--home",
-        home,
-        "--activation-height",
-        height);
-    command("proposal", "submit", terms, "--params", next, "--home", home);
-  }
-
-  private static void found(Path home, Path next) throws IOException {
-    Path first = directory.resolve("first");
-    String address =
-        SoleValidator.initialize(home, NetworkId.TESTNET)
-            .path("validator")
-            .path("address")
-            .asText();
-    String successor =
-        new Address(NetworkId.MAINNET, Address.parse(NetworkId.TESTNET, address).key()).toString();
-    // Accounts beside the genesis, which a late comer needs of the archive too.
+  private static JsonNode approve() throws IOException {
+    // Accounts outside the genesis, which a late joiner must also get from the archive.
     Path accounts =
         Files.writeString(
             directory.resolve("accounts"), new Address(NetworkId.TESTNET, Actors.v(1)) + "=1");
-    JsonNode source =
-        SoleValidator.genesis(
-            first,
-            NetworkId.TESTNET,
-            address,
-            SoleValidator.VOTING_PERIOD,
-            List.of("--generation", "0", "--accounts", accounts.toString()));
-    SoleValidator.genesis(
-        next, NetworkId.MAINNET, 0, successor, Optional.of(source.path("alpha_hash").asText()));
-    SoleValidator.pin(first, home);
-    Path pair = first.resolve("genesis.pair");
-    assertThat(
-            Adn.run(
-                    Optional.of(upgrades),
-                    "genesis",
-                    "import",
-                    pair.toString(),
-                    "--home",
-                    home.toString())
-                .exitCode())
-        .isZero();
+    List<String> options = new ArrayList<>(ChainTiming.ON_DEMAND.options(NetworkId.TESTNET));
+    options.addAll(List.of("--accounts", accounts.toString()));
+    try (SoleValidator sole = SoleValidator.create(directory, NetworkId.TESTNET, options)) {
+      Adn.RunningNode node = sole.started(testnet(sole.home(), "testnet"));
+      JsonNode proposed = sole.approve();
+      sole.runTo(proposed.path("activation_height").asLong());
+      assertThat(node.awaitEnd()).as(node.log()).isEqualTo(OTHER_BUILD);
+      return proposed;
+    }
   }
 
   private static void command(Object... arguments) {
@@ -415,7 +358,17 @@ class HandoverIT {
         build, List.of("start", "--home", of.toString()), directory.resolve(log + ".log"));
   }
 
-  private static Adn.Outcome start(Path build, Path home) {
-    return Adn.run(Optional.of(build), "start", "--home", home.toString());
+  /** Starts a node of the network-upgrades build. */
+  private static Adn.RunningNode testnet(Path home, String log, String... more) {
+    return Adn.RunningNode.start(
+        OtherBuild.class.getName(),
+        List.of("-D" + OtherBuild.PROPERTY + "=NETWORK_UPGRADES"),
+        home,
+        directory.resolve(log + ".log"),
+        more);
+  }
+
+  private static Adn.Outcome upgrades(String... arguments) {
+    return OtherBuild.run(BuildInfo.Kind.NETWORK_UPGRADES, arguments);
   }
 }

@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.alphadelta.harness.HomeSetup;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +33,7 @@ class IpV6IT {
       SoleValidator.initialize(
           joiner, SoleValidator.NETWORK, "--observer", "--peer", "[::1]:" + first.p2pPort());
       listenOnIpV6(joiner);
-      SoleValidator.pin(validator.genesis(0), joiner);
+      HomeSetup.pin(validator.genesis(0), joiner);
 
       try (Adn.RunningNode second =
           Adn.RunningNode.start(joiner, directory.resolve("joiner.log"))) {

@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalRecord;
 import org.junit.jupiter.api.Test;
@@ -33,14 +33,8 @@ class JournalStartIT {
 
   @Test
   void refusesEveryJournalThatIsNotItsOwnAndGoesOnWithANewOne() throws IOException {
-    try (SoleValidator network = SoleValidator.found(directory)) {
-      network.start();
-      network.stop();
-      Path young = directory.resolve("young");
-      HomeTree.copy(network.home(), young);
-      network.start();
-      network.propose(network.draft("terms", SoleValidator.FAR));
-      network.stop();
+    try (SoleValidator network = SoleValidator.used(directory)) {
+      Path young = network.older();
       Path home = network.home();
 
       refused(home, "one changed bit", h -> flip(log(h), 300));
@@ -48,13 +42,18 @@ class JournalStartIT {
       refused(home, "no such file, though the manifest names it", h -> Files.delete(log(h)));
       refused(home, "the journal was rolled back", h -> Files.write(log(h), new byte[0]));
       refused(home, "the journal was rolled back", h -> cutLastRecords(log(h)));
-      refused(home, "rolled back: stream genesis ends at 0", h -> delete(h.resolve("journal")));
+      refused(
+          home,
+          "rolled back: stream genesis ends at 0",
+          h -> VictimHome.delete(h.resolve("journal")));
       refused(home, "the journal was rolled back", h -> older(h, young));
       refused(home, "CURRENT at byte 0", h -> Files.delete(h.resolve("journal/CURRENT")));
       refused(home, "journal was rewritten", h -> Forgery.rewrite(journal(h), this::otherTime));
       refused(home, "journal.anchor at byte 0: no such file", h -> Files.delete(anchor(h)));
 
       Path damaged = refused(home, ".sst at byte", h -> flip(table(h), 100));
+      assertThat(Adn.process("start", "--home", damaged.toString()).exitCode())
+          .isEqualTo(SAFETY_STOP);
       Adn.Outcome asked = Adn.run("journal", "retire", "--home", damaged.toString());
       assertThat(asked.exitCode()).as("without --yes nothing is done").isEqualTo(6);
       assertThat(Adn.run("journal", "retire", "--yes", "--home", damaged.toString()).exitCode())
@@ -72,9 +71,7 @@ class JournalStartIT {
 
   @Test
   void cutsAndKeepsWhatACrashLeftAndGoesOn() throws IOException {
-    try (SoleValidator network = SoleValidator.found(directory)) {
-      network.start();
-      network.stop();
+    try (SoleValidator network = SoleValidator.used(directory)) {
       Path home = copy(network.home());
       byte[] unfinished = Arrays.copyOf(Files.readAllBytes(log(home)), 30);
       long before = Files.size(log(home));
@@ -87,9 +84,7 @@ class JournalStartIT {
       assertThat(home.resolve("quarantine")).isDirectoryContaining("glob:**.log.1");
 
       Path lagging = copy(network.home());
-      byte[] anchor = Files.readAllBytes(anchor(lagging));
-      runs(lagging);
-      Files.write(anchor(lagging), anchor);
+      Files.write(anchor(lagging), Files.readAllBytes(anchor(network.older())));
       runs(lagging);
     }
   }
@@ -116,7 +111,7 @@ class JournalStartIT {
 
   private Path copy(Path home) throws IOException {
     Path copy = Files.createTempDirectory(directory, "home").resolve("v1");
-    HomeTree.copy(home, copy);
+    VictimHome.copy(home, copy);
     return copy;
   }
 
@@ -125,8 +120,8 @@ class JournalStartIT {
   }
 
   private static void older(Path home, Path young) throws IOException {
-    delete(journal(home));
-    HomeTree.copy(journal(young), journal(home));
+    VictimHome.delete(journal(home));
+    VictimHome.copy(journal(young), journal(home));
   }
 
   private static void cutLastRecords(Path log) throws IOException {
@@ -164,14 +159,6 @@ class JournalStartIT {
   private static Path only(Path home, String suffix) throws IOException {
     try (Stream<Path> files = Files.list(journal(home))) {
       return files.filter(f -> f.toString().endsWith(suffix)).sorted().findFirst().orElseThrow();
-    }
-  }
-
-  private static void delete(Path tree) throws IOException {
-    try (Stream<Path> all = Files.walk(tree)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
     }
   }
 }

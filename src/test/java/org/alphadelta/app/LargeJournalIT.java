@@ -18,11 +18,13 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A journal that is larger than the heap of the process that verifies it. */
 @NotInMainnetBuild
+@Tag("full")
 class LargeJournalIT {
   /** Several times 160 MB, if all were in memory together. */
   private static final int EVENTS = Integer.getInteger("adn.test.events", 300_000);
@@ -37,11 +39,11 @@ class LargeJournalIT {
     SoleValidator.initialize(home, NetworkId.DEVNET);
     Forgery.write(new HomeLayout(home).journal(), records());
     String at = home.toString();
-    assertThat(Adn.run("journal", "anchor", "--accept", "--home", at).exitCode()).isZero();
+    assertThat(Adn.process("journal", "anchor", "--accept", "--home", at).exitCode()).isZero();
 
     Adn.Outcome seen = Adn.onTerminal("journal", "verify", "--home", at);
     assertThat(seen.out()).as("progress at a terminal").containsPattern("\\[#* *] \\d+ %, ");
-    Adn.Outcome verified = Adn.run("journal", "verify", "--home", at);
+    Adn.Outcome verified = Adn.process("journal", "verify", "--home", at);
     assertThat(verified.out()).as(verified.err()).contains(EVENTS + " events in 1 streams");
     assertThat(verified.out() + verified.err()).as("no terminal").doesNotContain("%", "\u001b");
     assertThat(verified.out())

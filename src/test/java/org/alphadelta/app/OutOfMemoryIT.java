@@ -52,8 +52,7 @@ class OutOfMemoryIT {
     Files.createDirectories(jars);
     for (String name : new String[] {"adn.jar", "lib"}) {
       Files.createSymbolicLink(
-          jars.resolve(name),
-          base.resolve("target").resolve(build()).resolve(name).toAbsolutePath());
+          jars.resolve(name), Path.of(System.getProperty("adn.jar")).resolveSibling(name));
     }
     Path conf = Files.createDirectory(directory.resolve("opt").resolve("conf"));
     Files.copy(base.resolve("conf/logback.xml"), conf.resolve("logback.xml"));

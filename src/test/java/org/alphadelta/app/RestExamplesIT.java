@@ -36,7 +36,7 @@ class RestExamplesIT {
   /** Every documented POST is what brings it there; what differs is kept for a test of its own. */
   @BeforeAll
   static void bringEverythingIntoTheChain() throws IOException {
-    SoleValidator validator = SoleValidator.found(directory, SoleValidator.LONG_VOTE);
+    SoleValidator validator = SoleValidator.found(directory);
     started = Optional.of(validator);
     validator.start();
     String transaction = transfer(); // first, while this validator's node signs nothing by itself

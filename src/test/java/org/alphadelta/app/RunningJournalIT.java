@@ -25,7 +25,7 @@ class RunningJournalIT {
 
   @Test
   void aRunningNodeAnswersEveryCommandAndIsFollowedOverARestart() throws Exception {
-    try (SoleValidator sole = SoleValidator.found(directory, SoleValidator.LONG_VOTE)) {
+    try (SoleValidator sole = SoleValidator.found(directory)) {
       Files.writeString(
           new HomeLayout(sole.home()).config(),
           "\nadn.journal.snapshot-events = 2\n",

@@ -22,6 +22,7 @@ import org.alphadelta.core.Vectors;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
@@ -29,6 +30,7 @@ import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,10 +56,9 @@ class SecondVerifierIT {
   }
 
   @Test
-  void bothVerifiersAgreeOnEveryDamageOfAJournal() throws IOException {
-    try (SoleValidator sole = SoleValidator.found(directory)) {
-      Path older = sole.backUpAndPropose(directory.resolve("older"));
-      sole.stop();
+  void bothVerifiersAgreeOnAJournalItsExportAndACheckpoint() throws IOException {
+    try (SoleValidator sole = SoleValidator.used(directory)) {
+      Path older = sole.older();
       for (Path sound : List.of(older, sole.home())) {
         SecondVerifier.Judgement first = SecondVerifier.first(sound);
         assertThat(first.verdict()).isEqualTo("ok");
@@ -65,6 +66,18 @@ class SecondVerifierIT {
       }
       agreeOnExports(sole.home());
       agreeOnACheckpoint(sole.home(), older);
+      for (Path file : journalFiles(sole.home())) {
+        int middle = Math.toIntExact(Files.size(sole.home().resolve(file)) / 2);
+        agreeOn(copyOf(sole.home(), directory), file, Damage.ONE_BIT, middle, file);
+      }
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void bothVerifiersAgreeOnEveryDamageOfAJournal() throws IOException {
+    try (SoleValidator sole = SoleValidator.used(directory)) {
+      Path older = sole.older();
       Random random = new Random(SEED);
       for (Path file : journalFiles(sole.home())) {
         for (Damage damage : Damage.values()) {
@@ -190,7 +203,7 @@ class SecondVerifierIT {
 
   static Path copyOf(Path home, Path directory) throws IOException {
     Path copy = Files.createTempDirectory(directory, "damaged").resolve("v1");
-    HomeTree.copy(home, copy);
+    VictimHome.copy(home, copy);
     return copy;
   }
 

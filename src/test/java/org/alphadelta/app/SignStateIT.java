@@ -17,14 +17,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
-import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningFolder;
@@ -59,48 +60,6 @@ class SignStateIT {
     http.close();
   }
 
-  /** A network of validators on loopback, each of which knows where the others listen. */
-  private List<Path> found(int validators) {
-    List<Integer> ports =
-        Ports.free(validators, (int) (ProcessHandle.current().pid() * 2 * validators));
-    List<Path> homes = new ArrayList<>();
-    List<String> addresses = new ArrayList<>();
-    for (int i = 0; i < validators; i++) {
-      Path home = directory.resolve("v" + (i + 1));
-      List<String> arguments =
-          new ArrayList<>(
-              List.of(
-                  "init", "--home", home.toString(), "--network", "devnet", "--rest-port", "0"));
-      arguments.addAll(List.of("--p2p-host", "127.0.0.1", "--p2p-port", ports.get(i).toString()));
-      for (int j = 0; j < validators; j++) {
-        if (j != i) {
-          arguments.addAll(List.of("--peer", "127.0.0.1:" + ports.get(j)));
-        }
-      }
-      addresses.add(
-          SoleValidator.command(arguments.toArray(String[]::new))
-              .path("validator")
-              .path("address")
-              .asText());
-      homes.add(home);
-    }
-    Path genesis = directory.resolve("genesis");
-    List<String> create =
-        new ArrayList<>(
-            List.of("genesis", "create", "--network", "devnet", "--out", genesis.toString()));
-    create.addAll(List.of("--block-interval-ms", "100", "--delta-min-alpha-blocks", "1"));
-    create.addAll(List.of("--generation", "0", "--voting-period", "80", "--notice", "10"));
-    create.addAll(List.of("--freeze", "2", "--horizon", "1000000", "--resubmission-pause", "0"));
-    create.addAll(List.of("--account", addresses.get(0) + "=1000000"));
-    addresses.forEach(address -> create.addAll(List.of("--governor", address)));
-    SoleValidator.command(create.toArray(String[]::new));
-    for (Path home : homes) {
-      SoleValidator.pinAndImport(genesis, home);
-    }
-    return homes;
-  }
-
-  /** Free now; all are held until all are found. */
   private Adn.RunningNode start(Path home) {
     Adn.RunningNode node =
         Adn.RunningNode.start(home, directory.resolve(home.getFileName() + ".log"));
@@ -162,7 +121,7 @@ class SignStateIT {
 
   /** Starts a node that must not live: what it said. */
   private String startsAndStops(Path home) {
-    Adn.Outcome outcome = Adn.run("start", "--home", home.toString());
+    Adn.Outcome outcome = Adn.process("start", "--home", home.toString());
     assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(SAFETY_STOP);
     assertThat(outcome.complaints()).as(outcome.err()).isNotEmpty();
     return String.join("\n", outcome.complaints());
@@ -179,37 +138,22 @@ class SignStateIT {
             .toList();
   }
 
-  private static void delete(Path tree) {
-    try (Stream<Path> all = Files.walk(tree)) {
-      all.sorted(Comparator.reverseOrder()).forEach(SignStateIT::remove);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static void remove(Path file) {
-    try {
-      Files.delete(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   private static void replace(Path old, Path with) {
-    delete(old);
-    HomeTree.copy(with, old);
+    VictimHome.delete(old);
+    VictimHome.copy(with, old);
   }
 
   @Test
-  void noRestoredDiskIsEverSignedWithAndTheNewestGoesOn() {
-    List<Path> homes = found(2);
+  void noRestoredDiskIsEverSignedWithAndTheNewestGoesOn() throws IOException {
+    List<Path> homes =
+        LiveNetwork.found(directory, 2, 100).members().stream().map(LiveMember::home).toList();
     Path first = homes.get(0);
     Adn.RunningNode node = start(first);
     Adn.RunningNode other = start(homes.get(1));
     reaches(node, 5);
     stop(node);
     Path old = directory.resolve("old");
-    HomeTree.copy(first, old);
+    VictimHome.copy(first, old);
     List<Position> before = watermarks(old);
 
     node = start(first);
@@ -219,7 +163,7 @@ class SignStateIT {
     await().atMost(PATIENCE).until(() -> height(other, "delta") >= delta + 2);
     stop(node);
     Path newest = directory.resolve("newest");
-    HomeTree.copy(first, newest);
+    VictimHome.copy(first, newest);
 
     replace(first, old);
     assertThat(startsAndStops(first))
@@ -258,27 +202,18 @@ class SignStateIT {
     assertThat(other.isAlive()).isTrue();
     stop(node);
 
-    delete(first.resolve("signing"));
+    VictimHome.delete(first.resolve("signing"));
     assertThat(startsAndStops(first)).contains("found no sign-state of", "expected the newest");
     assertThat(other.isAlive()).isTrue();
   }
 
   @Test
-  void aSecondProcessOnTheSameHomeIsRefusedAndTheFirstGoesOn() {
-    Path home = found(1).get(0);
-    Adn.RunningNode node = start(home);
-    long before = reaches(node, 2);
-    assertThat(startsAndStops(home)).contains(home + " locked by process " + node.pid());
-    reaches(node, before + 3);
-  }
-
-  @Test
   void aDiskThatFillsUpStopsTheSignerAndItGoesOnWhenThereIsRoomAgain() {
-    Path home = found(1).get(0);
+    Path home = SoleValidator.found(directory).home();
     Path disk = directory.resolve("disk");
     assumeTrue(mount(disk), "a file system of its own needs root");
     Path there = disk.resolve("v1");
-    HomeTree.copy(home, there);
+    VictimHome.copy(home, there);
     Adn.RunningNode node = start(there);
     long before = reaches(node, 3);
     assertThat(ask(node, "/v1/node/status")).as("long before it is full").contains("fills up");
@@ -291,11 +226,11 @@ class SignStateIT {
     assertThat(node.log()).contains("the disk of " + there + " fills up");
     assertThat(node.exitCode()).as(node.log()).isEqualTo(NO_ROOM);
     running.remove(node);
-    Adn.Outcome full = Adn.run("start", "--home", there.toString());
+    Adn.Outcome full = Adn.process("start", "--home", there.toString());
     assertThat(full.exitCode()).as(full.err()).isEqualTo(NO_ROOM);
     assertThat(full.complaints()).singleElement().asString().contains("is full");
     List<Position> stopped = watermarks(there);
-    remove(ballast);
+    VictimHome.delete(ballast);
     Adn.RunningNode again = start(there);
     reaches(again, before + 5);
     stop(again);

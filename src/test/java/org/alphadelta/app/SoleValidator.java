@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -17,173 +18,186 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.alphadelta.cli.Typed;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Pacemaker;
+import org.alphadelta.harness.PreparedHomes;
+import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * A network of one governor, its whole committee, on fast blocks: the quickest real node there is.
- * It is of devnet, which every build runs but that for mainnet. Everything in it was made by the
- * commands an operator has.
+ * A devnet whose only validator is a real process. Its home is a copy of a prepared one, so all
+ * tests share the keys and the genesis.
  */
 final class SoleValidator implements AutoCloseable {
   static final NetworkId NETWORK = NetworkId.DEVNET;
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /** Enough for a table of LevelDB whose beginning and middle a start has no use for. */
-  static final int TABLE_BLOCKS = 30;
+  private static final int TABLE_BLOCKS = 30;
 
   /** An activation height that no test reaches. */
   static final long FAR = 900_000;
 
   private static final JsonMapper JSON = new JsonMapper();
-  static final int VOTING_PERIOD = 80;
-
-  /** Blocks of a vote that no stall of a test makes late. */
-  static final int LONG_VOTE = 10_000;
-
-  private static final int NOTICE = 10;
-
-  /** Blocks that a first attempt leaves between drafting a proposal and its inclusion. */
-  private static final int LEAST_MARGIN = 16;
-
-  private static final int MOST_MARGIN = 256;
-  private static final String HEIGHT = "/network/alpha/height/latest";
-
-  /** Alpha blocks before Delta may start, and before anybody may propose. */
-  private static final int DELTA_GATE = 2;
+  private static final ChainTiming RUNNING = ChainTiming.running(100);
 
   private final Path directory;
   private final Path home;
-  private final String address;
+
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private Optional<Adn.RunningNode> node = Optional.empty();
+  private Optional<Pacemaker> pacemaker = Optional.empty();
 
-  private SoleValidator(Path directory, Path home, String address) {
+  private SoleValidator(Path directory, Path home) {
     this.directory = directory;
     this.home = home;
-    this.address = address;
   }
 
   /** An answer of the public or the admin port. */
   record Answer(int status, String contentType, JsonNode body) {}
 
-  /**
-   * Keys, genesis of generation 0 and parameters of generation 1, all in a directory; nothing runs
-   * yet.
-   */
+  /** Returns a validator that has never run. Its chain runs by itself, and voting never ends. */
   static SoleValidator found(Path directory) {
-    return found(directory, VOTING_PERIOD);
+    return prepared("running", at -> create(at).close(), directory);
   }
 
-  /** {@code votingPeriod}: in blocks of a tenth of a second. */
-  static SoleValidator found(Path directory, int votingPeriod) {
-    Path home = directory.resolve("v1");
-    String address = initialize(home, NETWORK).path("validator").path("address").asText();
-    SoleValidator founded = new SoleValidator(directory, home, address);
-    JsonNode first =
-        genesis(founded.genesis(0), NETWORK, address, votingPeriod, List.of("--generation", "0"));
-    genesis(
-        founded.genesis(1), NETWORK, 1, address, Optional.of(first.path("alpha_hash").asText()));
-    pin(founded.genesis(0), home);
-    command("genesis", "import", founded.pair().toString(), "--home", home.toString());
-    return founded;
+  /**
+   * Returns a validator that has never run. Its chain moves only for transactions and for {@link
+   * #runTo}, so that votes cannot be late.
+   */
+  static SoleValidator onDemand(Path directory) {
+    return prepared(
+        "on demand",
+        at -> create(at, NETWORK, ChainTiming.ON_DEMAND.options(NETWORK)).close(),
+        directory);
   }
 
-  /** Asks nodes of a copied home. */
-  static SoleValidator of(Path home) {
-    return new SoleValidator(home, home, "");
+  /**
+   * Returns a stopped validator that has run twice. In its second run it proposed an upgrade and
+   * voted No. {@link #older} is its home after the first run.
+   */
+  static SoleValidator used(Path directory) {
+    return prepared("used", SoleValidator::use, directory);
   }
 
-  /** A home with keys, on free ports of loopback. */
-  static JsonNode initialize(Path home, NetworkId network, String... more) {
-    List<String> arguments =
-        new ArrayList<>(List.of("init", "--home", home.toString(), "--network", network.label()));
-    arguments.addAll(List.of("--p2p-host", "127.0.0.1", "--p2p-port", "0", "--rest-port", "0"));
-    arguments.addAll(List.of(more));
-    return command(arguments.toArray(String[]::new));
-  }
-
-  /** Parameter files, pair and pins of a generation whose one governor this is. */
-  static JsonNode genesis(
-      Path out, NetworkId network, int generation, String governor, Optional<String> predecessor) {
-    List<String> lineage = new ArrayList<>(List.of("--generation", String.valueOf(generation)));
-    predecessor.ifPresent(hash -> lineage.addAll(List.of("--predecessor", hash)));
-    return genesis(out, network, governor, VOTING_PERIOD, lineage);
-  }
-
-  static JsonNode genesis(
-      Path out, NetworkId network, String governor, int votingPeriod, List<String> lineage) {
-    List<String> arguments =
-        new ArrayList<>(
-            List.of("genesis", "create", "--network", network.label(), "--out", out.toString()));
-    arguments.addAll(lineage);
-    arguments.addAll(List.of("--governor", governor, "--account", governor + "=1000000"));
-    arguments.addAll(
-        List.of(
-            "--block-interval-ms", "100", "--delta-min-alpha-blocks", String.valueOf(DELTA_GATE)));
-    arguments.addAll(List.of("--voting-period", String.valueOf(votingPeriod)));
-    arguments.addAll(List.of("--notice", String.valueOf(NOTICE), "--freeze", "2"));
-    arguments.addAll(List.of("--horizon", "1000000", "--resubmission-pause", "0"));
-
-    return command(arguments.toArray(String[]::new));
-  }
-
-  static void pin(Path genesis, Path home) {
-    try {
-      Files.copy(genesis.resolve("pins.json"), home.resolve("config").resolve("pins.json"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private static void use(Path directory) {
+    try (SoleValidator sole = found(directory)) {
+      sole.start();
+      sole.awaitAlphaBlocks(TABLE_BLOCKS);
+      sole.stop();
+      VictimHome.copy(sole.home(), sole.older());
+      sole.start();
+      sole.vote(sole.propose(sole.draft("terms", FAR)).path("proposal_id").asText(), "no");
+      sole.until(
+          "/v1/journal/streams/governor/events",
+          a -> a.body().toString().contains("governor.tally-recorded"));
+      sole.awaitAlphaBlocks(TABLE_BLOCKS / 2);
     }
   }
 
-  /** Gives a home the genesis in a folder, and its pins. */
-  static void pinAndImport(Path genesis, Path home) {
-    pin(genesis, home);
-    command(
-        "genesis", "import", genesis.resolve("genesis.pair").toString(), "--home", home.toString());
+  private static SoleValidator prepared(String name, Consumer<Path> prepare, Path directory) {
+    PreparedHomes.copy(name, prepare, directory);
+    return new SoleValidator(directory, directory.resolve("v1"));
   }
 
-  /** Runs once, copies the home as it is then, and runs again with a proposal; the copy. */
-  Path backUpAndPropose(Path backup) throws IOException {
-    start();
-    awaitAlphaBlocks(TABLE_BLOCKS);
-    stop();
-    HomeTree.copy(home(), backup);
-    start();
-    propose(draft("terms", FAR));
-    return backup;
+  /** Like {@link #found}, but with new keys. */
+  static SoleValidator create(Path directory) {
+    return create(directory, NETWORK, RUNNING.options(NETWORK));
+  }
+
+  /** Creates keys, a genesis with these options, and the parameter files of its successor. */
+  static SoleValidator create(Path directory, NetworkId network, List<String> options) {
+    SoleValidator sole = new SoleValidator(directory, directory.resolve("v1"));
+    String address = initialize(sole.home, network);
+    GenesisPairId first =
+        HomeSetup.QUIET
+            .genesis(
+                sole.genesis(0),
+                new Generation(network, 0),
+                Optional.empty(),
+                governedBy(address, options))
+            .id();
+    Generation next = ProposedUpgrade.successor(first);
+    Address successor = new Address(next.network(), Address.parse(network, address).key());
+    HomeSetup.QUIET.genesis(
+        sole.genesis(1),
+        next,
+        Optional.of(first),
+        governedBy(successor.toString(), RUNNING.options(next.network())));
+    HomeSetup.pin(sole.genesis(0), sole.home);
+    Adn.Outcome imported =
+        OtherBuild.run(
+            BuildInfo.Kind.NETWORK_UPGRADES,
+            "genesis",
+            "import",
+            sole.pair().toString(),
+            "--home",
+            sole.home.toString());
+    assertThat(imported.exitCode()).as(imported.err()).isZero();
+    return sole;
+  }
+
+  private static List<String> governedBy(String address, List<String> options) {
+    return Stream.concat(
+            options.stream(), Stream.of("--governor", address, "--account", address + "=1000000"))
+        .toList();
+  }
+
+  /** Returns a client for the nodes of a copied home. */
+  static SoleValidator of(Path home) {
+    return new SoleValidator(home, home);
+  }
+
+  /** Creates a home whose node takes any free ports, and returns its validator's address. */
+  static String initialize(Path home, NetworkId network, String... more) {
+    return HomeSetup.QUIET.init(home, network, HomeSetup.loopback(0), 0, List.of(), List.of(more));
+  }
+
+  /** Creates the files of a first generation with this sole governor. */
+  static void genesis(Path out, NetworkId network, String governor) {
+    HomeSetup.QUIET.genesis(
+        out,
+        new Generation(network, 0),
+        Optional.empty(),
+        governedBy(governor, RUNNING.options(network)));
+  }
+
+  /** Returns the backup of a {@link #used} validator's home. */
+  Path older() {
+    return directory.resolve("older");
   }
 
   /** A command that has to succeed, run in this process; what it prints. */
   static JsonNode command(String... arguments) {
-    Typed typed = new Typed();
-    List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("-o", "json"));
-    int exitCode = Main.run(typed.shell(), all.toArray(String[]::new));
-    if (exitCode != 0) {
-      throw new IllegalStateException(all + " ended with " + exitCode + ": " + typed.err());
-    }
-    return json(typed.out());
+    return OperatorCommands.json(List.of(arguments));
   }
 
   Path home() {
@@ -200,7 +214,9 @@ final class SoleValidator implements AutoCloseable {
   }
 
   String address() {
-    return address;
+    return new Address(
+            NETWORK, KeyFile.publicKey(home.resolve("keys").resolve("validator.key")).orElseThrow())
+        .toString();
   }
 
   /** Starts the node and returns when both chains are open. */
@@ -214,7 +230,8 @@ final class SoleValidator implements AutoCloseable {
         Adn.RunningNode.start(Main.class.getName(), options, home, directory.resolve("v1.log")));
   }
 
-  private Adn.RunningNode started(Adn.RunningNode started) {
+  /** Takes charge of a node of this home and returns when both chains are open. */
+  Adn.RunningNode started(Adn.RunningNode started) {
     node = Optional.of(started);
     until("/network/delta/height/latest", answer -> answer.status() == 200);
     return started;
@@ -225,6 +242,8 @@ final class SoleValidator implements AutoCloseable {
   }
 
   void stop() {
+    pacemaker.ifPresent(Pacemaker::close);
+    pacemaker = Optional.empty();
     node.ifPresent(Adn.RunningNode::close);
     node = Optional.empty();
   }
@@ -241,13 +260,7 @@ final class SoleValidator implements AutoCloseable {
   }
 
   Answer get(Adn.RunningNode asked, String path) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    Answer answer;
-    do { // a node that stalls says nothing about what was asked
-      answer = send(HttpRequest.newBuilder(URI.create(asked.rest() + path)).GET());
-    } while (answer.body().path("code").asText().equals("node-silent")
-        && System.nanoTime() - end < 0);
-    return answer;
+    return send(HttpRequest.newBuilder(URI.create(asked.rest() + path)).GET());
   }
 
   Answer until(String path, Predicate<Answer> condition) {
@@ -370,13 +383,8 @@ final class SoleValidator implements AutoCloseable {
    */
   JsonNode propose(Path terms) {
     // Nobody proposes before Delta may start.
-    until(HEIGHT, a -> a.body().path("height").asLong() > DELTA_GATE);
+    pacemaker().advanceTo(ChainTiming.DELTA_GATE + 1);
     int before = get("/v1/proposals").body().path("proposals").size();
-    submit(terms);
-    return newestProposal(before);
-  }
-
-  private void submit(Path terms) {
     command(
         "proposal",
         "submit",
@@ -385,43 +393,35 @@ final class SoleValidator implements AutoCloseable {
         home.toString(),
         "--params",
         genesis(1).toString());
-  }
-
-  /** The chain's first proposal, with an activation as early as this machine manages. */
-  JsonNode proposeSoon() {
-    return proposeSoon(node(), activation -> submit(draft(activation + ".terms", activation)));
+    return newestProposal(before);
   }
 
   /**
-   * Blocks do not wait for a busy test: terms that came too late are drafted again, further ahead.
-   *
-   * @param submit drafts and submits terms with an activation height
+   * Proposes an upgrade on a new {@link #onDemand} chain, votes Yes, and returns the proposal once
+   * the readiness attestation is in a block.
    */
-  JsonNode proposeSoon(Adn.RunningNode to, LongConsumer submit) {
-    for (int margin = LEAST_MARGIN; margin <= MOST_MARGIN; margin *= 2) {
-      long last = height(until(to, HEIGHT, now -> height(now) > DELTA_GATE)) + margin;
-      try {
-        submit.accept(last + VOTING_PERIOD + NOTICE);
-      } catch (IllegalStateException refused) {
-        if (height(get(to, HEIGHT)) < last) {
-          throw refused;
-        }
-      }
-      until(to, HEIGHT, now -> height(now) >= last || !proposals(to).isEmpty());
-      JsonNode proposals = proposals(to);
-      if (!proposals.isEmpty()) {
-        return proposals.path(0);
-      }
+  JsonNode approve() {
+    JsonNode proposal =
+        propose(draft("terms", ChainTiming.ON_DEMAND.activation(ChainTiming.DELTA_GATE + 1)));
+    String id = proposal.path("proposal_id").asText();
+    command("proposal", "vote", id, "yes", "--home", home.toString(), "--yes");
+    until("/v1/proposals/" + id + "/tally", tally -> !tally.body().path("committed").isEmpty());
+    return proposal;
+  }
+
+  /** Drives Alpha to this height in the background. */
+  void runTo(long height) {
+    pacemaker().runTo(height);
+  }
+
+  private Pacemaker pacemaker() {
+    if (pacemaker.isEmpty()) {
+      pacemaker =
+          Optional.of(
+              Pacemaker.start(
+                  alpha(), List.of(NodeHttpClient.at(URI.create(node().rest()))), Pacemaker.FAST));
     }
-    throw new IllegalStateException("no proposal was included within " + MOST_MARGIN + " blocks");
-  }
-
-  private JsonNode proposals(Adn.RunningNode of) {
-    return get(of, "/v1/proposals").body().path("proposals");
-  }
-
-  private static long height(Answer latest) {
-    return latest.body().path("height").asLong();
+    return pacemaker.get();
   }
 
   /** The newest proposal, as soon as there are more than so many. */
@@ -443,7 +443,11 @@ final class SoleValidator implements AutoCloseable {
   /** The identity of this network's Alpha. */
   ChainId alpha() {
     JsonNode hash = get("/network/genesis/hash?chain=alpha").body();
-    return new ChainId(NETWORK, 0, ChainKind.ALPHA, Hash.ofHex(hash.path("genesis_hash").asText()));
+    return new ChainId(
+        Generation.of(hash).network(),
+        0,
+        ChainKind.ALPHA,
+        Hash.ofHex(hash.path("genesis_hash").asText()));
   }
 
   KeyPair key() {
@@ -458,7 +462,7 @@ final class SoleValidator implements AutoCloseable {
 
   /** What the next transaction of this validator on Alpha has to carry. */
   long nextSequence() {
-    return get("/network/program/credits.alpha/mapping/account/" + address)
+    return get("/network/program/credits.alpha/mapping/account/" + address())
         .body()
         .path("value")
         .path("next_sequence")

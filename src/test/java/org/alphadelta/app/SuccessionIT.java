@@ -17,6 +17,7 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.CertificateStore;
@@ -39,11 +40,10 @@ class SuccessionIT {
   @Test
   void aJoinerWithOldPinsFollowsTheSuccessionStaysAsToldOrStopsAtAContradiction()
       throws IOException {
-    try (SoleValidator validator = SoleValidator.found(directory)) {
+    try (SoleValidator validator = SoleValidator.onDemand(directory)) {
       validator.start();
-      JsonNode proposed = validator.proposeSoon();
-      String proposal = proposed.path("proposal_id").asText();
-      assertThat(validator.vote(proposal, "yes").status()).isEqualTo(202);
+      JsonNode proposed = validator.approve();
+      validator.runTo(proposed.path("activation_height").asLong());
       validator.until(GENESIS, answer -> generation(answer) == 1);
 
       follows(validator);
@@ -121,7 +121,7 @@ class SuccessionIT {
         new ArrayList<>(List.of("--observer", "--peer", "127.0.0.1:" + validator.node().p2pPort()));
     options.addAll(List.of(more));
     SoleValidator.initialize(home, SoleValidator.NETWORK, options.toArray(String[]::new));
-    SoleValidator.pin(validator.genesis(0), home);
+    HomeSetup.pin(validator.genesis(0), home);
     return home;
   }
 

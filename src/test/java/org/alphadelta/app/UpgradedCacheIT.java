@@ -19,12 +19,12 @@ class UpgradedCacheIT {
 
   @Test
   void aCacheOfAnOlderGenerationNeverWinsOverANewerCertificate() throws IOException {
-    try (SoleValidator validator = SoleValidator.found(directory)) {
+    try (SoleValidator validator = SoleValidator.onDemand(directory)) {
       validator.start();
       String first = genesis(validator.get(GENESIS));
-      JsonNode proposed = validator.proposeSoon();
+      JsonNode proposed = validator.approve();
       String proposal = proposed.path("proposal_id").asText();
-      assertThat(validator.vote(proposal, "yes").status()).isEqualTo(202);
+      validator.runTo(proposed.path("activation_height").asLong());
       String second =
           genesis(
               validator.until(

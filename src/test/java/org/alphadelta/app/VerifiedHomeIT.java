@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -15,6 +14,7 @@ import org.alphadelta.cli.Typed;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalRecord;
@@ -22,6 +22,7 @@ import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,15 +49,7 @@ class VerifiedHomeIT {
 
   @Test
   void whatAJournalLeavesOutIsElsewhereInItsHome() throws IOException {
-    try (SoleValidator sole = SoleValidator.found(directory, SoleValidator.LONG_VOTE)) {
-      sole.start();
-      String proposal =
-          sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asText();
-      sole.vote(proposal, "no");
-      sole.until(
-          "/v1/journal/streams/governor/events",
-          a -> a.body().toString().contains("governor.tally-recorded"));
-      sole.stop();
+    try (SoleValidator sole = SoleValidator.used(directory)) {
       Path home = sole.home();
       assertThat(verify(home)).isEqualTo(new Said(OK, "", ""));
 
@@ -80,7 +73,6 @@ class VerifiedHomeIT {
           h -> Files.delete(first(h.signing(), ".slot")));
 
       showsWhatCanStillBeRead(home);
-      endsInOrderWhateverIsDamaged(home);
     }
   }
 
@@ -99,7 +91,10 @@ class VerifiedHomeIT {
   }
 
   /** Any file, any damage, any place: a verdict and a decision, never an exception. */
-  private void endsInOrderWhateverIsDamaged(Path home) throws IOException {
+  @Test
+  @Tag("full")
+  void endsInOrderWhateverIsDamaged() throws IOException {
+    Path home = SoleValidator.used(directory).home();
     Random random = new Random(SEED);
     List<Path> files;
     try (Stream<Path> all = Files.walk(home)) {
@@ -152,13 +147,8 @@ class VerifiedHomeIT {
 
   private void withOtherPins(HomeLayout home) throws IOException {
     Path other = Files.createTempDirectory(directory, "other");
-    String governor =
-        SoleValidator.initialize(other.resolve("v1"), NetworkId.DEVNET)
-            .path("validator")
-            .path("address")
-            .asText();
-    SoleValidator.genesis(
-        other.resolve("genesis"), NetworkId.DEVNET, 0, governor, Optional.empty());
+    String governor = SoleValidator.initialize(other.resolve("v1"), NetworkId.DEVNET);
+    SoleValidator.genesis(other.resolve("genesis"), NetworkId.DEVNET, governor);
     Files.write(home.pins(), Files.readAllBytes(other.resolve("genesis").resolve("pins.json")));
   }
 
@@ -192,7 +182,7 @@ class VerifiedHomeIT {
 
   private Path copy(Path home) throws IOException {
     Path copy = Files.createTempDirectory(directory, "home").resolve("v1");
-    HomeTree.copy(home, copy);
+    VictimHome.copy(home, copy);
     return copy;
   }
 

@@ -9,12 +9,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A real validator takes transfers by either way, and every figure is there. */
 @NotInMainnetBuild
 @Isolated
+@Tag("full")
 class AgreementBenchIT {
   @Test
   void measuresAValidatorBesideItsFloor() throws IOException {

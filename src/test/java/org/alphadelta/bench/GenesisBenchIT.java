@@ -9,12 +9,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Accounts that the genesis only names, so that the joiner fetches them. */
 @NotInMainnetBuild
 @Isolated
+@Tag("full")
 class GenesisBenchIT {
   @Test
   void measuresAJoinerThatFetchesAccounts() throws IOException {

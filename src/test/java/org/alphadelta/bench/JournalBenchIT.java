@@ -15,6 +15,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Typed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,6 +27,7 @@ import picocli.CommandLine;
  */
 @NotInMainnetBuild
 @Isolated
+@Tag("full")
 class JournalBenchIT {
   private static final int EVENTS = Integer.getInteger("adn.test.events", 40_000);
   private static final int HEAP_MIB = Integer.getInteger("adn.test.mib", 28);

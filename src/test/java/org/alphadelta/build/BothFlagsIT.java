@@ -2,16 +2,15 @@ package org.alphadelta.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Asks for two builds at once. */
-@Isolated
+@Tag("mission")
 class BothFlagsIT {
   @Test
   void refusesTwoBuildsAtOnceInOneLine() throws Exception {
-    ChildMaven.Outcome outcome =
-        ChildMaven.run("-Dmainnet", "-Dnetwork-upgrades", "-DskipTests", "package");
+    ChildMaven.Outcome outcome = ChildMaven.run("-Dmainnet", "-Dnetwork-upgrades", "validate");
 
     assertThat(outcome.exitCode()).isNotZero();
     assertThat(outcome.lines())

@@ -12,11 +12,11 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Looks for upgrade code and the test network in the jars, byte by byte; does not run them. */
-@Isolated
+@Tag("mission")
 class MainnetBuildIT {
   private static final List<String> MARKS =
       List.of("org/alphadelta/swap", "org.alphadelta.swap", "alphadelta.swap", "adn.upgrade");
@@ -28,7 +28,7 @@ class MainnetBuildIT {
       // The sources are checked in this build; what only the other one compiles has no more to
       // check.
       ChildMaven.Outcome outcome =
-          ChildMaven.run("-Dmainnet", "-Dadn.quick", "-DskipTests", "package");
+          ChildMaven.run("-Dmainnet", "-Dadn.quick", "-Dmaven.test.skip=true", "package");
       assertThat(outcome.exitCode())
           .describedAs(String.join(System.lineSeparator(), outcome.lines()))
           .isZero();

@@ -13,9 +13,11 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Looks for tests and tools in the jar that runs a node. */
+@Tag("mission")
 class ProductJarIT {
   private static final List<String> TEST_LIBRARIES =
       List.of("junit", "assertj", "archunit", "testkit", "opentest4j", "apiguardian");

@@ -11,40 +11,45 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two real validators vote for a generation of one of them; the other one has to keep up. */
 @NotInMainnetBuild
 class AfterAnUpgradeIT {
-  private static final int VOTING_PERIOD = 130;
-  private static final int NOTICE = 6;
-  private static final int AHEAD = VOTING_PERIOD + NOTICE + 50;
-  private static final List<String> NUMBERS = ProposedUpgrade.numbers(100, VOTING_PERIOD, NOTICE);
+  private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
+  private static final List<String> RUNNING = ChainTiming.running(50).options(NetworkId.DEVNET);
 
   @TempDir private Path directory;
 
   @Test
   void whoWasLeftOutByItsOwnYesFollowsTheNextUpgradeAndBothUpgradesStayKnown() throws IOException {
-    try (LiveNetwork network = LiveNetwork.found(directory, 2, List.of(), NUMBERS)) {
+    try (LiveNetwork network = LiveNetwork.found(directory, 2, TIMING)) {
       LiveMember governor = network.members().getFirst();
       LiveMember leftOut = network.members().getLast();
       network.members().forEach(network::start);
       ProposedUpgrade first =
           ProposedUpgrade.submit(
-              network, network.pair(), List.of(governor), AHEAD, withAccounts(governor));
-      network.members().forEach(first::approve);
+              network, network.pair(), TIMING, List.of(governor), withAccounts(governor));
+      first.vote(leftOut, "yes");
+      first.approve(List.of(governor));
+      awaitVotes(governor, first);
+      first.activate();
+      network.pacemaker(first.target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
       network.members().forEach(member -> await("first upgrade", member::hasUpgraded));
       ProposedUpgrade second =
-          ProposedUpgrade.submit(network, first.target(), List.of(governor), AHEAD, NUMBERS);
-      await("parameters", () -> rebuilds(governor) == 2);
-      second.approve(governor);
+          ProposedUpgrade.submit(network, first.target(), TIMING, List.of(governor), RUNNING);
+      second.approve(List.of(governor));
+      second.activate();
 
       await("second generation", () -> keepsUp(leftOut, 2, 0));
       network.kill(leftOut);
@@ -62,16 +67,20 @@ class AfterAnUpgradeIT {
   }
 
   @Test
+  @Tag("full")
   void whoHasUpgradedAndIsTooFarBehindBeginsAgainWithASnapshot() throws IOException {
-    try (LiveNetwork network = LiveNetwork.found(directory, 2, List.of(), NUMBERS)) {
+    try (LiveNetwork network = LiveNetwork.found(directory, 2, TIMING)) {
       LiveMember governor = network.members().getFirst();
       LiveMember behind = network.members().getLast();
       Map<String, String> fewBlocks =
           Map.of("ADN_LEDGER_KEEP_BLOCKS", "200", "ADN_STATE_SNAPSHOT_HEIGHTS", "10");
       network.members().forEach(member -> network.start(member, fewBlocks));
       ProposedUpgrade upgrade =
-          ProposedUpgrade.submit(network, network.pair(), List.of(governor), AHEAD, NUMBERS);
-      network.members().forEach(upgrade::approve);
+          ProposedUpgrade.submit(network, network.pair(), TIMING, List.of(governor), RUNNING);
+      upgrade.vote(behind, "yes");
+      upgrade.approve(List.of(governor));
+      awaitVotes(governor, upgrade);
+      upgrade.activate();
       network.members().forEach(member -> await("upgrade", member::hasUpgraded));
       network.stop(List.of(behind));
       await("deleted blocks", () -> keepsUp(governor, 1, 210));
@@ -90,14 +99,15 @@ class AfterAnUpgradeIT {
   /** They do not stand in the genesis: the other validator has to fetch them before its Yes. */
   private List<String> withAccounts(LiveMember owner) throws IOException {
     Path file = Files.writeString(directory.resolve("accounts"), owner.address() + "=1000");
-    return Stream.concat(NUMBERS.stream(), Stream.of("--accounts", file.toString())).toList();
+    return Stream.concat(
+            TIMING.options(NetworkId.DEVNET).stream(), Stream.of("--accounts", file.toString()))
+        .toList();
   }
 
-  private static long rebuilds(LiveMember member) {
-    return member.ask("/v1/journal/streams/governor/events?from=1&limit=500").stream()
-        .flatMap(page -> page.findValuesAsText("manifest").stream())
-        .filter(manifest -> manifest.contains("genesis-rebuilt"))
-        .count();
+  /** The tally does not list a voter outside the target committee as committed. */
+  private static void awaitVotes(LiveMember member, ProposedUpgrade upgrade) {
+    String tally = "/v1/proposals/" + upgrade.id() + "/tally";
+    await("both votes", () -> member.node().get(tally).at("/governors/yes").asInt() == 2);
   }
 
   private static boolean keepsUp(LiveMember member, int generation, long height) {

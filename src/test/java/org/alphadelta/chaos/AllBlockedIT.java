@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
@@ -20,29 +21,23 @@ import org.junit.jupiter.api.io.TempDir;
 /** The runbook "If all are blocked", with two real validators of which each needs the other. */
 @NotInMainnetBuild
 class AllBlockedIT {
-  private static final int VOTING_PERIOD = 130;
-  private static final int NOTICE = 6;
-  private static final List<String> NUMBERS = ProposedUpgrade.numbers(100, VOTING_PERIOD, NOTICE);
-
   @TempDir private Path directory;
 
   @Test
   void theFilesThatOneOperatorPutsBackLetAllGoOn() throws IOException {
-    try (LiveNetwork network = LiveNetwork.found(directory, 2, List.of(), NUMBERS)) {
+    try (LiveNetwork network = LiveNetwork.found(directory, 2, ChainTiming.ON_DEMAND)) {
       List<LiveMember> all = network.members();
       LiveMember first = all.getFirst();
       all.forEach(network::start);
-      ProposedUpgrade upgrade =
-          ProposedUpgrade.submit(
-              network, network.pair(), all, VOTING_PERIOD + NOTICE + 70, NUMBERS);
-      all.forEach(upgrade::approve);
-      await("readiness of all", () -> committed(first, upgrade) == all.size());
+      ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ChainTiming.ON_DEMAND);
+      upgrade.approve(all);
 
       all.forEach(network::kill); // or they would fetch the files from each other
       Path saved = directory.resolve("saved");
       VictimHome.copy(parameters(first), saved);
       all.forEach(member -> VictimHome.delete(parameters(member)));
       all.forEach(network::start);
+      upgrade.activate();
       all.forEach(member -> await("a blocked upgrade after D", () -> isBlockedAfterD(member)));
 
       Files.createDirectories(parameters(first));
@@ -57,13 +52,6 @@ class AllBlockedIT {
 
   private static Path parameters(LiveMember member) {
     return new HomeLayout(member.home()).parameters();
-  }
-
-  private static int committed(LiveMember member, ProposedUpgrade upgrade) {
-    return member
-        .ask("/v1/proposals/" + upgrade.id() + "/tally")
-        .map(tally -> tally.path("committed").size())
-        .orElse(0);
   }
 
   private static boolean isBlockedAfterD(LiveMember member) {

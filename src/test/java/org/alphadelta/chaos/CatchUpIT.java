@@ -3,29 +3,24 @@ package org.alphadelta.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.harness.Waiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Of two real validators one has lost its home and begins again far behind; the other stands still
  * without it, so that no new block tells its height.
  */
 @NotInMainnetBuild
-@Isolated
 class CatchUpIT {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
 
@@ -42,12 +37,12 @@ class CatchUpIT {
       LiveMember lost = network.members().get(0);
       LiveMember still = network.members().get(1);
       Path fresh = directory.resolve("fresh");
-      copy(lost.home(), fresh);
+      VictimHome.copy(lost.home(), fresh);
       network.members().forEach(network::start);
       assertThat(Waiting.until(PATIENCE, () -> still.height(ChainKind.ALPHA) >= FAR)).isTrue();
       network.stop(List.of(lost));
-      delete(lost.home());
-      copy(fresh, lost.home());
+      VictimHome.delete(lost.home());
+      VictimHome.copy(fresh, lost.home());
       for (ChainKind kind : ChainKind.values()) {
         OperatorCommands.run(
             List.of(
@@ -69,28 +64,6 @@ class CatchUpIT {
             .as("%s: found %s, expected %s", kind, lost.height(kind), there)
             .isTrue();
       }
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> all = Files.walk(from)) {
-      for (Path each : all.toList()) {
-        Files.copy(each, to.resolve(from.relativize(each)));
-      }
-    }
-  }
-
-  private static void delete(Path tree) throws IOException {
-    try (Stream<Path> all = Files.walk(tree)) {
-      all.sorted(Comparator.reverseOrder()).forEach(CatchUpIT::remove);
-    }
-  }
-
-  private static void remove(Path file) {
-    try {
-      Files.delete(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

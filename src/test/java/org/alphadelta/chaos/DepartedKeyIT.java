@@ -3,7 +3,6 @@ package org.alphadelta.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,15 +10,13 @@ import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.app.Main;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.Typed;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
@@ -33,37 +30,34 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.JoinerProcess;
 import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.sync.PairSnapshot;
-import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.testnet.TestnetCommand;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
-import picocli.CommandLine;
 
 /**
  * After a real upgrade somebody signs on the old chains with a key that has left them, and sends it
  * to the validator that stayed.
  */
 @NotInMainnetBuild
-@Isolated
 class DepartedKeyIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final Optional<Hash> VALUE = Optional.of(Sha256.plain(Bytes.utf8("value")));
@@ -78,19 +72,18 @@ class DepartedKeyIT {
           "delta departed-signature prevote",
           "delta departed-proposal proposal");
 
+  private static final int SNAPSHOT_HEIGHTS = 10;
+
   @TempDir private Path directory;
 
   @Test
   void whateverADepartedKeySignsOnAnOldChainIsKeptAsEvidence() throws IOException {
-    try {
-      adn(
-          "testnet run --from devnet --to devnet --validators 4 --until split --keep"
-              + " --voting-period 35 --set adn.state.snapshot-heights=10 --dir "
-              + directory);
-      LiveMember departed = member("v1");
-      LiveMember stayer = member("v4");
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
+      LiveMember departed = network.members().getFirst();
+      LiveMember stayer = network.members().getLast();
       KeyPair key = departed.validatorKeys();
-      GenesisPairId pair = pair(stayer);
+      GenesisPairId pair = network.pair();
+      split(network, stayer);
       try (WireClient line =
           WireClient.dial(
               stayer.p2pPort(), pair, KeyPair.generate(new SecureRandom()), Optional.of(key))) {
@@ -106,9 +99,10 @@ class DepartedKeyIT {
       for (ChainKind kind : ChainKind.values()) {
         provesItsStateFromTheGenesis(stayer, kind);
       }
-      isJoinedFromASnapshotAfterTheSplit(stayer, pair);
-    } finally {
-      adn("testnet stop --dir " + directory);
+      for (ChainKind kind : ChainKind.values()) {
+        network.pacemaker(pair.chain(kind)).runTo(stayer.height(kind) + SNAPSHOT_HEIGHTS + 2);
+      }
+      isJoinedFromASnapshotAfterTheSplit(network, stayer);
     }
   }
 
@@ -144,15 +138,13 @@ class DepartedKeyIT {
                     stayer.node().get(chain + "/block/" + last))
                 .map(JsonNode::toString)
                 .toList());
-    adn(
-        "proof verify "
-            + answers
-            + " --genesis "
-            + directory.resolve("latest/genesis0/genesis.pair"));
+    ProposedUpgrade.adn(
+        "proof", "verify", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
   }
 
-  private void isJoinedFromASnapshotAfterTheSplit(LiveMember stayer, GenesisPairId pair)
+  private void isJoinedFromASnapshotAfterTheSplit(LiveNetwork network, LiveMember stayer)
       throws IOException {
+    GenesisPairId pair = network.pair();
     SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(stayer.home()));
     BooleanSupplier isOffered =
         () ->
@@ -163,12 +155,9 @@ class DepartedKeyIT {
                 .flatMap(StateSnapshot::split)
                 .isPresent();
     assertThat(Waiting.until(PATIENCE, isOffered)).as("a snapshot of the stayers").isTrue();
-    Committee founders =
-        new ChainDirectory(new FileDisk(), new HomeLayout(stayer.home()), pair)
-            .genesis()
-            .orElseThrow()
-            .committee();
-    Pins pins = new Pins(pair.network(), pair.generation(), founders.keys(Role.GOVERNOR));
+
+    Pins pins =
+        new Pins(pair.network(), pair.generation(), network.committee().keys(Role.GOVERNOR));
     try (JoinerProcess joiner =
         new JoinerProcess(
             directory, pins, List.of(new ListenAddress("127.0.0.1", stayer.p2pPort())))) {
@@ -184,6 +173,7 @@ class DepartedKeyIT {
         for (ChainKind kind : ChainKind.values()) {
           String block = "/network/" + kind.label() + "/block/";
           long later = stayer.height(kind) + 3;
+          network.pacemaker(pair.chain(kind)).advanceTo(later);
           assertThat(Waiting.until(PATIENCE, () -> joiner.ask(block + later).isPresent()))
               .as(joiner.said())
               .isTrue();
@@ -194,14 +184,27 @@ class DepartedKeyIT {
     }
   }
 
-  private static void adn(String line) {
-    Typed typed = new Typed();
-    CliContext context = Main.context(typed.shell());
-    CommandLine testnet =
-        TestnetCommand.tree(context, captured -> Main.commands(captured, List.of()));
-    assertThat(Main.commands(context, List.of(testnet)).execute(line.split(" ")))
-        .as(line + ": " + typed.out() + typed.err())
-        .isZero();
+  /**
+   * Lets the other validators leave, and returns when the stayer has made blocks alone on both
+   * chains.
+   */
+  private static void split(LiveNetwork network, LiveMember stayer) {
+    List<LiveMember> leavers = network.members().subList(0, 3);
+    leavers.forEach(network::start);
+    network.start(stayer, Map.of("ADN_STATE_SNAPSHOT_HEIGHTS", String.valueOf(SNAPSHOT_HEIGHTS)));
+    ProposedUpgrade upgrade =
+        ProposedUpgrade.submit(
+            network,
+            network.pair(),
+            ChainTiming.ON_DEMAND,
+            leavers,
+            ChainTiming.ON_DEMAND.options(NetworkId.DEVNET));
+    upgrade.approve(leavers);
+    upgrade.pacemaker().advanceTo(upgrade.activation() + 2);
+    // Delta's first block is followed at once by its closing block.
+    ProposedUpgrade.await("closing block", () -> stayer.height(ChainKind.DELTA) >= 2);
+    leavers.forEach(network::kill);
+    network.pacemaker(network.pair().chain(ChainKind.DELTA)).advanceTo(4);
   }
 
   /** A vote, a proposal, and a vote inside a certificate. */
@@ -240,25 +243,5 @@ class DepartedKeyIT {
               }
             });
     return offences;
-  }
-
-  private static GenesisPairId pair(LiveMember member) {
-    JsonNode pair = member.status().orElseThrow().path("pair");
-    return new GenesisPairId(
-        NetworkId.DEVNET,
-        pair.path("generation").asInt(),
-        Hash.ofHex(pair.path("alpha").asText()),
-        Hash.ofHex(pair.path("delta").asText()));
-  }
-
-  private LiveMember member(String name) throws IOException {
-    Path run = directory.resolve("latest");
-    JsonNode node = new JsonMapper().readTree(run.resolve("network.json").toFile()).path(name);
-    return LiveMember.of(
-        name,
-        run.resolve("homes").resolve(name),
-        node.path("p2p_port").asInt(),
-        node.path("rest_port").asInt(),
-        node.path("address").asText());
   }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
@@ -19,18 +20,13 @@ import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Waiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * One of four real validators has a build that computes another genesis for readiness than for its
  * vote: it is not counted, and every other validator names it long before the activation height.
  */
-@Isolated
 class DivergentReadinessIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
-  private static final int VOTING_PERIOD = 1_000;
-  private static final List<String> NUMBERS = ProposedUpgrade.numbers(300, VOTING_PERIOD, 10);
-
   @TempDir private Path directory;
 
   @Test
@@ -43,13 +39,13 @@ class DivergentReadinessIT {
             "own.alpha(), own.delta()",
             "own.delta(), own.alpha()");
     try (LiveNetwork network =
-        LiveNetwork.found(directory.resolve("homes"), 4, List.of(), NUMBERS)) {
+        LiveNetwork.found(directory.resolve("homes"), 4, ChainTiming.ON_DEMAND)) {
       LiveMember odd = network.members().getLast();
       List<LiveMember> others = network.members().subList(0, 3);
       others.forEach(network::start);
       network.start(odd, patched);
-      ProposedUpgrade upgrade = ProposedUpgrade.submit(network, VOTING_PERIOD + 100, NUMBERS);
-      network.members().forEach(upgrade::approve);
+      ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ChainTiming.ON_DEMAND);
+      upgrade.approve(network.members());
 
       for (LiveMember other : others) {
         JsonNode tally = tallyOfAll(other, upgrade.id());

@@ -9,6 +9,7 @@ import org.alphadelta.chaos.flood.FloodKind;
 import org.alphadelta.chaos.flood.FloodPlan;
 import org.alphadelta.chaos.flood.FloodRun;
 import org.alphadelta.chaos.flood.FloodVerdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @NotInMainnetBuild
 @Isolated
+@Tag("full")
 class FloodIT {
   private static final int SECONDS = Integer.getInteger("flood.seconds", 15);
 

@@ -9,13 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,9 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** One proposal at a real validator, from submission to withdrawal, by an operator's commands. */
 @NotInMainnetBuild
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("mission")
 class GovernanceIT {
-  private static final int VOTING_PERIOD = 100_000;
-  private static final List<String> NUMBERS = ProposedUpgrade.numbers(100, VOTING_PERIOD, 10);
+  private static final ChainTiming TIMING = ChainTiming.running(100);
+  private static final long VOTING_PERIOD = TIMING.votingPeriod();
   private static final String MAPPINGS = "/network/program/credits.alpha/mapping/";
 
   @TempDir private static Path directory;
@@ -45,14 +47,14 @@ class GovernanceIT {
 
   @BeforeAll
   static void propose() throws IOException {
-    network = LiveNetwork.found(directory, 1, List.of(), NUMBERS);
+    network = LiveNetwork.found(directory, 1, TIMING);
     node = network.members().getFirst();
     Files.writeString(
         new HomeLayout(node.home()).config(),
         "\nadn.state.keep-heights = " + VOTING_PERIOD + "\n",
         StandardOpenOption.APPEND);
     network.start(node);
-    ProposedUpgrade upgrade = ProposedUpgrade.submit(network, VOTING_PERIOD + 1_000, NUMBERS);
+    ProposedUpgrade upgrade = ProposedUpgrade.submit(network, TIMING);
     upgrade.awaitRebuild(node);
     id = upgrade.id();
   }
@@ -157,7 +159,12 @@ class GovernanceIT {
   @Test
   @Order(7)
   void submittingAndVotingAreFree() throws IOException {
-    long given = network.genesis().alpha().parameters().accounts().getFirst().balance();
+    long given =
+        network.genesis().alpha().parameters().accounts().stream()
+            .filter(account -> account.owner().equals(node.key()))
+            .findFirst()
+            .orElseThrow()
+            .balance();
 
     assertThat(get(MAPPINGS + "account/" + node.address()).at("/value/balance").asLong())
         .isEqualTo(given);

@@ -41,6 +41,7 @@ import org.alphadelta.store.genesis.ChunkFiles;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,7 @@ class JoinIT {
   }
 
   @Test
+  @Tag("mission")
   void aJoinerKilledAtHalfOfTheGenesisAsksOnlyForWhatIsMissing() throws IOException {
     GenesisPair pair = pair(30_000);
     int chunks = attestations(pair).getFirst().attestation().alpha().chunks().size() * 2;
@@ -171,6 +173,7 @@ class JoinIT {
   }
 
   @Test
+  @Tag("full")
   void aGenesisOfAHundredThousandAccountsFitsTheUsualHeapAlsoAfterARestart() throws IOException {
     GenesisPair pair = pair(100_000);
     JoinerProcess joiner = joiner(pair, peer(pair, GenesisPeer.honest(pair, attestations(pair))));
@@ -184,6 +187,7 @@ class JoinIT {
 
   /** What it says is enough is enough. */
   @Test
+  @Tag("full")
   void aGenesisThatIsTooLargeForTheHeapIsRefusedBeforeAByteOfItIsAskedFor() throws Exception {
     GenesisPair pair = pair(200_000);
     GenesisPeer peer = peer(pair, GenesisPeer.honest(pair, attestations(pair)));

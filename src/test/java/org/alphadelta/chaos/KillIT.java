@@ -7,6 +7,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.chaos.kill.KillPlan;
 import org.alphadelta.chaos.kill.KillRun;
 import org.alphadelta.chaos.kill.KillVerdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @NotInMainnetBuild
 @Isolated
+@Tag("full")
 class KillIT {
   private static final int KILLS = Integer.getInteger("kills", 100);
   private static final long SEED = Long.getLong("kill.seed", 1);

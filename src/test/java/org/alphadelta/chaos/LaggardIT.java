@@ -8,32 +8,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.chaos.upgrade.FaultPoint;
 import org.alphadelta.chaos.upgrade.FaultyNode;
 import org.alphadelta.chaos.upgrade.InjectedFault;
 import org.alphadelta.chaos.upgrade.UpgradeGoal;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
-/** Of four real validators that voted Yes, one is killed long before the activation height. */
+/**
+ * One of four real validators is killed after its Yes vote and comes back when the others have
+ * swapped.
+ */
 @NotInMainnetBuild
-@Isolated
 class LaggardIT {
-  private static final int BEHIND = 500;
-
-  /** Blocks for the proposal to be included and for the laggard to vote, at most. */
-  private static final int MARGIN = 120;
-
-  private static final List<String> NUMBERS = ProposedUpgrade.numbers(1, BEHIND, 6);
-
   /** Every fourth block is the turn of the absent one. */
   private static final Map<String, String> IMPATIENT =
       Map.of("ADN_CONSENSUS_PROPOSE_TIMEOUT", "50ms", "ADN_CONSENSUS_PRECOMMIT_TIMEOUT", "10ms");
@@ -41,27 +40,45 @@ class LaggardIT {
   @TempDir private Path directory;
 
   @Test
+  void aYesVoterThatLagsGetsHAndDFromPeersThatHaveSwappedAndFollowsThem() throws IOException {
+    lags(ChainTiming.ON_DEMAND, ProposedUpgrade::holdBeforeActivation);
+  }
+
+  /**
+   * This chain must run by itself, because the others would wait a day for the laggard to propose.
+   */
+  @Test
+  @Tag("full")
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void aYesVoter500BlocksBehindGetsHAndDFromPeersThatHaveSwappedAndFollowsThem()
       throws IOException {
-    try (LiveNetwork network = LiveNetwork.found(directory, 4, List.of(), NUMBERS)) {
-      LiveMember laggard = network.members().getLast();
-      List<LiveMember> others = network.members().subList(0, 3);
-      // Three run at a time: blocks are slow while the patient laggard is one of them.
-      others.subList(0, 2).forEach(member -> network.start(member, IMPATIENT));
-      network.start(laggard);
-      ProposedUpgrade upgrade =
-          ProposedUpgrade.submit(network, BEHIND + MARGIN, ProposedUpgrade.numbers(200, BEHIND, 6));
-      upgrade.approve(laggard);
+    lags(
+        new ChainTiming(500, 520),
+        (upgrade, laggard) ->
+            assertThat(upgrade.activation() - laggard.height(ChainKind.ALPHA)).isGreaterThan(500));
+  }
+
+  private void lags(ChainTiming timing, BiConsumer<ProposedUpgrade, LiveMember> beforeTheKill)
+      throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, timing)) {
+      LiveMember laggard = network.proposer(0);
+      List<LiveMember> others =
+          network.members().stream().filter(member -> !member.equals(laggard)).toList();
+      network.members().forEach(member -> network.start(member, IMPATIENT));
+      ProposedUpgrade upgrade = ProposedUpgrade.submit(network, timing);
+      upgrade.approve(network.members());
+      LiveMember second = network.members().get(1);
+      ProposedUpgrade.propose(network, second, 2 * upgrade.activation());
+      ProposedUpgrade.await(
+          "second proposal",
+          () -> second.node().get("/v1/proposals").path("proposals").size() == 2);
       ProposedUpgrade.await("preflight", () -> laggard.upgradeStep().equals("preflighted"));
+      beforeTheKill.accept(upgrade, laggard);
       network.kill(laggard);
-      assertThat(upgrade.activation() - others.getFirst().height(ChainKind.ALPHA))
-          .isGreaterThan(BEHIND);
-      network.start(others.getLast(), IMPATIENT);
-      others.forEach(upgrade::approve);
-      ProposedUpgrade.propose(
-          network, others.get(1), others.get(1).height(ChainKind.ALPHA) + 2 * BEHIND);
+      upgrade.activate();
       others.forEach(other -> ProposedUpgrade.await("upgrade", other::hasUpgraded));
       others.forEach(other -> everyOtherProposalHasLapsed(other, upgrade));
+
       UpgradeGoal goal =
           new UpgradeGoal(laggard, network.pair(), upgrade.target(), directory.resolve("scratch"));
 

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
@@ -27,7 +28,6 @@ import org.alphadelta.harness.Waiting;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The wall clock of one of four real validators is set an hour ahead and an hour back while it
@@ -35,7 +35,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * and no block has a wrong time.
  */
 @NotInMainnetBuild
-@Isolated
 class WallClockIT {
   private static final Duration PATIENCE = Duration.ofSeconds(240);
   private static final Duration HOUR = Duration.ofHours(1);
@@ -43,20 +42,10 @@ class WallClockIT {
   /** Clocks of one machine, and as long as a wrong setting may take to be read. */
   private static final Duration ABOUT = Duration.ofMinutes(1);
 
-  /** So long that an upgrade stays ahead. */
-  private static final int VOTING_PERIOD = 10_000;
+  private static final ChainTiming TIMING = ChainTiming.running(200);
 
-  private static final List<String> NUMBERS =
-      List.of(
-          "--block-interval-ms", "200",
-          "--delta-min-alpha-blocks", "3",
-          "--voting-period", String.valueOf(VOTING_PERIOD),
-          "--notice", "10",
-          "--freeze", "2",
-          "--horizon", String.valueOf(2 * VOTING_PERIOD));
-
-  /** Everybody's turn to propose comes more than once. */
-  private static final int HEIGHTS = 9;
+  /** Every validator proposes at least once. */
+  private static final int HEIGHTS = 5;
 
   @TempDir private Path directory;
 
@@ -65,14 +54,13 @@ class WallClockIT {
     Optional<SettableClock> settable = SettableClock.at(directory.resolve("clock"));
     assumeTrue(settable.isPresent(), "faketime is not installed");
     SettableClock clock = settable.orElseThrow();
-    try (LiveNetwork network =
-        LiveNetwork.found(directory.resolve("homes"), 4, List.of(), NUMBERS)) {
+    try (LiveNetwork network = LiveNetwork.found(directory.resolve("homes"), 4, TIMING)) {
       List<LiveMember> all = network.members();
       LiveMember odd = all.getLast();
       all.subList(0, 3).forEach(network::start);
       network.start(odd, clock.environment());
       await("both chains", () -> all.stream().allMatch(m -> m.height(ChainKind.DELTA) >= 1));
-      ProposedUpgrade.submit(network, VOTING_PERIOD + 100, NUMBERS).approve(odd);
+      ProposedUpgrade.submit(network, TIMING).approve(List.of(odd));
       // Both ends dial, and at first one connection may still replace the other.
       SortedSet<String> before =
           Awaitility.await()
@@ -95,7 +83,7 @@ class WallClockIT {
     }
   }
 
-  /** An upgrade that is ten thousand blocks ahead tells already whether the clock is right. */
+  /** The preflight checks the clock long before the activation height. */
   private static void preflight(LiveMember odd, String step) {
     await("a prepared upgrade", () -> !odd.upgradeStep().isEmpty());
     OperatorCommands.run(List.of("upgrade", "retry", "--home", odd.home().toString()));

@@ -1,9 +1,7 @@
 package org.alphadelta.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.File;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,12 +36,10 @@ public final class JoinerProcess implements AutoCloseable {
     Files.writeString(pinFile, PinFile.text(pins));
     List<Integer> ports = Ports.free(2, (int) ProcessHandle.current().pid());
     this.rest = NodeHttpClient.at(URI.create("http://127.0.0.1:" + ports.get(1)));
-    List<String> init = new ArrayList<>(List.of("init", "--home", home.toString()));
-    init.addAll(List.of("--network", pins.network().label(), "--pins", pinFile.toString()));
-    init.addAll(List.of("--p2p-host", "127.0.0.1", "--p2p-port", "" + ports.get(0)));
-    init.addAll(List.of("--rest-port", "" + ports.get(1), "--admin-port", "0"));
-    peers.forEach(peer -> init.addAll(List.of("--peer", peer.toString())));
-    OperatorCommands.json(init);
+    List<String> options = new ArrayList<>(List.of("--pins", pinFile.toString()));
+    peers.forEach(peer -> options.addAll(List.of("--peer", peer.toString())));
+    HomeSetup.QUIET.init(
+        home, pins.network(), HomeSetup.loopback(ports.get(0)), ports.get(1), List.of(), options);
   }
 
   public Path home() {
@@ -63,13 +59,8 @@ public final class JoinerProcess implements AutoCloseable {
     List<String> command = new ArrayList<>(launch.node(home, false));
     command.replaceAll(word -> word.equals(MAIN) ? main : word);
     command.addAll(command.indexOf("-cp"), options);
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .redirectInput(Redirect.from(new File("/dev/null")))
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.appendTo(log.toFile()));
-    builder.environment().keySet().removeIf(name -> name.startsWith("ADN_"));
-    process = Optional.of(builder.start());
+    process =
+        Optional.of(Launch.start(command, OperatorCommands.environment(System.getenv()), log));
   }
 
   /** SIGKILL; returns when the process is gone. */

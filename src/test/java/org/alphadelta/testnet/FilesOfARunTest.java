@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.IntStream;
 import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Ports;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,7 +124,7 @@ class FilesOfARunTest {
     Map<String, String> all =
         Map.of("PATH", "/bin", "ADN_REST_PORT", "1", "ADN_LOG", "WARN", "ADN_BUILD", "dev");
 
-    assertThat(CommandRunner.environment(all)).containsOnlyKeys("PATH", "ADN_LOG", "ADN_BUILD");
+    assertThat(OperatorCommands.environment(all)).containsOnlyKeys("PATH", "ADN_LOG", "ADN_BUILD");
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.CreatedGenesis;
 import org.alphadelta.harness.Generation;
 
 /** JSON as nodes answer it, cut down to what is judged. Single quotes stand for double ones. */
@@ -13,8 +14,8 @@ final class Fixture {
   private static final JsonMapper JSON = new JsonMapper();
 
   /** What the fixtures' proposal asks for. */
-  static final BootstrappedNetwork.Pair PAIR =
-      new BootstrappedNetwork.Pair(new Generation(NetworkId.TESTNET, 1), "a", "d", "pa", "pd");
+  static final CreatedGenesis PAIR =
+      new CreatedGenesis(new Generation(NetworkId.TESTNET, 1), "a", "d", "pa", "pd");
 
   private Fixture() {}
 

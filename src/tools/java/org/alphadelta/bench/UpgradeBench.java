@@ -1,6 +1,5 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +14,11 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.ProposedUpgrade;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -29,8 +33,11 @@ import picocli.CommandLine.Spec;
 final class UpgradeBench implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /** Voting period, notice, and blocks between the draft and its inclusion. */
-  private static final long AHEAD = 25 + 12 + 10;
+  /** The chain is driven through most of these blocks, so the long period costs little time. */
+  private static final long VOTING_PERIOD = 200;
+
+  /** The last blocks before the activation height come at the normal pace. */
+  private static final long UNHURRIED_BLOCKS = 15;
 
   private enum Format {
     text,
@@ -82,7 +89,7 @@ final class UpgradeBench implements Callable<Integer> {
     say("homes and logs: " + base);
     ObjectNode json = new JsonMapper().createObjectNode();
     json.put("block_interval_millis", blockInterval);
-    json.put("delta_min_alpha_blocks", BenchNetwork.GATE);
+    json.put("delta_min_alpha_blocks", ChainTiming.DELTA_GATE);
     PrintWriter out = spec.commandLine().getOut();
     ArrayNode measured = json.putArray("upgrades");
     for (UpgradeScenario situation : situations) {
@@ -99,89 +106,39 @@ final class UpgradeBench implements Callable<Integer> {
 
   private UpgradeTimes measure(UpgradeScenario situation, Path where)
       throws IOException, InterruptedException {
-    try (BenchNetwork network =
-        BenchNetwork.create(where, UpgradeScenario.VALIDATORS, blockInterval)) {
-      List<BenchNode> nodes = network.nodes();
-      for (BenchNode node : nodes) {
-        network.start(node);
-      }
-      BenchNode first = nodes.getFirst();
-      until("Alpha block " + (BenchNetwork.GATE + 1), () -> above(first, BenchNetwork.GATE));
-      List<BenchNode> leavers = situation.leavers(nodes);
-      Proposed proposed = propose(network, first, leavers);
-      for (BenchNode node : nodes) {
-        vote(node, proposed.id(), leavers.contains(node) ? "yes" : "no");
-      }
-      until("every vote in a block", () -> voted(first, proposed.id(), nodes.size()));
+    ChainTiming timing = new ChainTiming(blockInterval, VOTING_PERIOD);
+    try (LiveNetwork network = LiveNetwork.found(where, UpgradeScenario.VALIDATORS, timing)) {
+      List<LiveMember> nodes = network.members();
+      nodes.forEach(network::start);
+      List<LiveMember> leavers = situation.leavers(nodes);
+      ProposedUpgrade upgrade =
+          ProposedUpgrade.submit(
+              network, network.pair(), timing, leavers, timing.options(NetworkId.DEVNET));
+      nodes.stream()
+          .filter(node -> !leavers.contains(node))
+          .forEach(node -> upgrade.vote(node, "no"));
+      upgrade.approve(leavers);
+      upgrade.pacemaker().advanceTo(upgrade.activation() - UNHURRIED_BLOCKS);
       if (situation.oneDies()) {
         network.kill(nodes.getLast());
       }
-      return times(situation, first, proposed.activation());
+      return times(situation, nodes.getFirst(), upgrade.activation());
     }
   }
 
-  private record Proposed(String id, long activation) {}
+  /** Returns the time in the header of a block, as soon as the node has it. */
+  private static Optional<Long> blockTime(
+      LiveMember node, String chain, long height, int generation) {
+    return node.ask("/network/" + chain + "/block/" + height + "?generation=" + generation)
+        .map(block -> block.path("header").path("time_millis").asLong());
+  }
 
-  private Proposed propose(BenchNetwork network, BenchNode proposer, List<BenchNode> successors)
+  private UpgradeTimes times(UpgradeScenario situation, LiveMember leaver, long activation)
       throws InterruptedException {
-    String source =
-        until("the genesis", () -> proposer.ask("/network/genesis/hash?chain=alpha"))
-            .path("genesis_hash")
-            .asText();
-    network.genesis(1, successors, blockInterval, Optional.of(source));
-    String home = proposer.home().toString();
-    String terms = network.genesis(1).resolve("upgrade.terms").toString();
-    String parameters = network.genesis(1).toString();
-    long activation = proposer.height() + AHEAD;
-    BenchNetwork.command(
-        "proposal",
-        "draft",
-        terms,
-        "--params",
-        parameters,
-        "--home",
-        home,
-        "--activation-height",
-        String.valueOf(activation),
-        "--readiness-required");
-    BenchNetwork.command("proposal", "submit", terms, "--home", home, "--params", parameters);
-    JsonNode proposal =
-        until(
-            "the proposal in a block",
-            () ->
-                proposer
-                    .ask("/v1/proposals")
-                    .map(all -> all.path("proposals").path(0))
-                    .filter(one -> !one.isMissingNode()));
-    return new Proposed(proposal.path("proposal_id").asText(), activation);
-  }
-
-  /** Votes as soon as the node has rebuilt the genesis, which a Yes needs. */
-  private void vote(BenchNode node, String proposal, String ballot) throws InterruptedException {
-    until(
-        "the genesis rebuilt at " + node.home(),
-        () ->
-            node.ask("/v1/journal/streams/governor/events?from=1&limit=500")
-                .filter(events -> events.toString().contains("governor.genesis-rebuilt")));
-    BenchNetwork.command(
-        "proposal", "vote", proposal, ballot, "--yes", "--home", node.home().toString());
-  }
-
-  private static Optional<JsonNode> voted(BenchNode node, String proposal, int votes) {
-    return node.ask("/v1/proposals/" + proposal + "/votes")
-        .filter(answer -> answer.path("votes").size() == votes);
-  }
-
-  private static Optional<Long> above(BenchNode node, long height) {
-    return Optional.of(node.height()).filter(reached -> reached > height);
-  }
-
-  private UpgradeTimes times(UpgradeScenario situation, BenchNode leaver, long activation)
-      throws InterruptedException {
-    long began = until("the activation", () -> leaver.blockTime("alpha", activation, 0));
-    long alpha = until("the new Alpha", () -> leaver.blockTime("alpha", 1, 1));
-    long gate = until("Delta's gate", () -> leaver.blockTime("alpha", BenchNetwork.GATE, 1));
-    long delta = until("the new Delta", () -> leaver.blockTime("delta", 1, 1));
+    long began = until("the activation", () -> blockTime(leaver, "alpha", activation, 0));
+    long alpha = until("the new Alpha", () -> blockTime(leaver, "alpha", 1, 1));
+    long gate = until("Delta's gate", () -> blockTime(leaver, "alpha", ChainTiming.DELTA_GATE, 1));
+    long delta = until("the new Delta", () -> blockTime(leaver, "delta", 1, 1));
     return new UpgradeTimes(situation, alpha - began, delta - began, delta - gate);
   }
 

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -80,11 +81,15 @@ public record LiveMember(
     return upgradeStep().equals("completed") && has("succession", "source-closed");
   }
 
-  /** Whether a stream of the journal has an event whose manifest contains this. */
+  /** Returns whether a journal stream has an event whose manifest contains this text. */
   public boolean has(String stream, String event) {
-    return ask("/v1/journal/streams/" + stream + "/events?from=1&limit=500")
-        .filter(page -> page.path("events").findValuesAsText("manifest").toString().contains(event))
-        .isPresent();
+    return events(stream).anyMatch(one -> one.path("manifest").asText().contains(event));
+  }
+
+  /** Returns the first 500 events of a journal stream, or none while the node does not respond. */
+  public Stream<JsonNode> events(String stream) {
+    return ask("/v1/journal/streams/" + stream + "/events?from=1&limit=500").stream()
+        .flatMap(page -> page.path("events").valueStream());
   }
 
   /** The admin port that the running node has chosen. */
@@ -102,7 +107,11 @@ public record LiveMember(
   }
 
   public PublicKey key() {
-    return Address.parse(NetworkId.DEVNET, address).key();
+    return Stream.of(NetworkId.values())
+        .filter(network -> address.startsWith(network.addressPrefix() + "1"))
+        .map(network -> Address.parse(network, address).key())
+        .findFirst()
+        .orElseThrow();
   }
 
   public KeyPair validatorKeys() {

@@ -1,23 +1,21 @@
 package org.alphadelta.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Member;
@@ -40,6 +38,7 @@ public final class LiveNetwork implements AutoCloseable {
   private final GenesisPairId pair;
   private final Launch launch;
   private final Map<String, Process> running = new LinkedHashMap<>();
+  private final Map<ChainId, Pacemaker> pacemakers = new LinkedHashMap<>();
   private boolean closed;
 
   private LiveNetwork(Path directory, List<LiveMember> members, GenesisPairId pair) {
@@ -67,7 +66,7 @@ public final class LiveNetwork implements AutoCloseable {
             "--block-interval-ms",
             String.valueOf(blockIntervalMillis),
             "--delta-min-alpha-blocks",
-            "3"));
+            String.valueOf(ChainTiming.DELTA_GATE)));
   }
 
   /** {@code numbers}: options of {@code adn genesis create} for the chains' parameters. */
@@ -75,6 +74,12 @@ public final class LiveNetwork implements AutoCloseable {
       Path directory, int validators, List<PublicKey> accounts, List<String> numbers)
       throws IOException {
     return found(directory, NetworkId.DEVNET, validators, accounts, numbers);
+  }
+
+  /** Creates a devnet whose chains a {@link Pacemaker} can drive. */
+  public static LiveNetwork found(Path directory, int validators, ChainTiming timing)
+      throws IOException {
+    return found(directory, validators, List.of(), timing.options(NetworkId.DEVNET));
   }
 
   /** Like the other, of any network. */
@@ -90,13 +95,18 @@ public final class LiveNetwork implements AutoCloseable {
         Ports.free(2 * validators, (int) (ProcessHandle.current().pid() * 2 * validators));
     List<LiveMember> members = new ArrayList<>();
     for (int i = 0; i < validators; i++) {
-      members.add(home(directory, network, i, ports));
+      List<Integer> peers = new ArrayList<>(ports.subList(0, validators));
+      int p2p = peers.remove(i);
+      members.add(
+          home(
+              directory.resolve("v" + (i + 1)),
+              network,
+              List.of(p2p, ports.get(validators + i)),
+              peers,
+              List.of()));
     }
     Path genesis = directory.resolve("genesis");
-    List<String> create =
-        new ArrayList<>(List.of("genesis", "create", "--network", network.label()));
-    create.addAll(List.of("--generation", "0", "--out", genesis.toString()));
-    create.addAll(numbers);
+    List<String> create = new ArrayList<>(numbers);
     for (LiveMember member : members) {
       create.addAll(List.of("--governor", member.address()));
       create.addAll(List.of("--account", member.address() + "=" + CREDITS));
@@ -106,24 +116,12 @@ public final class LiveNetwork implements AutoCloseable {
     } else {
       accounts.forEach(account -> create.addAll(List.of("--account", line(account))));
     }
-    JsonNode made = OperatorCommands.json(create);
-    for (LiveMember member : members) {
-      Files.copy(
-          genesis.resolve("pins.json"), member.home().resolve("config").resolve("pins.json"));
-      OperatorCommands.json(
-          List.of(
-              "genesis",
-              "import",
-              genesis.resolve("genesis.pair").toString(),
-              "--home",
-              member.home().toString()));
-    }
     GenesisPairId pair =
-        new GenesisPairId(
-            network,
-            0,
-            Hash.ofHex(made.path("alpha_hash").asText()),
-            Hash.ofHex(made.path("delta_hash").asText()));
+        HomeSetup.QUIET.genesis(genesis, new Generation(network, 0), Optional.empty(), create).id();
+    for (LiveMember member : members) {
+      HomeSetup.pin(genesis, member.home());
+      HomeSetup.QUIET.importGenesis(genesis, member.home());
+    }
     return new LiveNetwork(directory, List.copyOf(members), pair);
   }
 
@@ -138,34 +136,12 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   private static LiveMember home(
-      Path directory, NetworkId network, int index, List<Integer> ports) {
-    List<Integer> peers = new ArrayList<>();
-    for (int other = 0; other < ports.size() / 2; other++) {
-      if (other != index) {
-        peers.add(ports.get(2 * other));
-      }
-    }
-    return home(
-        directory,
-        "v" + (index + 1),
-        ports.subList(2 * index, 2 * index + 2),
-        peers,
-        List.of("--network", network.label()));
-  }
-
-  private static LiveMember home(
-      Path directory, String name, List<Integer> ports, List<Integer> peers, List<String> more) {
-    Path home = directory.resolve(name);
+      Path home, NetworkId network, List<Integer> ports, List<Integer> peers, List<String> more) {
     int p2p = ports.getFirst();
     int rest = ports.getLast();
-    List<String> init = new ArrayList<>(List.of("init"));
-    init.addAll(List.of("--home", home.toString(), "--p2p-host", "127.0.0.1"));
-    init.addAll(List.of("--p2p-port", String.valueOf(p2p), "--rest-port", String.valueOf(rest)));
-    init.addAll(List.of("--admin-port", "0"));
-    peers.forEach(port -> init.addAll(List.of("--peer", "127.0.0.1:" + port)));
-    init.addAll(more);
-    String address = OperatorCommands.json(init).path("validator").path("address").asText();
-    return LiveMember.of(name, home, p2p, rest, address);
+    String address =
+        HomeSetup.QUIET.init(home, network, HomeSetup.loopback(p2p), rest, peers, more);
+    return LiveMember.of(String.valueOf(home.getFileName()), home, p2p, rest, address);
   }
 
   /**
@@ -178,14 +154,31 @@ public final class LiveNetwork implements AutoCloseable {
   /** Like the other, with more options of {@code adn init}. */
   public LiveMember newcomer(String name, List<String> more) throws IOException {
     List<Integer> ports = Ports.free(2, members.getLast().restPort());
-    List<String> options = new ArrayList<>(List.of("--network", pair.network().label()));
-    options.addAll(more);
     LiveMember newcomer =
-        home(directory, name, ports, members.stream().map(LiveMember::p2pPort).toList(), options);
-    Files.copy(
-        directory.resolve("genesis").resolve("pins.json"),
-        newcomer.home().resolve("config").resolve("pins.json"));
+        home(
+            directory.resolve(name),
+            pair.network(),
+            ports,
+            members.stream().map(LiveMember::p2pPort).toList(),
+            more);
+    HomeSetup.pin(directory.resolve("genesis"), newcomer.home());
     return newcomer;
+  }
+
+  /** Returns the member that proposes the block of this height in round 0. */
+  public LiveMember proposer(long height) {
+    return members.stream()
+        .sorted(Comparator.comparing(LiveMember::key))
+        .toList()
+        .get((int) (height % members.size()));
+  }
+
+  /** Returns the pacemaker of a chain that the members run. It stops with the network. */
+  public synchronized Pacemaker pacemaker(ChainId chain) {
+    return pacemakers.computeIfAbsent(
+        chain,
+        key ->
+            Pacemaker.start(key, members.stream().map(LiveMember::node).toList(), Pacemaker.FAST));
   }
 
   public List<LiveMember> members() {
@@ -218,7 +211,7 @@ public final class LiveNetwork implements AutoCloseable {
 
   /** Like {@link #start}, with more variables in its environment. */
   public synchronized void start(LiveMember member, Map<String, String> more) {
-    start(member, launch.node(member.home(), false), more);
+    start(member, launch.node(member.home(), member.equals(members.getFirst())), more);
   }
 
   /** Starts one node by another main class, of the tools. */
@@ -255,19 +248,9 @@ public final class LiveNetwork implements AutoCloseable {
     if (closed || isAlive(member)) {
       throw new IllegalStateException(member.name() + " cannot be started now");
     }
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .redirectInput(Redirect.from(new File("/dev/null")))
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.appendTo(log(member).toFile()));
-    builder.environment().clear();
-    builder.environment().putAll(OperatorCommands.environment());
-    builder.environment().putAll(more);
-    try {
-      running.put(member.name(), builder.start());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Map<String, String> environment = new TreeMap<>(OperatorCommands.environment(System.getenv()));
+    environment.putAll(more);
+    running.put(member.name(), Launch.start(command, environment, log(member)));
   }
 
   public Path log(LiveMember member) {
@@ -323,6 +306,7 @@ public final class LiveNetwork implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
+    pacemakers.values().forEach(Pacemaker::close);
     stop(members);
     running.values().forEach(Process::destroyForcibly);
   }

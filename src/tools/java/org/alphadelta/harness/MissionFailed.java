@@ -1,7 +1,5 @@
 package org.alphadelta.harness;
 
-import org.alphadelta.testnet.Check;
-
 /** The scenario cannot go on: a command was refused, a node ended, or nothing moves any more. */
 public final class MissionFailed extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -13,8 +11,8 @@ public final class MissionFailed extends RuntimeException {
     this.step = step;
   }
 
-  /** The failed check that this exception counts as. */
-  public Check asCheck() {
-    return new Check(step, false, String.valueOf(getMessage()));
+  /** Returns the name of the step that failed. */
+  public String step() {
+    return step;
   }
 }

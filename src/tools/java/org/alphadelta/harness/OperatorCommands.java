@@ -41,7 +41,7 @@ public final class OperatorCommands {
         new Shell(
             new PrintWriter(out, true),
             new PrintWriter(err, true),
-            environment(),
+            environment(System.getenv()),
             Optional.empty(),
             new SecureRandom());
     int exitCode = Main.run(shell, arguments.toArray(String[]::new));
@@ -53,8 +53,8 @@ public final class OperatorCommands {
   }
 
   /** The environment without the keys that would give every node the same port. */
-  static Map<String, String> environment() {
-    Map<String, String> kept = new TreeMap<>(System.getenv());
+  public static Map<String, String> environment(Map<String, String> all) {
+    Map<String, String> kept = new TreeMap<>(all);
     List<String> ours = List.of("ADN_BUILD", "ADN_JAVA_OPTS", "ADN_LOG");
     kept.keySet().removeIf(name -> name.startsWith("ADN_") && !ours.contains(name));
     return kept;

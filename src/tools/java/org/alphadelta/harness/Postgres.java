@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Digits;
-import org.alphadelta.testnet.Script;
 
 /**
  * A PostgreSQL of this machine's own programs, with the roles of {@code deploy/postgresql}. It
@@ -135,10 +134,12 @@ public final class Postgres implements AutoCloseable {
   public List<String> keeper() {
     Runtime.getRuntime().removeShutdownHook(atExit);
     String stop =
-        Script.quoted(
+        SystemCommand.quoted(
             ownersCommand(programs.resolve("pg_ctl"), List.of("-D", data(), "-m", "fast", "stop")));
-    String end = "kill $!; " + stop + "; " + Script.quoted(List.of("rm", "-rf", folder.toString()));
-    return List.of("sh", "-c", "cd /; trap " + Script.quoted(end) + " TERM; sleep infinity & wait");
+    String end =
+        "kill $!; " + stop + "; " + SystemCommand.quoted(List.of("rm", "-rf", folder.toString()));
+    return List.of(
+        "sh", "-c", "cd /; trap " + SystemCommand.quoted(end) + " TERM; sleep infinity & wait");
   }
 
   /** Beside the launcher, which is in the working directory of tests. */

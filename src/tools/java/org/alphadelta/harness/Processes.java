@@ -1,9 +1,7 @@
 package org.alphadelta.harness;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,8 +23,6 @@ import java.util.stream.Stream;
 public final class Processes implements AutoCloseable {
   /** As TimeoutStopSec in deploy/adn.service; afterwards the process is killed. */
   public static final Duration PATIENCE = Duration.ofSeconds(90);
-
-  private static final File NOTHING = new File("/dev/null");
 
   private final Path file;
   private final Map<String, String> environment;
@@ -52,15 +48,8 @@ public final class Processes implements AutoCloseable {
     if (earlier != null && earlier.isAlive()) {
       throw new IllegalStateException(name + " runs already as process " + earlier.pid());
     }
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .redirectInput(Redirect.from(NOTHING))
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.appendTo(log.toFile()));
-    builder.environment().clear();
-    builder.environment().putAll(environment);
     try {
-      Process process = builder.start();
+      Process process = Launch.start(command, environment, log);
       running.put(name, process);
       logs.put(name, log);
       started.put(name, StartedProcess.of(name, process.toHandle()));

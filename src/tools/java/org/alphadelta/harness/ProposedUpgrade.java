@@ -5,118 +5,96 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
-/** The proposal of all members of a real network to go on with the same members, and its votes. */
-public record ProposedUpgrade(String id, GenesisPairId target, long activation) {
-  /** Blocks of Alpha before the first of Delta. */
-  public static final int DELTA_GATE = 3;
+/**
+ * An upgrade proposal on a live network. The source chain does not move towards the activation
+ * height until {@link #activate} is called, unless it runs by itself.
+ *
+ * @param activation the activation height
+ */
+public record ProposedUpgrade(
+    String id, GenesisPairId target, long activation, Pacemaker pacemaker) {
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  /** A proposal that so many blocks have left out will be in none. */
-  private static final long LATE_BLOCKS = 100;
-
-  /** Each one names a height that is {@link #LATE_BLOCKS} later; the horizon has room for all. */
-  private static final int ATTEMPTS = 3;
-
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
-
-  /** Options of {@code adn genesis create}; periods are in blocks. */
-  public static List<String> numbers(int blockIntervalMillis, int votingPeriod, int notice) {
-    return List.of(
-        "--block-interval-ms", String.valueOf(blockIntervalMillis),
-        "--delta-min-alpha-blocks", String.valueOf(DELTA_GATE),
-        "--voting-period", String.valueOf(votingPeriod),
-        "--notice", String.valueOf(notice),
-        "--freeze", "2",
-        "--horizon", String.valueOf(2 * (votingPeriod + notice) + ATTEMPTS * LATE_BLOCKS));
+  /** Proposes that all members go on with new chains that run by themselves. */
+  public static ProposedUpgrade submit(LiveNetwork network, ChainTiming timing) {
+    NetworkId target = successor(network.pair()).network();
+    return submit(
+        network,
+        network.pair(),
+        timing,
+        network.members(),
+        ChainTiming.running(100).options(target));
   }
 
   /**
-   * The first member submits it; returns when it is on the chain. Devnet goes on as devnet, testnet
-   * as mainnet.
+   * Lets the first member propose an upgrade of a pair that it runs, and returns when the proposal
+   * is in a block. Devnet is followed by devnet, and testnet by mainnet.
    *
-   * @param ahead blocks from now to the activation
-   * @param numbers options of {@code adn genesis create} for the new chains
+   * @param timing the timing of the source chain
+   * @param governors the committee of the target chains
+   * @param options further options of {@code adn genesis create} for the target chains
    */
-  public static ProposedUpgrade submit(LiveNetwork network, long ahead, List<String> numbers) {
-    return submit(network, network.pair(), network.members(), ahead, numbers);
-  }
-
-  /** Like the other, on any pair that the first member runs, and with these governors after it. */
   public static ProposedUpgrade submit(
       LiveNetwork network,
       GenesisPairId source,
+      ChainTiming timing,
       List<LiveMember> governors,
-      long ahead,
-      List<String> numbers) {
+      List<String> options) {
     Path parameters = network.directory().resolve("successor");
     VictimHome.delete(parameters);
-    boolean isHandover = source.network() == NetworkId.TESTNET;
-    NetworkId target = isHandover ? NetworkId.MAINNET : NetworkId.DEVNET;
-    int generation = isHandover ? 0 : source.generation() + 1;
-    List<String> create =
-        new ArrayList<>(List.of("genesis", "create", "--network", target.label()));
-    create.addAll(
-        List.of("--generation", String.valueOf(generation), "--out", parameters.toString()));
-    create.addAll(List.of("--predecessor", source.alpha().hex()));
-    for (LiveMember member : governors) {
-      create.addAll(
-          List.of(
-              "--governor",
-              new Address(target, Address.parse(source.network(), member.address()).key())
-                  .toString()));
-    }
-    create.addAll(numbers);
-    JsonNode made = OperatorCommands.json(create);
+    Generation next = successor(source);
+    List<String> all = new ArrayList<>(options);
+    governors.forEach(
+        member ->
+            all.addAll(
+                List.of("--governor", new Address(next.network(), member.key()).toString())));
+    GenesisPairId target = HomeSetup.QUIET.genesis(parameters, next, Optional.of(source), all).id();
+
     LiveMember proposer = network.members().getFirst();
-    await("Alpha that takes proposals", () -> proposer.newestHeight() > DELTA_GATE);
-    long activation = proposeInTime(network, proposer, ahead);
+    Pacemaker pacemaker = network.pacemaker(source.chain(ChainKind.ALPHA));
+    pacemaker.advanceTo(ChainTiming.DELTA_GATE + 1);
+    await("Alpha that accepts proposals", () -> proposer.newestHeight() > ChainTiming.DELTA_GATE);
+    // Rounded up to a height that leaves out one proposer, see holdBeforeActivation.
+    int members = network.members().size();
+    long earliest = timing.activation(proposer.newestHeight());
+    long activation = earliest - earliest % members + members - 1;
+    propose(network, proposer, activation);
+    await("proposal in a block", () -> !proposals(proposer).isEmpty());
     return new ProposedUpgrade(
-        proposals(proposer).path(0).path("proposal_id").asText(),
-        new GenesisPairId(
-            target,
-            generation,
-            Hash.ofHex(made.path("alpha_hash").asText()),
-            Hash.ofHex(made.path("delta_hash").asText())),
-        activation);
+        proposals(proposer).path(0).path("proposal_id").asText(), target, activation, pacemaker);
   }
 
-  /** Blocks do not wait for a busy machine: terms that came too late are drafted again. */
-  private static long proposeInTime(LiveNetwork network, LiveMember proposer, long ahead) {
-    for (int attempt = 0; ; attempt++) {
-      long activation = proposer.newestHeight() + ahead + attempt * LATE_BLOCKS;
-      try {
-        propose(network, proposer, activation);
-        long late = proposer.newestHeight() + LATE_BLOCKS;
-        await("blocks", () -> !proposals(proposer).isEmpty() || proposer.newestHeight() > late);
-        if (proposals(proposer).isEmpty()) {
-          throw new IllegalStateException("found no proposal in " + LATE_BLOCKS + " blocks");
-        }
-        return proposals(proposer).path(0).path("activation_height").asLong();
-      } catch (IllegalStateException refused) {
-        if (attempt == ATTEMPTS - 1) {
-          throw refused;
-        }
-      }
-    }
+  /** Returns the generation that tests propose after this pair. */
+  public static Generation successor(GenesisPairId source) {
+    return source.network() == NetworkId.TESTNET
+        ? new Generation(NetworkId.MAINNET, 0)
+        : new Generation(source.network(), source.generation() + 1);
   }
 
-  /** A member proposes the successor that {@link #submit} has made. */
+  /** Lets a member propose the target chains that {@link #submit} has created. */
   public static void propose(LiveNetwork network, LiveMember proposer, long activation) {
     Path parameters = network.directory().resolve("successor");
-    Path terms = network.directory().resolve(proposer.name() + "-" + activation + ".terms");
+    Path terms = parameters.resolve(proposer.name() + "-" + activation + ".terms");
     Path home = proposer.home();
-    List<Object> draft = new ArrayList<>(List.of("proposal", "draft", terms));
-    draft.addAll(List.of("--params", parameters, "--home", home));
-    draft.addAll(List.of("--activation-height", activation, "--readiness-required"));
-    adn(draft.toArray());
+    adn(
+        "proposal",
+        "draft",
+        terms,
+        "--params",
+        parameters,
+        "--home",
+        home,
+        "--activation-height",
+        activation,
+        "--readiness-required");
     adn("proposal", "submit", terms, "--params", parameters, "--home", home);
   }
 
@@ -124,36 +102,70 @@ public record ProposedUpgrade(String id, GenesisPairId target, long activation) 
     return member.node().get("/v1/proposals").path("proposals");
   }
 
-  /** Casts a member's Yes once it has rebuilt the genesis. */
-  public void approve(LiveMember member) {
+  /**
+   * Casts Yes for each member and returns when all these votes and their readiness attestations are
+   * in blocks.
+   */
+  public void approve(List<LiveMember> members) {
+    members.forEach(member -> vote(member, "yes"));
+    for (LiveMember member : members) {
+      await(
+          "readiness of " + member.name(),
+          () ->
+              member
+                  .ask("/v1/proposals/" + id + "/tally")
+                  .filter(
+                      tally ->
+                          (tally.path("committed").toString() + tally.path("divergent"))
+                              .contains(member.address()))
+                  .isPresent());
+    }
+  }
+
+  /** Casts a member's ballot as soon as its node has rebuilt the genesis. */
+  public void vote(LiveMember member, String ballot) {
     awaitRebuild(member);
-    adn("proposal", "vote", id, "yes", "--home", member.home(), "--yes");
+    adn("proposal", "vote", id, ballot, "--home", member.home(), "--yes");
   }
 
   public void awaitRebuild(LiveMember member) {
-    await("rebuilt genesis at " + member.name(), () -> member.has("governor", "genesis-rebuilt"));
+    await(
+        "rebuilt genesis at " + member.name(),
+        () ->
+            member
+                .events("governor")
+                .anyMatch(
+                    event ->
+                        event.path("manifest").asText().contains("genesis-rebuilt")
+                            && event.path("payload").asText().contains(id)));
+  }
+
+  /**
+   * Drives Alpha to three blocks before the activation height and returns when the member has that
+   * block. In a network of four, {@code network.proposer(0)} proposes neither the remaining blocks
+   * nor Delta's closing block, so the others can finish without it.
+   */
+  public void holdBeforeActivation(LiveMember member) {
+    long height = activation - 3;
+    pacemaker.runTo(height);
+    await(
+        "Alpha block " + height + " and Delta block 1 at " + member.name(),
+        () -> member.height(ChainKind.ALPHA) >= height && member.height(ChainKind.DELTA) > 0);
+  }
+
+  /** Lets the source chain run to the activation height, and returns at once. */
+  public void activate() {
+    pacemaker.runTo(activation);
   }
 
   public static void adn(Object... arguments) {
     OperatorCommands.json(Stream.of(arguments).map(String::valueOf).toList());
   }
 
-  /** {@code what} completes "found no ...". */
+  /** Waits for a condition. {@code what} completes "found no ...". */
   public static void await(String what, BooleanSupplier condition) {
-    if (!Waiting.until(PATIENCE, () -> holds(condition))) {
+    if (!Waiting.until(PATIENCE, condition)) {
       throw new IllegalStateException("found no " + what + " in " + PATIENCE.toSeconds() + " s");
-    }
-  }
-
-  /** A node that does not answer in time is asked again. */
-  private static boolean holds(BooleanSupplier condition) {
-    try {
-      return condition.getAsBoolean();
-    } catch (OperatorError failure) {
-      if (failure.exitCode() != ExitCode.UNREACHABLE) {
-        throw failure;
-      }
-      return false;
     }
   }
 }

@@ -5,12 +5,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Short commands of the operating system, which must succeed. */
 public final class SystemCommand {
   private static final long PATIENCE_SECONDS = 60;
 
+  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=@,+-]+");
+
   private SystemCommand() {}
+
+  /** Returns the words as a line for a POSIX shell. */
+  public static String quoted(List<String> words) {
+    return words.stream().map(SystemCommand::quoted).collect(Collectors.joining(" "));
+  }
+
+  public static String quoted(String word) {
+    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
 
   /** Whether this process may do everything. */
   public static boolean isRoot() {

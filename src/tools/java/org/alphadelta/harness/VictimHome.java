@@ -30,7 +30,10 @@ public final class VictimHome {
     try (Stream<Path> files = Files.walk(from)) {
       Files.createDirectories(to.getParent());
       for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+        Path copy = to.resolve(from.relativize(file));
+        if (!Files.isDirectory(copy)) {
+          Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
+        }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

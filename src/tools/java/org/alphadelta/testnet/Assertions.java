@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.harness.CreatedGenesis;
 
 /** Checks of blocks, committees and genesis blocks in the JSON of nodes. Pure. */
 final class Assertions {
@@ -77,7 +78,7 @@ final class Assertions {
   }
 
   /** The genesis that a node serves is the expected one. */
-  static Check genesis(String name, JsonNode hashes, BootstrappedNetwork.Pair pair) {
+  static Check genesis(String name, JsonNode hashes, CreatedGenesis pair) {
     boolean ok =
         pair.generation().isOf(hashes)
             && text(hashes, "alpha").equals(pair.alpha())

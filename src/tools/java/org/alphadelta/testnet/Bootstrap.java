@@ -1,6 +1,5 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -13,13 +12,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.harness.CreatedGenesis;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.OtherBuilds;
+import org.alphadelta.harness.Pacemaker;
 import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.SystemCommand;
 
 /**
  * Creates keys, homes and both genesis pairs with an operator's commands, without starting a node.
@@ -60,21 +63,14 @@ final class Bootstrap {
     Generation source = scenario.source();
     Generation target = scenario.target();
     run.begin("genesis", "the genesis pair of " + source + ": " + committee(validators, 0));
-    BootstrappedNetwork.Pair first = genesis(0, source, participants, Optional.empty());
+    CreatedGenesis first = genesis(0, source, participants, Optional.empty());
     for (Validator validator : validators.founders()) {
       Participant founder = of(participants, validator);
       pin(run, founder, run.directory().pins(0));
-      run.runner()
-          .demand(
-              "genesis",
-              "genesis",
-              "import",
-              run.directory().pair(0).toString(),
-              "--home",
-              founder.home().toString());
+      run.runner().setup("genesis").importGenesis(run.directory().genesis(0), founder.home());
     }
     run.begin("genesis", "the parameter files of " + target + ": " + committee(validators, 1));
-    BootstrappedNetwork.Pair second = genesis(1, target, participants, Optional.of(first.alpha()));
+    CreatedGenesis second = genesis(1, target, participants, Optional.of(first.id()));
     BootstrappedNetwork network = new BootstrappedNetwork(validators, participants, first, second);
     remember(run.directory(), network);
     return network;
@@ -133,30 +129,20 @@ final class Bootstrap {
       List<Integer> peers,
       List<String> more) {
     Path home = run.directory().home(name);
-    List<String> arguments =
-        new ArrayList<>(List.of("init", "--home", home.toString(), "--network", network.label()));
-    arguments.addAll(
-        List.of("--p2p-host", p2p.getHostString(), "--p2p-port", String.valueOf(p2p.getPort())));
-    arguments.addAll(List.of("--rest-port", String.valueOf(rest), "--admin-port", "0"));
-    peers.forEach(port -> arguments.addAll(List.of("--peer", p2p.getHostString() + ":" + port)));
-    run.plan().scenario().settings().forEach(one -> arguments.addAll(List.of("--set", one)));
-    arguments.addAll(more);
-    JsonNode made = run.runner().demand(STEP, arguments.toArray(String[]::new));
-    String address = made.path("validator").path("address").asText("");
+    List<String> options = new ArrayList<>();
+    run.plan().scenario().settings().forEach(one -> options.addAll(List.of("--set", one)));
+    options.addAll(more);
+    String address = run.runner().setup(STEP).init(home, network, p2p, rest, peers, options);
     return Participant.of(name, network, vote, home, p2p.getPort(), rest, address);
   }
 
-  private BootstrappedNetwork.Pair genesis(
+  private CreatedGenesis genesis(
       int pair,
       Generation generation,
       Map<Validator, Participant> participants,
-      Optional<String> predecessor) {
+      Optional<GenesisPairId> predecessor) {
     NetworkId network = generation.network();
-    List<String> arguments =
-        new ArrayList<>(List.of("genesis", "create", "--network", network.label()));
-    arguments.addAll(List.of("--generation", String.valueOf(generation.number())));
-    arguments.addAll(List.of("--out", run.directory().genesis(pair).toString()));
-    predecessor.ifPresent(hash -> arguments.addAll(List.of("--predecessor", hash)));
+    List<String> arguments = new ArrayList<>();
     participants.forEach(
         (validator, participant) ->
             validator
@@ -167,14 +153,14 @@ final class Bootstrap {
                       arguments.addAll(List.of(option(role), address));
                       arguments.addAll(List.of("--account", address + "=" + CREDITS));
                     }));
-    arguments.addAll(run.plan().numbers().arguments(run.plan().scenario().size()));
-    JsonNode made = run.runner().demand("genesis", arguments.toArray(String[]::new));
-    return new BootstrappedNetwork.Pair(
-        generation,
-        made.path("alpha_hash").asText(""),
-        made.path("delta_hash").asText(""),
-        made.path("alpha_params_hash").asText(""),
-        made.path("delta_params_hash").asText(""));
+    boolean paced = pair == 0 && run.plan().isPaced();
+    arguments.addAll(run.plan().numbers().arguments(run.plan().scenario().size(), paced));
+    if (paced) {
+      arguments.addAll(List.of("--account", Pacemaker.account(network)));
+    }
+    return run.runner()
+        .setup("genesis")
+        .genesis(run.directory().genesis(pair), generation, predecessor, arguments);
   }
 
   private static String option(Role role) {
@@ -188,7 +174,11 @@ final class Bootstrap {
   static void pin(RunContext run, Participant participant, Path pins) throws IOException {
     Path target = participant.home().resolve("config").resolve("pins.json");
     run.runner()
-        .shell("cp " + Script.quoted(pins.toString()) + " " + Script.quoted(target.toString()));
+        .shell(
+            "cp "
+                + SystemCommand.quoted(pins.toString())
+                + " "
+                + SystemCommand.quoted(target.toString()));
     Files.copy(pins, target);
   }
 

@@ -7,28 +7,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.CreatedGenesis;
 import org.alphadelta.harness.Participant;
 
 /** Result of the bootstrap: a home for each validator, and both genesis pairs by their hashes. */
 record BootstrappedNetwork(
-    Validators validators, Map<Validator, Participant> participants, Pair first, Pair second) {
-  /** A genesis pair: hashes of both blocks, content ids of both parameter files. */
-  record Pair(
-      Generation generation, String alpha, String delta, String alphaParams, String deltaParams) {
-    List<String> params() {
-      return List.of(alphaParams, deltaParams);
-    }
-
-    GenesisPairId id() {
-      return new GenesisPairId(
-          generation.network(), generation.number(), Hash.ofHex(alpha), Hash.ofHex(delta));
-    }
-  }
-
+    Validators validators,
+    Map<Validator, Participant> participants,
+    CreatedGenesis first,
+    CreatedGenesis second) {
   BootstrappedNetwork {
     participants = new LinkedHashMap<>(participants);
   }

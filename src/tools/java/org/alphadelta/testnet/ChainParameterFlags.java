@@ -20,7 +20,8 @@ final class ChainParameterFlags {
   @Option(
       names = "--block-interval-ms",
       paramLabel = "MS",
-      description = "Pause before an empty block (default: 80 for each validator).")
+      description =
+          "Pause before an empty block (default: 80 for each validator; without --keep, a run slows the source chains down while the validators vote).")
   private Optional<Long> blockInterval = Optional.empty();
 
   @Option(
@@ -60,7 +61,7 @@ final class ChainParameterFlags {
   }
 
   /** More validators on one machine need more time for a block. */
-  private long blockInterval(int validators) {
+  long blockInterval(int validators) {
     return blockInterval.orElse(INTERVAL_MS_PER_VALIDATOR * validators);
   }
 
@@ -83,10 +84,18 @@ final class ChainParameterFlags {
     return now + votingPeriod(validators) + notice(validators) + MARGIN;
   }
 
-  /** The same numbers as arguments of {@code adn genesis create}. */
-  List<String> arguments(int validators) {
+  /** Returns whether the user has chosen the block interval. */
+  boolean hasBlockInterval() {
+    return blockInterval.isPresent();
+  }
+
+  /**
+   * Returns the options of {@code adn genesis create}. A paced chain gets the longest block
+   * interval.
+   */
+  List<String> arguments(int validators, boolean paced) {
     return List.of(
-        "--block-interval-ms", String.valueOf(blockInterval(validators)),
+        "--block-interval-ms", String.valueOf(paced ? MOST_INTERVAL_MS : blockInterval(validators)),
         "--voting-period", String.valueOf(votingPeriod(validators)),
         "--notice", String.valueOf(notice(validators)),
         "--freeze", String.valueOf(freeze),

@@ -10,6 +10,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.SystemCommand;
 
 /**
  * Takes a validator of three machines through the upgrade, and kills two of them on the way: the
@@ -75,7 +76,7 @@ final class ClusterStep {
     run.start(
         machine,
         setup.hosts().on(host, run.launch().node(machine.home(), false)),
-        Script.quoted(setup.hosts().on(host, typed)));
+        SystemCommand.quoted(setup.hosts().on(host, typed)));
   }
 
   void upgrade(VoteStep.Voted voted) {

@@ -9,13 +9,13 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.OperatorCommands;
 import picocli.CommandLine;
 
 /**
@@ -59,14 +59,6 @@ final class CommandRunner {
     this.script = script;
   }
 
-  /** The environment without the keys that would give every node the same port. */
-  static Map<String, String> environment(Map<String, String> all) {
-    Map<String, String> kept = new TreeMap<>(all);
-    List<String> ours = List.of("ADN_BUILD", "ADN_JAVA_OPTS", "ADN_LOG");
-    kept.keySet().removeIf(name -> name.startsWith("ADN_") && !ours.contains(name));
-    return kept;
-  }
-
   /** Runs a command and shows it. */
   Outcome type(String... arguments) {
     String line = Script.line(List.of(arguments));
@@ -96,6 +88,11 @@ final class CommandRunner {
     return typed.json();
   }
 
+  /** Returns the harness's commands for homes and genesis, shown and recorded as part of a step. */
+  HomeSetup setup(String step) {
+    return new HomeSetup(arguments -> demand(step, arguments.toArray(String[]::new)));
+  }
+
   /** Shows a shell command that was carried out here. */
   void shell(String line) {
     runLog.command(line);
@@ -118,7 +115,7 @@ final class CommandRunner {
         new Shell(
             new PrintWriter(out, true),
             new PrintWriter(err, true),
-            environment(context.shell().environment()),
+            OperatorCommands.environment(context.shell().environment()),
             Optional.empty(),
             context.shell().random());
     CliContext captured = context.in(shell);

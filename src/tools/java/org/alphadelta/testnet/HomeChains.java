@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.CreatedGenesis;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
@@ -45,11 +46,7 @@ record HomeChains(String pointer, List<String> pairs) {
   }
 
   /** The home runs one pair and has its chains, those of the others, and no more. */
-  static Check check(
-      String name,
-      Path home,
-      BootstrappedNetwork.Pair current,
-      BootstrappedNetwork.Pair... others) {
+  static Check check(String name, Path home, CreatedGenesis current, CreatedGenesis... others) {
     HomeChains expected =
         new HomeChains(
             current.id().directory(),

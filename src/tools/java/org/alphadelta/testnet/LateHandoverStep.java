@@ -34,9 +34,13 @@ final class LateHandoverStep {
     this.absence = new LateNodes(run, network, Set.of(voter), restored);
   }
 
-  /** Stops the voter, lets the others hand over, and brings it back. */
-  void run() throws IOException {
+  /** Stops the voter that misses the upgrade. */
+  void leave() {
     absence.begin(voted.activation());
+  }
+
+  /** Lets the others hand over, and then brings the voter back. */
+  void run() throws IOException {
     new SwapStep(run, network, voted, Set.of(voter)).run();
     List<Participant> present = network.leavers().stream().filter(node -> node != voter).toList();
     HandoverStep handover = new HandoverStep(run, network, voted, present);

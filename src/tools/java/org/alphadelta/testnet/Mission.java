@@ -19,7 +19,14 @@ import org.alphadelta.harness.Postgres;
  * from outside.
  */
 final class Mission {
+  /**
+   * Late nodes stop this many blocks before the activation height. The others wait a block interval
+   * for each absent proposer.
+   */
+  private static final int LATE_BLOCKS = 7;
+
   private final RunContext run;
+  private final SourcePace pace = new SourcePace();
   private Optional<BootstrappedNetwork> network = Optional.empty();
   private Optional<ClusterStep> cluster = Optional.empty();
   private List<Participant> started = List.of();
@@ -31,11 +38,13 @@ final class Mission {
 
   /** Runs all steps; a failure becomes a failed check, never an exception. */
   Summary run() throws IOException {
-    attempt(
-        () -> {
-          steps();
-          new FinalChecks(run, started).memory();
-        });
+    try (pace) {
+      attempt(
+          () -> {
+            steps();
+            new FinalChecks(run, started).memory();
+          });
+    }
     return end();
   }
 
@@ -47,7 +56,7 @@ final class Mission {
     try {
       part.run();
     } catch (MissionFailed failure) {
-      run.runLog().check(failure.asCheck());
+      run.runLog().check(new Check(failure.step(), false, String.valueOf(failure.getMessage())));
       lost();
     } catch (OperatorError failure) {
       run.runLog().check(new Check("answer", false, String.join("; ", failure.lines())));
@@ -69,6 +78,7 @@ final class Mission {
         run.plan().scenario().cluster() ? bootstrapCluster() : new Bootstrap(run).run();
     network = Optional.of(made);
     started = made.founders();
+    pace.start(run.plan(), made);
     new ConsensusStep(run, made).run();
     Optional<Participant> signing = cluster.map(ClusterStep::start);
     if (run.plan().includes(ScenarioStep.TRANSFER)) {
@@ -77,9 +87,15 @@ final class Mission {
     if (!run.plan().includes(ScenarioStep.VOTES)) {
       return;
     }
+    pace.hold();
     VoteStep.Voted voted = new VoteStep(run, made).run(signing);
     cluster.ifPresent(step -> step.preflight(voted));
     if (run.plan().includes(ScenarioStep.SPLIT)) {
+      if (run.plan().scenario().late()) {
+        pace.holdAt(voted.activation() - LATE_BLOCKS);
+      } else {
+        pace.resume();
+      }
       cluster.ifPresent(step -> step.upgrade(voted));
       activation(made, voted);
       cluster.ifPresent(ClusterStep::noEvidence);
@@ -123,13 +139,17 @@ final class Mission {
 
   private void late(BootstrappedNetwork made, VoteStep.Voted voted) throws IOException {
     if (run.plan().scenario().endsInMainnet()) {
-      new LateHandoverStep(run, made, voted).run();
+      LateHandoverStep handover = new LateHandoverStep(run, made, voted);
+      handover.leave();
+      pace.resume();
+      handover.run();
       started = List.copyOf(made.participants().values());
       decided = homes(made.leavers(), Archives::home);
       return;
     }
     LateStep late = new LateStep(run, made, voted);
     late.leave();
+    pace.resume();
     new SwapStep(run, made, voted, late.absent()).run();
     started = List.copyOf(made.participants().values());
     late.comeBack();

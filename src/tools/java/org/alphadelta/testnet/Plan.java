@@ -26,6 +26,14 @@ record Plan(
     return new Plan(Optional.empty(), new Scenario(), true, 0, numbers, RESIDENT_MIB, 0);
   }
 
+  /**
+   * Returns whether the run drives the source chains, see {@link SourcePace}. A network that is
+   * kept must run by itself.
+   */
+  boolean isPaced() {
+    return !keep && !numbers.hasBlockInterval();
+  }
+
   /** Whether a step is part of this run. */
   boolean includes(ScenarioStep step) {
     return until.isEmpty() || step.compareTo(until.get()) <= 0;

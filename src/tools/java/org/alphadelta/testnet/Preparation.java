@@ -15,6 +15,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.StartedProcess;
 import picocli.CommandLine;
@@ -90,7 +91,7 @@ record Preparation(CliContext context, Function<CliContext, CommandLine> command
     Processes processes =
         new Processes(
             directory.processes(),
-            CommandRunner.environment(context.shell().environment()),
+            OperatorCommands.environment(context.shell().environment()),
             alive(directory));
     return new RunContext(
         plan,

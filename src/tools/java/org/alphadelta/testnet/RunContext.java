@@ -12,6 +12,7 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.OtherBuilds;
 import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.SystemCommand;
 
 /** Tools of every step of a run. It holds no results. */
 record RunContext(
@@ -65,25 +66,30 @@ record RunContext(
 
   /** Starts a command as the process of a node. */
   void start(Participant participant, List<String> command) {
-    start(participant, command, Script.quoted(command));
+    start(participant, command, SystemCommand.quoted(command));
   }
 
   /** The same, shown as a person would type it. */
   void start(Participant participant, List<String> command, String typed) {
     Path log = directory.log(participant.name());
-    runner.shell(typed + " >>" + Script.quoted(log.toString()) + " 2>&1 &");
+    runner.shell(typed + " >>" + SystemCommand.quoted(log.toString()) + " 2>&1 &");
     processes.start(participant.name(), command, log);
   }
 
   /** Runs a command of the system that must succeed. */
   void command(String step, List<String> words) {
-    runner.shell(Script.quoted(words));
+    runner.shell(SystemCommand.quoted(words));
     processes.start(step, words, directory.log(step));
     int exitCode = processes.awaitEnd(step, COMMAND_PATIENCE);
     if (exitCode != 0) {
       throw new MissionFailed(
           step,
-          "'" + Script.quoted(words) + "' ended with " + exitCode + ": " + directory.log(step));
+          "'"
+              + SystemCommand.quoted(words)
+              + "' ended with "
+              + exitCode
+              + ": "
+              + directory.log(step));
     }
   }
 

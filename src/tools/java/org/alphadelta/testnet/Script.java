@@ -6,12 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.alphadelta.harness.SystemCommand;
 
 /** {@code commands.sh}: the commands of a run in order, with comments where a person would wait. */
-public final class Script {
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=@,+-]+");
+final class Script {
 
   private final Path file;
 
@@ -28,8 +26,8 @@ public final class Script {
     script.append(
         "#!/bin/sh",
         "# What 'adn testnet run' typed, in this order. Ids and addresses are those of this run.",
-        "cd " + quoted(Path.of("").toAbsolutePath().toString()) + " || exit 1",
-        "adn() { command " + quoted(launcher) + " \"$@\"; }",
+        "cd " + SystemCommand.quoted(Path.of("").toAbsolutePath().toString()) + " || exit 1",
+        "adn() { command " + SystemCommand.quoted(launcher) + " \"$@\"; }",
         "");
     if (!file.toFile().setExecutable(true)) {
       throw new IOException(file + ": found no way to make it executable, expected one");
@@ -39,15 +37,7 @@ public final class Script {
 
   /** An adn command line as a person types it. */
   static String line(List<String> arguments) {
-    return "adn " + quoted(arguments);
-  }
-
-  public static String quoted(List<String> words) {
-    return words.stream().map(Script::quoted).collect(Collectors.joining(" "));
-  }
-
-  public static String quoted(String word) {
-    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    return "adn " + SystemCommand.quoted(arguments);
   }
 
   synchronized void command(String line) throws IOException {

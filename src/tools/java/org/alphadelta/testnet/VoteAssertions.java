@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.alphadelta.harness.CreatedGenesis;
 
 /** Checks of proposals and tallies, and of what journals say of them. Pure. */
 final class VoteAssertions {
   private VoteAssertions() {}
 
   /** A proposal in chain state is the one that was drafted. */
-  static Check stored(
-      JsonNode proposal, String id, BootstrappedNetwork.Pair pair, long activation) {
+  static Check stored(JsonNode proposal, String id, CreatedGenesis pair, long activation) {
     boolean ok =
         text(proposal, "proposal_id").equals(id)
             && text(proposal, "alpha_expected_hash").equals(pair.alpha())

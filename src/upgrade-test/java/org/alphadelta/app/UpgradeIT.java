@@ -10,6 +10,7 @@ import java.util.List;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.CertificateStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real validator, alone on its chains, approves their upgrade and loses a folder and a parameter
  * file that nobody else has: it is blocked, says so everywhere, and goes on once the file is back.
  */
+@Tag("mission")
 class UpgradeIT {
 
   private static final String SUCCESSION = "/v1/journal/streams/succession/events?from=1&limit=100";
@@ -25,19 +27,16 @@ class UpgradeIT {
 
   @Test
   void aWholeCommitteeThatIsBlockedGoesOnAfterTheActivationWhenTheCauseIsGone() throws Exception {
-    try (SoleValidator sole = SoleValidator.found(directory)) {
+    try (SoleValidator sole = SoleValidator.onDemand(directory)) {
       sole.start();
-      JsonNode proposal = sole.proposeSoon();
+      JsonNode proposal = sole.approve();
       long height = proposal.path("activation_height").asLong();
       String id = proposal.path("proposal_id").asText();
       Path params =
           sole.home().resolve("params").resolve(proposal.path("alpha_params_hash").asText());
 
-      assertThat(sole.vote(id, "yes").status()).isEqualTo(202);
       sole.until("/v1/upgrades", a -> step(a.body()).equals("preflighted"));
-      sole.until(
-          "/v1/journal/streams/governor/events?from=1&limit=100",
-          a -> a.body().toString().contains("governor.readiness-recorded"));
+
       assertThat(sole.get("/readyz").status()).isEqualTo(200);
 
       Path lost = Files.move(params, directory.resolve("lost"));
@@ -45,6 +44,7 @@ class UpgradeIT {
       Path certificates = new HomeLayout(sole.home()).certificates();
       Files.deleteIfExists(certificates);
       Files.createFile(certificates);
+      sole.runTo(height);
       sole.until("/readyz", a -> a.status() == 503);
       sole.until(SUCCESSION, a -> a.body().toString().contains("succession.activated"));
       sole.until("/readyz?verbose", a -> a.body().toString().contains("blocked: disk-failed"));
@@ -73,10 +73,13 @@ class UpgradeIT {
   }
 
   private void anArchiveServesBothGenerations(SoleValidator sole) throws IOException {
-    List<String> start = List.of("start", "--archive", "--home", sole.home().toString());
-    Path nothing = Files.createDirectory(directory.resolve("nothing"));
     try (Adn.RunningNode archive =
-        Adn.RunningNode.start(nothing, start, directory.resolve("archive.log"))) {
+        Adn.RunningNode.start(
+            Main.class.getName(),
+            List.of(),
+            sole.home(),
+            directory.resolve("archive.log"),
+            "--archive")) {
       sole.until(archive, "/network/delta/block/1?generation=0", a -> a.status() == 200);
       sole.until(archive, "/network/delta/block/1?generation=1", a -> a.status() == 200);
       assertThat(archive.log()).doesNotContain("damaged");

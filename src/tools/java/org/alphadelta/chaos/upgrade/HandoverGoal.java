@@ -6,6 +6,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.home.Takeover;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -14,13 +15,19 @@ import org.alphadelta.store.disk.HomeLayout;
 final class HandoverGoal extends TrialGoal {
   private final LiveNetwork network;
   private final LiveMember member;
-  private final GenesisPairId target;
+  private final ProposedUpgrade upgrade;
 
-  HandoverGoal(LiveNetwork network, GenesisPairId target, Path scratch) {
+  HandoverGoal(LiveNetwork network, ProposedUpgrade upgrade, Path scratch) {
     super(network.members().getFirst(), network.pair(), scratch);
     this.network = network;
     this.member = network.members().getFirst();
-    this.target = target;
+    this.upgrade = upgrade;
+  }
+
+  @Override
+  void begin() {
+    super.begin();
+    upgrade.activate();
   }
 
   @Override
@@ -35,6 +42,7 @@ final class HandoverGoal extends TrialGoal {
 
   @Override
   Optional<String> wrong() {
+    GenesisPairId target = upgrade.target();
     Optional<GenesisPairId> found =
         Takeover.handedOver(new FileDisk(), new HomeLayout(member.home()));
     return found.equals(Optional.of(target))

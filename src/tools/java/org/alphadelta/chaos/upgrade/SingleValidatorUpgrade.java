@@ -3,46 +3,30 @@ package org.alphadelta.chaos.upgrade;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.harness.VictimHome;
-import org.alphadelta.store.chain.StoredBlocks;
-import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * One validator that is its whole committee, killed with an open proposal. Nobody else remembers
  * its signatures, so that its home can be restored again and again.
  */
 record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements AutoCloseable {
-  /** More blocks than all cases take. */
-  private static final int ENDLESS_VOTING = 1_000_000;
-
-  private static final int VOTING_PERIOD = 100;
-  private static final int NOTICE = 10;
-
-  /** Blocks from drafting the proposal to its inclusion, at most. */
-  private static final int MARGIN = 35;
-
-  /** It is killed so many blocks before a handover. */
-  private static final int BEFORE_ACTIVATION = 25;
-
-  private static final int ATTEMPTS = 3;
+  /** The voting period in blocks, which is longer than all cases take together. */
+  private static final int ENDLESS_VOTING = 500_000;
 
   /** Returns when the validator could vote. */
   static SingleValidatorUpgrade beforeVote(Path directory) throws IOException {
-    List<String> numbers = ProposedUpgrade.numbers(200, ENDLESS_VOTING, NOTICE);
-    LiveNetwork network = LiveNetwork.found(directory, 1, List.of(), numbers);
+    ChainTiming timing = new ChainTiming(200, ENDLESS_VOTING);
+    LiveNetwork network = LiveNetwork.found(directory, 1, timing);
     return killedAfter(
         network,
         voter -> {
-          ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ENDLESS_VOTING + 100, numbers);
+          ProposedUpgrade upgrade = ProposedUpgrade.submit(network, timing);
           upgrade.awaitRebuild(voter);
           return () ->
               new VoteGoal(voter, network.pair(), upgrade.id(), directory.resolve("scratch"));
@@ -51,45 +35,21 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
 
   /** Returns when a validator of testnet has voted for mainnet, and its activation is near. */
   static SingleValidatorUpgrade beforeHandover(Path directory) throws IOException {
-    // Blocks do not wait for a busy machine, whose kill may come after the activation.
-    for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-      try {
-        return nearHandover(directory.resolve(String.valueOf(attempt)));
-      } catch (KilledLate late) {
-        VictimHome.delete(directory);
-      }
-    }
-    throw new IllegalStateException(
-        "found a validator past its activation " + ATTEMPTS + " times, expected one before it");
-  }
-
-  private static final class KilledLate extends RuntimeException {
-    private static final long serialVersionUID = 1;
-  }
-
-  private static SingleValidatorUpgrade nearHandover(Path directory) throws IOException {
-    List<String> numbers = ProposedUpgrade.numbers(120, VOTING_PERIOD, NOTICE);
-    LiveNetwork network = LiveNetwork.found(directory, NetworkId.TESTNET, 1, List.of(), numbers);
+    LiveNetwork network =
+        LiveNetwork.found(
+            directory,
+            NetworkId.TESTNET,
+            1,
+            List.of(),
+            ChainTiming.ON_DEMAND.options(NetworkId.TESTNET));
     return killedAfter(
         network,
         voter -> {
-          ProposedUpgrade upgrade =
-              ProposedUpgrade.submit(network, VOTING_PERIOD + NOTICE + MARGIN, numbers);
-          upgrade.approve(voter);
-          long last = upgrade.activation() - BEFORE_ACTIVATION;
-          ProposedUpgrade.await(
-              "readiness and activation",
-              () ->
-                  network.exitCode(voter).equals(Optional.of(ExitCode.OTHER_BUILD))
-                      || (voter.has("governor", "readiness-recorded")
-                          && voter.height(ChainKind.ALPHA) >= last));
-          return () -> {
-            Path blocks = new HomeLayout(voter.home()).blocks(network.pair(), ChainKind.ALPHA);
-            if (StoredBlocks.height(blocks) >= upgrade.activation()) {
-              throw new KilledLate();
-            }
-            return new HandoverGoal(network, upgrade.target(), directory.resolve("scratch"));
-          };
+          ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ChainTiming.ON_DEMAND);
+          upgrade.approve(List.of(voter));
+          ProposedUpgrade.await("preflight", () -> voter.upgradeStep().equals("preflighted"));
+          upgrade.holdBeforeActivation(voter);
+          return () -> new HandoverGoal(network, upgrade, directory.resolve("scratch"));
         });
   }
 

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
@@ -22,23 +22,6 @@ import org.alphadelta.store.disk.HomeLayout;
  */
 final class UpgradeNetwork implements AutoCloseable {
   private static final int VALIDATORS = 4;
-  private static final int VOTING_PERIOD = 60;
-  private static final int NOTICE = 8;
-
-  /** Blocks from drafting the proposal to its inclusion, at most. */
-  private static final int MARGIN = 35;
-
-  /** The victim ends this many blocks before the activation: a late kill still comes before it. */
-  private static final int BEFORE_ACTIVATION = 20;
-
-  private static final List<String> NUMBERS = ProposedUpgrade.numbers(150, VOTING_PERIOD, NOTICE);
-
-  /**
-   * The new chains rest for a day unless a transaction waits. So the victim has nothing to sign
-   * there: the next case would show it that signature, which it rightly takes for a restored disk.
-   */
-  private static final int REST_MILLIS = 86_400_000;
-
   private final LiveNetwork network;
   private final ProposedUpgrade upgrade;
 
@@ -49,28 +32,28 @@ final class UpgradeNetwork implements AutoCloseable {
 
   /** Returns when the victim is stopped before the activation and all others have upgraded. */
   static UpgradeNetwork found(Path directory, Consumer<String> talk) throws IOException {
-    LiveNetwork network = LiveNetwork.found(directory, VALIDATORS, List.of(), NUMBERS);
+    LiveNetwork network = LiveNetwork.found(directory, VALIDATORS, ChainTiming.ON_DEMAND);
     Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
     try {
       // It is restarted after its upgrade, and leaves all the classes that each case will load.
-      LiveMember archivist = proposer(network, 1);
+      LiveMember archivist = network.proposer(1);
       network.startArchivist(archivist);
       network.members().stream()
           .filter(member -> !member.equals(archivist))
           .forEach(network::start);
-      List<String> successor =
-          new ArrayList<>(ProposedUpgrade.numbers(REST_MILLIS, VOTING_PERIOD, NOTICE));
-      network
-          .members()
-          .forEach(member -> successor.addAll(List.of("--account", member.address() + "=1000")));
-      for (LiveMember member : network.members()) {
-        ProposedUpgrade.await(
-            "Delta at " + member.name(), () -> member.height(ChainKind.DELTA) > 0);
-      }
+      // The target chains create blocks only on demand too, so the victim has nothing to sign
+      // there.
+      // Otherwise the next case would show it that signature, which it would take for a restored
+      // disk.
       ProposedUpgrade upgrade =
-          ProposedUpgrade.submit(network, VOTING_PERIOD + NOTICE + MARGIN, successor);
+          ProposedUpgrade.submit(
+              network,
+              network.pair(),
+              ChainTiming.ON_DEMAND,
+              network.members(),
+              ChainTiming.ON_DEMAND.options(NetworkId.DEVNET));
       talk.accept("approving " + upgrade.id() + " at Alpha height " + upgrade.activation());
-      network.members().forEach(upgrade::approve);
+      upgrade.approve(network.members());
       UpgradeNetwork approved = new UpgradeNetwork(network, upgrade);
       approved.leaveTheVictimBehind();
       network.stop(List.of(archivist));
@@ -86,56 +69,19 @@ final class UpgradeNetwork implements AutoCloseable {
     LiveMember victim = victim();
     ProposedUpgrade.await(
         "preflight of the victim", () -> victim.upgradeStep().equals("preflighted"));
-    ProposedUpgrade.await(
-        "readiness of all",
-        () ->
-            victim
-                .ask("/v1/proposals/" + upgrade.id() + "/tally")
-                .filter(tally -> tally.path("committed").size() == VALIDATORS)
-                .isPresent());
-    long last = upgrade.activation() - BEFORE_ACTIVATION;
-    ProposedUpgrade.await("activation", () -> victim.height(ChainKind.ALPHA) >= last);
+    upgrade.holdBeforeActivation(victim);
     network.kill(victim);
+    upgrade.activate();
     List<LiveMember> peers =
         network.members().stream().filter(member -> !member.equals(victim)).toList();
-    for (LiveMember peer : peers) {
-      ProposedUpgrade.await("new Alpha at " + peer.name(), () -> runsTheNewAlpha(peer));
-    }
-    for (int height = 1; height <= ProposedUpgrade.DELTA_GATE; height++) {
-      ProposedUpgrade.adn(
-          "tx",
-          "transfer",
-          "--home",
-          proposer(network, height).home(),
-          "--chain",
-          "alpha",
-          "--to",
-          victim.address(),
-          "--amount",
-          1,
-          "--wait");
-    }
+    network.pacemaker(upgrade.target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
     peers.forEach(peer -> ProposedUpgrade.await("upgrade of " + peer.name(), peer::hasUpgraded));
-  }
-
-  private boolean runsTheNewAlpha(LiveMember peer) {
-    return peer.status()
-            .filter(
-                status -> status.at("/pair/alpha").asText().equals(upgrade.target().alpha().hex()))
-            .isPresent()
-        && peer.ask("/network/program/credits.alpha/mapping/account/" + peer.address()).isPresent();
+    upgrade.pacemaker().runTo(0);
   }
 
   /** Its turn on the new chains comes after the blocks that an upgrade needs. */
   private LiveMember victim() {
-    return proposer(network, ProposedUpgrade.DELTA_GATE + 1);
-  }
-
-  private static LiveMember proposer(LiveNetwork network, int height) {
-    return network.members().stream()
-        .sorted(Comparator.comparing(LiveMember::key))
-        .toList()
-        .get(height % VALIDATORS);
+    return network.proposer(0);
   }
 
   /** Prepares the node that goes through the cases with this start. */

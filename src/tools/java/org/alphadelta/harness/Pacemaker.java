@@ -1,0 +1,141 @@
+package org.alphadelta.harness;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Drives a chain to a given height by sending one transfer per block. A proposer builds a block as
+ * soon as a transaction waits, so the chain need not wait for its block interval.
+ *
+ * <p>With a long block interval, this lets a test hold the chain while validators vote and then
+ * reach the activation height in a moment. The genesis must contain {@link #account}.
+ */
+public final class Pacemaker implements AutoCloseable {
+  /** A key that everybody knows. It only ever owns credits on local test networks. */
+  private static final KeyPair KEY = KeyPair.ofSeed(Sha256.plain(Bytes.utf8("pacemaker")).bytes());
+
+  /** The pause between two transfers that drives a chain about as fast as it can go. */
+  public static final Duration FAST = Duration.ofMillis(15);
+
+  private static final Duration IDLE = Duration.ofMillis(100);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  private final ChainId chain;
+  private final List<NodeHttpClient> nodes;
+  private final Duration pause;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile long limit;
+
+  /** The greatest height that a node has reported. */
+  private final AtomicLong reached = new AtomicLong();
+
+  private Pacemaker(ChainId chain, List<NodeHttpClient> nodes, Duration pause) {
+    this.chain = chain;
+    this.nodes = List.copyOf(nodes);
+    this.pause = pause;
+  }
+
+  /**
+   * Starts a pacemaker that sends nothing until it is given a height. It uses the nodes round-robin
+   * and skips those that are down.
+   */
+  public static Pacemaker start(ChainId chain, List<NodeHttpClient> nodes, Duration pause) {
+    Pacemaker pacemaker = new Pacemaker(chain, nodes, pause);
+    Thread.ofPlatform().daemon().name("pacemaker").start(pacemaker::run);
+    return pacemaker;
+  }
+
+  /** Returns the value of the {@code --account} option that funds the transfers. */
+  public static String account(NetworkId network) {
+    return new Address(network, KEY.publicKey()) + "=1000000";
+  }
+
+  /** Drives the chain up to this height in the background. A height of 0 stops the transfers. */
+  public void runTo(long height) {
+    limit = height;
+  }
+
+  /** Drives the chain up to this height and returns when a node has reached it. */
+  public void advanceTo(long height) {
+    runTo(height);
+    if (!Waiting.until(PATIENCE, FAST, () -> reached.get() >= height)) {
+      throw new MissionFailed(
+          "blocks", chain + " stalled at height " + reached + " on its way to " + height);
+    }
+    runTo(0);
+  }
+
+  private void run() {
+    try {
+      boolean sent = false;
+      for (int turn = 0;
+          !closed.await((sent ? pause : IDLE).toMillis(), TimeUnit.MILLISECONDS);
+          turn++) {
+        sent = false;
+        for (int i = 0; i < nodes.size() && limit > 0 && !sent; i++) {
+          sent = tick(nodes.get((turn + i) % nodes.size()));
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Sends the account's next transfer and returns whether the node took it. Height and sequence
+   * number come from the same state, so a node that lags gets a transfer that is already in a
+   * block, and the chain never passes the limit.
+   */
+  private boolean tick(NodeHttpClient node) {
+    try {
+      JsonNode account =
+          node.get(
+              "/%s/program/%s/mapping/account/%s?generation=%s"
+                  .formatted(
+                      chain.network().label(),
+                      Mappings.program(chain.kind()),
+                      new Address(chain.network(), KEY.publicKey()),
+                      chain.generation()));
+      long height = account.path("height").asLong();
+      reached.accumulateAndGet(height, Math::max);
+      if (height >= limit) {
+        return false;
+      }
+      Transaction transfer =
+          new Transaction(
+              chain,
+              KEY.publicKey(),
+              account.at("/value/next_sequence").asLong(),
+              new Payload.TransferPublic(KEY.publicKey(), 1));
+      node.post(
+          "/network/transaction/broadcast",
+          "application/octet-stream",
+          SignedTransaction.sign(transfer, KEY).canonical());
+      return true;
+    } catch (OperatorError refused) {
+      // The node is down, has left the chain, or has just included this transfer.
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}

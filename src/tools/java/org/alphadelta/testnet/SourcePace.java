@@ -1,0 +1,55 @@
+package org.alphadelta.testnet;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.harness.Pacemaker;
+import org.alphadelta.harness.Participant;
+
+/**
+ * Drives the source chains of a run, so that the votes do not race the voting period.
+ *
+ * <p>The source chains have a block interval of ten seconds. Transfers keep them at the usual pace,
+ * and stop on Alpha while the validators vote. The voting period then lasts minutes but costs no
+ * time. This class does nothing if the plan is not paced.
+ */
+final class SourcePace implements AutoCloseable {
+  private static final Duration DELTA_PAUSE = Duration.ofSeconds(1);
+
+  private Optional<Pacemaker> alpha = Optional.empty();
+  private Optional<Pacemaker> delta = Optional.empty();
+
+  void start(Plan plan, BootstrappedNetwork network) {
+    if (plan.isPaced()) {
+      List<NodeHttpClient> nodes = network.founders().stream().map(Participant::node).toList();
+      GenesisPairId pair = network.first().id();
+      Duration pause = Duration.ofMillis(plan.numbers().blockInterval(nodes.size()));
+      alpha = Optional.of(Pacemaker.start(pair.chain(ChainKind.ALPHA), nodes, pause));
+      delta = Optional.of(Pacemaker.start(pair.chain(ChainKind.DELTA), nodes, DELTA_PAUSE));
+      delta.get().runTo(Long.MAX_VALUE);
+      resume();
+    }
+  }
+
+  void hold() {
+    alpha.ifPresent(pacemaker -> pacemaker.runTo(0));
+  }
+
+  void resume() {
+    alpha.ifPresent(pacemaker -> pacemaker.runTo(Long.MAX_VALUE));
+  }
+
+  /** Drives Alpha to this height and holds it there. */
+  void holdAt(long height) {
+    alpha.ifPresent(pacemaker -> pacemaker.advanceTo(height));
+  }
+
+  @Override
+  public void close() {
+    alpha.ifPresent(Pacemaker::close);
+    delta.ifPresent(Pacemaker::close);
+  }
+}
