@@ -82,6 +82,9 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <jackson.version>2.22.4</jackson.version>
+    <victools.version>4.38.0</victools.version>
+    <classmate.version>1.7.0</classmate.version>
+    <networknt.version>1.5.9</networknt.version>
     <jspecify.version>1.0.0</jspecify.version>
     <guava.version>33.4.8-jre</guava.version>
     <pcollections.version>5.0.0</pcollections.version>
@@ -316,6 +319,23 @@
       <artifactId>jackson-datatype-jdk8</artifactId>
     </dependency>
 
+    <!-- Generates the OpenAPI schemas from the JSON records. -->
+    <dependency>
+      <groupId>com.github.victools</groupId>
+      <artifactId>jsonschema-generator</artifactId>
+      <version>${victools.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.github.victools</groupId>
+      <artifactId>jsonschema-module-jackson</artifactId>
+      <version>${victools.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml</groupId>
+      <artifactId>classmate</artifactId>
+      <version>${classmate.version}</version>
+    </dependency>
+
     <!-- Signatures, certificates, key files. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -434,6 +454,22 @@
       <artifactId>awaitility</artifactId>
       <version>${awaitility.version}</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>${networknt.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <artifactId>jackson-dataformat-yaml</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.ethlo.time</groupId>
+          <artifactId>itu</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>

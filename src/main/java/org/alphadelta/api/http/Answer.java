@@ -1,6 +1,5 @@
 package org.alphadelta.api.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 
@@ -42,12 +42,12 @@ public record Answer(
     return new Answer(status, contentType, body, new LinkedHashMap<>(), Optional.empty());
   }
 
-  public static Answer ok(JsonNode json) {
+  public static Answer ok(Object json) {
     return of(Status.OK, JSON, Json.write(json));
   }
 
   /** An answer that never changes: its entity tag covers all of it. */
-  public static Answer immutable(JsonNode json) {
+  public static Answer immutable(Object json) {
     return immutable(JSON, Json.write(json));
   }
 

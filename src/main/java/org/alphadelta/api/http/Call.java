@@ -1,13 +1,15 @@
 package org.alphadelta.api.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.lang.reflect.RecordComponent;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
@@ -98,39 +100,23 @@ public record Call(
     return Optional.ofNullable(query.get(name));
   }
 
-  /** The body, which must be a JSON object. */
-  public ObjectNode json() {
-    return Json.readObject(body)
-        .orElseThrow(
-            () -> Problem.malformed("body", body.length() + " bytes", "a JSON object").exception());
-  }
-
-  public static String textField(ObjectNode json, String name, String form) {
-    JsonNode value = json.path(name);
-    if (!value.isTextual()) {
-      String found =
-          value.isMissingNode() ? "no field " + name : value.getNodeType() + " for " + name;
-      throw Problem.malformed(name, found, form).exception();
+  /** Parses the JSON body. An invalid field is reported with the code {@code malformed-FIELD}. */
+  public <T extends Record> T json(Class<T> type) {
+    JsonNode json = MissingNode.getInstance();
+    try {
+      json = Json.parse(body.utf8());
+      return Json.read(json, type);
+    } catch (Json.MalformedException e) {
+      for (RecordComponent field : type.getRecordComponents()) {
+        if (field.getName().equals(e.field())) {
+          JsonNode value = json.path(e.field());
+          String text = value.isTextual() ? value.textValue() : value.toString();
+          String found = value.isMissingNode() ? "no field " + e.field() : brief(text);
+          throw Problem.malformed(e.field(), found, Json.describe(field.getType())).exception();
+        }
+      }
+      throw Problem.malformed("body", body.length() + " bytes", "a JSON object").exception();
     }
-    return value.textValue();
-  }
-
-  /** A number in a JSON body: text, or a whole JSON number. */
-  public static long numberField(ObjectNode json, String name, long least) {
-    JsonNode value = json.path(name);
-    String text =
-        value.isIntegralNumber() ? value.asText() : textField(json, name, "a number as text");
-    return number(name, text, least, Long.MAX_VALUE);
-  }
-
-  public static Hash hashField(ObjectNode json, String name) {
-    return parsed(
-        name, textField(json, name, "64 hexadecimal digits"), "64 hexadecimal digits", Hash::ofHex);
-  }
-
-  public static Bytes bytesField(ObjectNode json, String name) {
-    return parsed(
-        name, textField(json, name, "hexadecimal digits"), "hexadecimal digits", Bytes::ofHex);
   }
 
   /** Parses a key: an address of the network, or 64 hexadecimal digits. */

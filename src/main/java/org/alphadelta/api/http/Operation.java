@@ -23,7 +23,8 @@ public record Operation(
     List<Query> queries,
     Body body,
     boolean isVital,
-    Handler handler) {
+    Handler handler,
+    Contract contract) {
 
   /** Methods in use; HEAD is answered wherever GET is. */
   public enum Method {
@@ -42,6 +43,18 @@ public record Operation(
     }
   }
 
+  /**
+   * The name and the types of an operation in the OpenAPI document.
+   *
+   * @param request the record of the JSON request body
+   * @param responses the records that a successful JSON response may consist of
+   * @param mediaType the media type of a successful response that is not JSON
+   */
+  public record Contract(
+      String id, Optional<Class<?>> request, List<Class<?>> responses, Optional<String> mediaType) {
+    static final Contract NONE = new Contract("", Optional.empty(), List.of(), Optional.empty());
+  }
+
   @FunctionalInterface
   public interface Handler {
     CompletionStage<Answer> handle(Call call);
@@ -52,32 +65,58 @@ public record Operation(
   }
 
   public static Operation get(String template, String summary, Handler handler) {
-    return new Operation(Method.GET, template, summary, List.of(), Body.NONE, false, handler);
+    return new Operation(
+        Method.GET, template, summary, List.of(), Body.NONE, false, handler, Contract.NONE);
   }
 
   public static Operation post(String template, String summary, Body body, Handler handler) {
-    return new Operation(Method.POST, template, summary, List.of(), body, false, handler);
+    return new Operation(
+        Method.POST, template, summary, List.of(), body, false, handler, Contract.NONE);
+  }
+
+  /** Sets the OpenAPI operation id and the records of the JSON response. */
+  public Operation named(String id, Class<?>... responses) {
+    return with(new Contract(id, contract.request(), List.of(responses), contract.mediaType()));
+  }
+
+  /** Declares the record of the JSON request body. */
+  public Operation accepting(Class<?> request) {
+    return with(
+        new Contract(
+            contract.id(), Optional.of(request), contract.responses(), contract.mediaType()));
+  }
+
+  /** Declares a response that is not JSON. */
+  public Operation producing(String type) {
+    return with(
+        new Contract(contract.id(), contract.request(), contract.responses(), Optional.of(type)));
+  }
+
+  private Operation with(Contract changed) {
+    return new Operation(method, template, summary, queries, body, isVital, handler, changed);
   }
 
   public Operation with(String query, String meaning) {
     List<Query> all = new ArrayList<>(queries);
     all.add(new Query(query, meaning));
-    return new Operation(method, template, summary, all, body, isVital, handler);
+    return new Operation(method, template, summary, all, body, isVital, handler, contract);
   }
 
   /** The same, also for an earlier pair of the network in its path. */
   public Operation ofGeneration() {
-    return with("generation", "an earlier one that this node keeps; the newest without it");
+    return with(
+        "generation", "An earlier generation that this node still stores. Default: the latest.");
   }
 
   /** The same, also for an earlier pair. */
   public Operation ofPair() {
-    return ofGeneration().with("network", "another one that this node ran before");
+    return ofGeneration()
+        .with("network", "A network that this node ran earlier. Default: the current network.");
   }
 
   /** The same, answered at once even while all others have to wait. */
   public Operation vital() {
-    return new Operation(method, template, summary, queries, body, true, handler);
+    return new Operation(method, template, summary, queries, body, true, handler, contract);
   }
 
   public List<String> templateSegments() {

@@ -1,8 +1,9 @@
 package org.alphadelta.api.http;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RequestApi.ProblemJson;
 import org.alphadelta.core.Rejection;
 
 /**
@@ -35,7 +36,8 @@ public record Problem(
 
   /** Input that does not have the required form. */
   public static Problem malformed(String name, String found, String expected) {
-    return of(Status.BAD_REQUEST, "malformed-" + name, found, expected);
+    return of(Status.BAD_REQUEST, "malformed-" + name, found, expected)
+        .withDetail("Invalid " + name + ": " + Rejection.describe(found, expected));
   }
 
   static Problem of(Status status, Rejection rejection) {
@@ -55,15 +57,14 @@ public record Problem(
   }
 
   public Answer answer() {
-    ObjectNode json = Json.object();
-    json.put("type", "urn:adn:problem:" + code);
-    json.put("title", status.title());
-    json.put("status", status.code());
-    json.put("detail", detail);
-    json.put("code", code);
-    json.set("actual", Json.optional(actual, Json::text));
-    json.set("expected", Json.optional(expected, Json::text));
-    json.set("hint", Json.optional(hint, Json::text));
+    String type = "urn:adn:problem:" + code;
+    var json =
+        new ProblemJson(type, status.title(), status.code(), detail, code, actual, expected, hint);
     return Answer.of(status, Answer.PROBLEM_JSON, Json.write(json));
+  }
+
+  /** Replaces the detail with a sentence; {@code actual} and {@code expected} stay for programs. */
+  public Problem withDetail(String text) {
+    return new Problem(status, code, text, actual, expected, hint);
   }
 }

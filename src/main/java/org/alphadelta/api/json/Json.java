@@ -28,6 +28,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -54,6 +55,14 @@ import org.alphadelta.core.chain.NetworkId;
 public final class Json {
   private static final int MAX_DEPTH = 16;
   private static final ObjectMapper MAPPER = mapper();
+  private static final Map<Class<?>, String> FORMS =
+      Map.of(
+          Hash.class,
+          "64 hexadecimal digits",
+          Bytes.class,
+          "hexadecimal digits",
+          long.class,
+          "a whole number");
 
   /** Marks a {@code long} that is written as a JSON number instead of a string. */
   @Retention(RetentionPolicy.RUNTIME)
@@ -146,6 +155,16 @@ public final class Json {
               .map(step -> Objects.toString(step.getFieldName(), "" + step.getIndex()))
               .collect(Collectors.joining(".")));
     }
+  }
+
+  /** Describes the JSON form of a scalar type, for error messages. */
+  public static String describe(Class<?> type) {
+    if (type.isEnum()) {
+      return Stream.of(type.getEnumConstants())
+          .map(Object::toString)
+          .collect(Collectors.joining(", ", "one of ", ""));
+    }
+    return FORMS.getOrDefault(type, "a string");
   }
 
   private static ObjectMapper mapper() {

@@ -1,36 +1,38 @@
 package org.alphadelta.api.routes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Json;
 import org.alphadelta.api.http.Operation;
-import org.alphadelta.api.http.Problem;
-import org.alphadelta.api.http.Refusals;
-import org.alphadelta.api.json.NodeJson;
+import org.alphadelta.api.json.JournalApi.RecordsJson;
+import org.alphadelta.api.json.JournalApi.StreamsJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.RequestApi.AcceptedJson;
+import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
+import org.alphadelta.api.json.RequestApi.TransferRequestJson;
+import org.alphadelta.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.codec.Decoded;
-import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.wire.Limits;
 
-/** Routes of the admin port, whose requests the node signs with its validator key. */
+/** Routes of the admin port. The node signs these transactions with its validator key. */
 public final class AdminRoutes {
   private static final Operation.Body SMALL = new Operation.Body(List.of(Answer.JSON), 4 * 1024);
   private static final Operation.Body TERMS =
-      new Operation.Body(List.of(Answer.JSON), 2 * Limits.TRANSACTION_BYTES + 256);
+      new Operation.Body(List.of(Answer.JSON), ChainRoutes.BROADCAST_BYTES);
   private static final Operation.Body PARAMETERS =
-      new Operation.Body(List.of("application/octet-stream"), Limits.PARAMETERS_BYTES);
+      new Operation.Body(List.of(ChainRoutes.BINARY), Limits.PARAMETERS_BYTES);
 
   private final NodePort node;
   private final ValidatorPort validator;
@@ -41,96 +43,91 @@ public final class AdminRoutes {
   }
 
   public List<Operation> endpoints() {
-    return List.of(
-        Operation.post("/v1/admin/votes", "Votes on a proposal", SMALL, this::vote),
-        Operation.post("/v1/admin/proposals", "Submits a proposal", TERMS, this::propose),
-        Operation.post(
-            "/v1/admin/proposals/{proposal}/withdraw",
-            "Takes this validator's proposal back",
-            Operation.Body.NONE,
-            this::withdraw),
-        Operation.post("/v1/admin/transfers", "Moves credits", SMALL, this::transfer),
-        Operation.post(
-            "/v1/admin/parameters",
-            "Keeps a parameter file and serves it to peers",
-            PARAMETERS,
-            this::parameters),
-        Operation.post(
-            "/v1/admin/upgrades/retry",
-            "Tries a blocked upgrade again",
-            Operation.Body.NONE,
-            call -> validator.retryUpgrade().thenApply(ChainRoutes::verdict)),
-        Operation.get("/v1/admin/status", "Status of the node", this::status),
-        Operation.get("/v1/admin/journal/streams", "The streams of the journal", this::streams),
-        Operation.get(
-                "/v1/admin/journal/streams/{stream}/records",
-                "Records in their canonical bytes, for a verifier",
-                this::records)
-            .with("from", "the first sequence number, from 1")
-            .with("limit", "at most so many, up to " + JournalPage.MOST));
+    List<Operation> routes =
+        List.of(
+            post("castVote", "/votes", "Vote on a proposal", SMALL, this::vote)
+                .accepting(VoteRequestJson.class),
+            post("submitProposal", "/proposals", "Submit a proposal", TERMS, this::propose)
+                .accepting(ProposalRequestJson.class),
+            post(
+                "withdrawProposal",
+                "/proposals/{proposal}/withdraw",
+                "Withdraw this validator's proposal",
+                Operation.Body.NONE,
+                this::withdraw),
+            post("transfer", "/transfers", "Transfer credits", SMALL, this::transfer)
+                .accepting(TransferRequestJson.class),
+            post(
+                "pinParameters",
+                "/parameters",
+                "Store a parameter file and serve it to peers",
+                PARAMETERS,
+                call -> node.pinParameters(call.body())),
+            post(
+                "retryUpgrade",
+                "/upgrades/retry",
+                "Retry a blocked upgrade",
+                Operation.Body.NONE,
+                call -> validator.retryUpgrade()),
+            Operation.get("/v1/admin/status", "Get the node's status", this::status)
+                .named("getAdminStatus", StatusJson.class),
+            Operation.get("/v1/admin/journal/streams", "List the journal's streams", this::streams)
+                .named("listAdminStreams", StreamsJson.class),
+            JournalPage.paged(
+                    Operation.get(
+                        "/v1/admin/journal/streams/{stream}/records",
+                        "List a stream's records as canonical bytes, for verification",
+                        this::records))
+                .named("listRecords", RecordsJson.class));
+    return Stream.concat(routes.stream(), Stream.of(OpenApi.adminEndpoint(routes))).toList();
   }
 
-  private CompletionStage<Answer> vote(Call call) {
-    ObjectNode json = call.json();
-    Hash proposal = Call.hashField(json, "proposal");
-    String expected =
-        Stream.of(Ballot.values()).map(Ballot::label).collect(Collectors.joining(", "));
-    String named = Call.textField(json, "ballot", expected);
-    Ballot ballot =
-        Ballot.ofLabel(named)
-            .orElseThrow(
-                () -> Problem.malformed("ballot", Call.brief(named), expected).exception());
-    return validator.castVote(proposal, ballot).thenApply(ChainRoutes::verdict);
+  private static Operation post(
+      String id,
+      String path,
+      String summary,
+      Operation.Body body,
+      Function<Call, CompletionStage<CommandResult>> command) {
+    Operation.Handler handler = call -> command.apply(call).thenApply(ChainRoutes::verdict);
+    return Operation.post("/v1/admin" + path, summary, body, handler).named(id, AcceptedJson.class);
   }
 
-  private CompletionStage<Answer> propose(Call call) {
-    Bytes bytes = Call.bytesField(call.json(), "terms");
-    ProposalTerms terms =
-        switch (ProposalTerms.CODEC.decode(bytes)) {
-          case Decoded.Ok<ProposalTerms>(ProposalTerms value) -> value;
-          case Decoded.Malformed<ProposalTerms>(var rejection) ->
-              throw Refusals.malformed(rejection).exception();
-        };
-    return onAlpha(new Payload.SubmitProposal(terms));
+  private CompletionStage<CommandResult> vote(Call call) {
+    VoteRequestJson vote = call.json(VoteRequestJson.class);
+    return validator.castVote(vote.proposal(), vote.ballot());
   }
 
-  private CompletionStage<Answer> withdraw(Call call) {
-    return onAlpha(new Payload.WithdrawProposal(call.hash("proposal")));
+  private CompletionStage<CommandResult> propose(Call call) {
+    Bytes bytes = call.json(ProposalRequestJson.class).terms();
+    ProposalTerms terms = ChainRoutes.decoded(ProposalTerms.CODEC.decode(bytes));
+    return validator.submit(ChainKind.ALPHA, new Payload.SubmitProposal(terms));
   }
 
-  private CompletionStage<Answer> onAlpha(Payload payload) {
-    return validator.submit(ChainKind.ALPHA, payload).thenApply(ChainRoutes::verdict);
+  private CompletionStage<CommandResult> withdraw(Call call) {
+    return validator.submit(ChainKind.ALPHA, new Payload.WithdrawProposal(call.hash("proposal")));
   }
 
-  private CompletionStage<Answer> transfer(Call call) {
-    ObjectNode json = call.json();
-    String named = Call.textField(json, "chain", "alpha or delta");
-    ChainKind kind =
-        ChainKind.ofLabel(named)
-            .orElseThrow(
-                () -> Problem.malformed("chain", Call.brief(named), "alpha or delta").exception());
-    String to = Call.textField(json, "to", "an address");
-    long amount = Call.numberField(json, "amount", 1);
-    PublicKey recipient = Call.key("to", node.network(), to);
-    return validator
-        .submit(kind, new Payload.TransferPublic(recipient, amount))
-        .thenApply(ChainRoutes::verdict);
-  }
-
-  private CompletionStage<Answer> parameters(Call call) {
-    return node.pinParameters(call.body()).thenApply(ChainRoutes::verdict);
+  private CompletionStage<CommandResult> transfer(Call call) {
+    TransferRequestJson transfer = call.json(TransferRequestJson.class);
+    long amount = Call.number("amount", Long.toString(transfer.amount()), 1, Long.MAX_VALUE);
+    PublicKey recipient = Call.key("to", node.network(), transfer.to());
+    return validator.submit(transfer.chain(), new Payload.TransferPublic(recipient, amount));
   }
 
   private CompletionStage<Answer> status(Call call) {
-    return node.status().thenApply(status -> Answer.ok(NodeJson.status(status)));
+    return node.status().thenApply(NodeResponses::status).thenApply(Answer::ok);
   }
 
   private CompletionStage<Answer> streams(Call call) {
-    return node.journalStreams().thenApply(NodeRoutes::streams);
+    return node.journalStreams().thenApply(StreamsJson::new).thenApply(Answer::ok);
   }
 
   private CompletionStage<Answer> records(Call call) {
     return JournalPage.read(node, call)
-        .thenApply(page -> Answer.ok(page.json("records", r -> Json.text(r.canonical().hex()))));
+        .thenApply(
+            p ->
+                new RecordsJson(
+                    p.stream(), p.next(), Json.list(p.records(), JournalRecord::canonical)))
+        .thenApply(Answer::ok);
   }
 }

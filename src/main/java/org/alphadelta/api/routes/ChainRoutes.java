@@ -1,6 +1,5 @@
 package org.alphadelta.api.routes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -9,27 +8,36 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Json;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Refusals;
 import org.alphadelta.api.http.Status;
-import org.alphadelta.api.json.ChainJson;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
+import org.alphadelta.api.json.ChainApi.HeadJson;
+import org.alphadelta.api.json.ChainApi.IncludedJson;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RequestApi.AcceptedJson;
+import org.alphadelta.api.json.RequestApi.BroadcastRequestJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.Limits;
 
-/** Routes for blocks, committees and transactions of this node's chains. Nothing is signed here. */
+/** Routes that read blocks, committees and transactions, and that submit signed transactions. */
 public final class ChainRoutes {
-  private static final String BINARY = "application/octet-stream";
+  static final String BINARY = "application/octet-stream";
   private static final String LATEST = "latest";
 
-  /** Most bytes of a transaction as hexadecimal digits in a JSON object. */
-  private static final int BROADCAST_BYTES = 2 * Limits.TRANSACTION_BYTES + 256;
+  /** The size limit of a JSON body that holds one transaction in hexadecimal. */
+  static final int BROADCAST_BYTES = 2 * Limits.TRANSACTION_BYTES + 256;
 
   private final NodeClient client;
 
@@ -41,27 +49,34 @@ public final class ChainRoutes {
     return List.of(
         Operation.get(
                 "/{network}/{chain}/block/{block}",
-                "A block by height or hash, or the latest, with its certificate",
+                "Get a block and its certificate by height, by hash, or as 'latest'",
                 this::block)
-            .with("canonical", "true, to get the canonical bytes instead of JSON")
+            .named("getBlock", BlockJson.class)
+            .producing(BINARY)
+            .with("canonical", "If true, the response is the canonical bytes instead of JSON.")
             .ofGeneration(),
-        Operation.get("/{network}/{chain}/height/latest", "The newest executed block", this::latest)
+        Operation.get("/{network}/{chain}/height/latest", "Get the latest height", this::latest)
+            .named("getLatestHeight", HeadJson.class)
             .ofGeneration(),
         Operation.get(
                 "/{network}/{chain}/committee/{height}",
-                "The validators of a height; latest: those of the next one",
+                "Get the validators of a height; 'latest' means the next block",
                 this::committee)
+            .named("getCommittee", CommitteeAtJson.class)
             .ofGeneration(),
         Operation.get(
                 "/{network}/{chain}/transaction/{id}",
-                "A transaction and the block that holds it",
+                "Get a committed transaction",
                 this::transaction)
+            .named("getTransaction", IncludedJson.class)
             .ofGeneration(),
         Operation.post(
-            "/{network}/transaction/broadcast",
-            "Takes a signed transaction into the mempool",
-            new Operation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
-            this::broadcast));
+                "/{network}/transaction/broadcast",
+                "Submit a signed transaction to the mempool",
+                new Operation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
+                this::broadcast)
+            .named("broadcastTransaction", AcceptedJson.class)
+            .accepting(BroadcastRequestJson.class));
   }
 
   private CompletionStage<Answer> block(Call call) {
@@ -74,7 +89,7 @@ public final class ChainRoutes {
             CertifiedBlock latest = latestBlock(view);
             return canonical
                 ? Answer.of(Status.OK, BINARY, latest.canonical())
-                : Answer.ok(ChainJson.block(latest));
+                : Answer.ok(BlockJson.of(latest));
           });
     }
     if (which.length() == 2 * Hash.LENGTH) {
@@ -93,48 +108,31 @@ public final class ChainRoutes {
   private static Answer fixed(CertifiedBlock block, boolean canonical) {
     return canonical
         ? Answer.immutable(BINARY, block.canonical())
-        : Answer.immutable(ChainJson.block(block));
+        : Answer.immutable(BlockJson.of(block));
   }
 
   private static CertifiedBlock latestBlock(LedgerView view) {
     return view.block(view.height())
         .orElseThrow(
             () ->
-                Problem.of(Status.NOT_FOUND, "no-block-yet", "height 0", "a chain with a block")
+                Problem.of(Status.NOT_FOUND, "no-block-yet", "height 0", "height 1 or more")
+                    .withDetail("The chain has no blocks yet. Try again in a few seconds.")
                     .exception());
   }
 
   private static <T> T present(Optional<T> found, String name) {
     return found.orElseThrow(
-        () ->
-            Problem.of(Status.NOT_FOUND, "unknown-block", name, "the hash of a block of this chain")
-                .exception());
+        () -> NodeClient.unknown("block", name, "the hash of a block on this chain"));
   }
 
   private static <T> T present(LedgerView view, Optional<T> found, long height) {
-    boolean deleted = height <= view.height();
     return found.orElseThrow(
-        () ->
-            Problem.of(
-                    Status.NOT_FOUND,
-                    deleted ? "block-not-kept" : "unknown-height",
-                    "height " + height,
-                    deleted
-                        ? "a newer block; this node does not keep all"
-                        : "a height from 1 to " + view.height())
-                .exception());
+        () -> NodeClient.noHeight(view, height, "block", "adn.ledger.keep-blocks"));
   }
 
   private CompletionStage<Answer> latest(Call call) {
     return client.chainOf(
-        call,
-        view -> {
-          ObjectNode json = Json.object();
-          json.set("chain", ChainJson.chain(view.chain()));
-          json.set("height", Json.number(view.height()));
-          json.put("hash", view.headHash().hex());
-          return Answer.ok(json);
-        });
+        call, v -> Answer.ok(new HeadJson(ChainIdJson.of(v.chain()), v.height(), v.headHash())));
   }
 
   private CompletionStage<Answer> committee(Call call) {
@@ -148,11 +146,10 @@ public final class ChainRoutes {
           long height = latest ? next : wanted;
           Committee committee =
               height == next ? view.nextCommittee() : present(view, past(view, height), height);
-          ObjectNode json = Json.object();
-          json.set("chain", ChainJson.chain(view.chain()));
-          json.set("height", Json.number(height));
-          json.setAll(ChainJson.committee(view.chain().network(), committee));
-          json.put("canonical", committee.canonical().hex());
+          CommitteeJson members = CommitteeJson.of(view.chain().network(), committee);
+          var json =
+              new CommitteeAtJson(
+                  ChainIdJson.of(view.chain()), height, members, committee.canonical());
           return latest ? Answer.ok(json) : Answer.immutable(json);
         });
   }
@@ -163,49 +160,30 @@ public final class ChainRoutes {
 
   private CompletionStage<Answer> transaction(Call call) {
     Hash id = call.hash("id");
-    return client.chainOf(
-        call,
-        view -> {
-          CertifiedBlock certified =
-              view.heightOf(id)
-                  .flatMap(view::block)
-                  .orElseThrow(
-                      () ->
-                          Problem.of(
-                                  Status.NOT_FOUND,
-                                  "unknown-transaction",
-                                  id.hex(),
-                                  "the id of a transaction in a block of this chain")
-                              .exception());
-          return Answer.immutable(included(certified, id));
-        });
+    return client.chainOf(call, view -> Answer.immutable(included(view, id)));
   }
 
-  private static ObjectNode included(CertifiedBlock certified, Hash id) {
-    List<SignedTransaction> transactions = certified.block().transactions();
-    List<Hash> ids = transactions.stream().map(SignedTransaction::id).toList();
-    int index = ids.indexOf(id);
+  private static IncludedJson included(LedgerView view, Hash id) {
+    String expected = "the id of a transaction that is committed on this chain";
+    Block block =
+        view.heightOf(id)
+            .flatMap(view::block)
+            .orElseThrow(() -> NodeClient.unknown("transaction", id.hex(), expected))
+            .block();
+    int index = Json.list(block.transactions(), SignedTransaction::id).indexOf(id);
     if (index < 0) {
       throw new IllegalStateException(
-          "the index says "
-              + id
-              + " is in block "
-              + certified.block().height()
-              + ", which holds "
-              + ids);
+          "the transaction index points to block " + block.height() + ", which lacks " + id);
     }
-    ObjectNode json = Json.object();
-    json.set("height", Json.number(certified.block().height()));
-    json.put("block", certified.block().hash().hex());
-    json.put("index", index);
-    json.set("transaction", ChainJson.transaction(transactions.get(index)));
-    return json;
+    TransactionJson transaction = TransactionJson.of(block.transactions().get(index));
+    return new IncludedJson(block.height(), block.hash(), index, transaction);
   }
 
   private CompletionStage<Answer> broadcast(Call call) {
     SignedTransaction transaction = posted(call);
     client.requireNetwork(call);
-    // The client's own thread waits anyway; a stage would wake two more, and a timer.
+    // Blocking is cheaper here: the request's thread waits anyway, and a callback would wake two
+    // more threads and start a timer.
     CommandResult result = client.node().broadcast(transaction).toCompletableFuture().join();
     return CompletableFuture.completedFuture(verdict(result));
   }
@@ -214,19 +192,23 @@ public final class ChainRoutes {
     Bytes bytes =
         call.contentType().equals(BINARY)
             ? call.body()
-            : Call.bytesField(call.json(), "transaction");
-    return switch (SignedTransaction.CODEC.decode(bytes)) {
-      case Decoded.Ok<SignedTransaction>(SignedTransaction transaction) -> transaction;
-      case Decoded.Malformed<SignedTransaction>(var rejection) ->
-          throw Refusals.malformed(rejection).exception();
+            : call.json(BroadcastRequestJson.class).transaction();
+    return decoded(SignedTransaction.CODEC.decode(bytes));
+  }
+
+  /** Returns the decoded value, or throws the problem that describes the malformed bytes. */
+  static <T> T decoded(Decoded<T> result) {
+    return switch (result) {
+      case Decoded.Ok<T>(T value) -> value;
+      case Decoded.Malformed<T>(var rejection) -> throw Refusals.malformed(rejection).exception();
     };
   }
 
-  /** Answers a request to sign: 202 with the id of the transaction, or the refusal. */
+  /** Returns 202 with the id of the accepted item, or a problem if the node refused it. */
   static Answer verdict(CommandResult result) {
     return switch (result) {
       case CommandResult.Accepted(Hash id) ->
-          Answer.of(Status.ACCEPTED, Answer.JSON, Json.write(Json.object().put("id", id.hex())));
+          Answer.of(Status.ACCEPTED, Answer.JSON, Json.write(new AcceptedJson(id)));
       case CommandResult.Refused refused ->
           Problem.of(Refusals.status(refused.code()), refused).answer();
     };

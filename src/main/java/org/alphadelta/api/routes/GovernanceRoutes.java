@@ -1,11 +1,10 @@
 package org.alphadelta.api.routes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -13,28 +12,37 @@ import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.node.PairName;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Json;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
-import org.alphadelta.api.json.ChainJson;
-import org.alphadelta.api.json.LastSeen;
-import org.alphadelta.api.json.NodeJson;
-import org.alphadelta.api.json.ProposalJson;
-import org.alphadelta.api.json.TallyJson;
+import org.alphadelta.api.json.ChainApi;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.GovernanceApi.BallotJson;
+import org.alphadelta.api.json.GovernanceApi.ChainValidatorsJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.GovernanceApi.ReadinessJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.GovernanceApi.ValidatorJson;
+import org.alphadelta.api.json.GovernanceApi.ValidatorsJson;
+import org.alphadelta.api.json.GovernanceApi.VoteJson;
+import org.alphadelta.api.json.GovernanceApi.VotesJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.governance.CastBallot;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Tally;
-import org.alphadelta.governance.VoteKey;
 
-/** Routes for proposals, votes and tallies in Alpha's state, and for the validators. */
+/** Routes for the proposals, votes and tallies in Alpha's state, and for the validators. */
 public final class GovernanceRoutes {
+  /** The number of recent blocks that are searched for a validator's last signature. */
+  private static final int RECENT_BLOCKS = 20;
+
   private final NodeClient client;
 
   public GovernanceRoutes(NodeClient client) {
@@ -43,20 +51,17 @@ public final class GovernanceRoutes {
 
   public List<Operation> endpoints() {
     return List.of(
-        Operation.get("/v1/proposals", "All proposals of this chain", this::proposals).ofPair(),
-        Operation.get("/v1/proposals/{proposal}", "One proposal", this::proposal).ofPair(),
-        Operation.get(
-                "/v1/proposals/{proposal}/votes", "Who voted what, and who is ready", this::votes)
+        Operation.get("/v1/proposals", "List the upgrade proposals", this::proposals)
+            .named("listProposals", ProposalsJson.class)
             .ofPair(),
-        Operation.get(
-                "/v1/proposals/{proposal}/tally",
-                "What is needed, what is missing, and what both sides tolerate after the split",
-                this::tally)
-            .ofPair(),
-        Operation.get(
-            "/v1/validators",
-            "The validators of both chains at the next height",
-            this::validators));
+        ofProposal("", "Get a proposal", (view, proposal) -> ProposalJson.of(proposal))
+            .named("getProposal", ProposalJson.class),
+        ofProposal("/votes", "List a proposal's votes and readiness", GovernanceRoutes::votes)
+            .named("listVotes", VotesJson.class),
+        ofProposal("/tally", "Get a proposal's tally and approval rules", GovernanceRoutes::tally)
+            .named("getTally", TallyJson.class),
+        Operation.get("/v1/validators", "List the validators of both chains", this::validators)
+            .named("listValidators", ValidatorsJson.class));
   }
 
   private CompletionStage<Answer> proposals(Call call) {
@@ -64,128 +69,94 @@ public final class GovernanceRoutes {
         call,
         ChainKind.ALPHA,
         view -> {
-          ObjectNode json = Json.object();
-          json.set("height", Json.number(view.height()));
-          json.set(
-              "proposals",
-              Json.array(governance(view).proposals().values(), ProposalJson::proposal));
-          return Answer.ok(json);
+          var all = Json.list(view.state().governance().proposals().values(), ProposalJson::of);
+          return Answer.ok(new ProposalsJson(view.height(), all));
         });
   }
 
-  /** Answers with something about the proposal that a request names. */
-  private CompletionStage<Answer> ofProposal(
-      Call call, BiFunction<LedgerView, Proposal, JsonNode> content) {
-    Hash id = call.hash("proposal");
-    return client.chain(
-        call,
-        ChainKind.ALPHA,
-        view -> Answer.ok(content.apply(view, present(governance(view), id))));
+  /** Returns a route below {@code /v1/proposals/{proposal}} that looks the proposal up first. */
+  private Operation ofProposal(
+      String suffix, String summary, BiFunction<LedgerView, Proposal, Record> response) {
+    Operation.Handler handler =
+        call -> {
+          Hash id = call.hash("proposal");
+          return client.chain(
+              call, ChainKind.ALPHA, view -> Answer.ok(response.apply(view, proposal(view, id))));
+        };
+    return Operation.get("/v1/proposals/{proposal}" + suffix, summary, handler).ofPair();
   }
 
-  private CompletionStage<Answer> proposal(Call call) {
-    return ofProposal(call, (view, proposal) -> ProposalJson.proposal(proposal));
+  private static Proposal proposal(LedgerView view, Hash id) {
+    Optional<Proposal> found = view.state().governance().proposal(id);
+    String expected = "the id of a proposal on this chain";
+    return found.orElseThrow(
+        () ->
+            Problem.of(Status.NOT_FOUND, "unknown-proposal", id.hex(), expected)
+                .withDetail("This chain has no proposal " + id + ".")
+                .withHint("GET /v1/proposals lists the proposals.")
+                .exception());
   }
 
-  private CompletionStage<Answer> votes(Call call) {
-    return ofProposal(call, GovernanceRoutes::votes);
+  private static VotesJson votes(LedgerView view, Proposal proposal) {
+    GovernanceState governance = view.state().governance();
+    List<VoteJson> votes = new ArrayList<>();
+    for (var vote : governance.votesOn(proposal.id()).entrySet()) {
+      PublicKey voter = vote.getKey().voter();
+      BallotJson cast = BallotJson.of(new Address(view.chain().network(), voter), vote.getValue());
+      Optional<ReadinessJson> readiness =
+          governance
+              .readiness(proposal.id(), voter)
+              .map(r -> ReadinessJson.of(proposal.terms(), r));
+      votes.add(new VoteJson(cast, electorate(view).role(voter), readiness));
+    }
+    return new VotesJson(proposal.id(), view.height(), votes);
   }
 
-  private static ObjectNode votes(LedgerView view, Proposal proposal) {
-    GovernanceState governance = governance(view);
-    SortedMap<VoteKey, CastBallot> votes = governance.votesOn(proposal.id());
-    Committee electorate = electorate(view);
-    ObjectNode json = Json.object();
-    json.put("proposal_id", proposal.id().hex());
-    json.set("height", Json.number(view.height()));
-    json.set(
-        "votes",
-        Json.array(
-            votes.entrySet(),
-            entry -> {
-              PublicKey voter = entry.getKey().voter();
-              ObjectNode vote = ProposalJson.vote(view.chain().network(), voter, entry.getValue());
-              vote.set("role", Json.optional(electorate.role(voter), Json::text));
-              vote.set(
-                  "readiness",
-                  Json.optional(
-                      governance.readiness(proposal.id(), voter),
-                      attested -> ProposalJson.readiness(proposal.terms(), attested)));
-              return vote;
-            }));
-    return json;
-  }
-
-  private CompletionStage<Answer> tally(Call call) {
-    return ofProposal(call, GovernanceRoutes::tally);
-  }
-
-  private static JsonNode tally(LedgerView view, Proposal proposal) {
-    Map<PublicKey, Long> seen = LastSeen.of(view);
+  private static TallyJson tally(LedgerView view, Proposal proposal) {
+    Map<PublicKey, Long> seen = lastSeen(view);
     ChainParameters parameters = view.genesis().parameters().chain();
     Tally tally =
         Tally.of(
             proposal,
-            governance(view),
+            view.state().governance(),
             electorate(view),
             parameters.freeze(),
             view.height(),
             new TreeSet<>(seen.keySet()));
-    return TallyJson.tally(proposal, tally, proposal.freezeHeight(parameters), seen);
+    return TallyJson.of(proposal, tally, proposal.freezeHeight(parameters), seen);
   }
 
   private CompletionStage<Answer> validators(Call call) {
-    return client
-        .node()
-        .read(PairName.RUNNING, ChainKind.ALPHA, GovernanceRoutes::validators)
-        .thenCombine(
-            client.node().read(PairName.RUNNING, ChainKind.DELTA, GovernanceRoutes::validators),
-            (alpha, delta) -> {
-              ObjectNode json = Json.object();
-              json.set("alpha", Json.optional(alpha, found -> found));
-              json.set("delta", Json.optional(delta, found -> found));
-              return Answer.ok(json);
-            });
+    var alpha = client.node().read(PairName.RUNNING, ChainKind.ALPHA, GovernanceRoutes::validators);
+    var delta = client.node().read(PairName.RUNNING, ChainKind.DELTA, GovernanceRoutes::validators);
+    return alpha.thenCombine(delta, ValidatorsJson::new).thenApply(Answer::ok);
   }
 
-  private static JsonNode validators(LedgerView view) {
-    Map<PublicKey, Long> seen = LastSeen.of(view);
+  private static ChainValidatorsJson validators(LedgerView view) {
     Committee committee = view.nextCommittee();
-    ObjectNode json = Json.object();
-    json.set("chain", ChainJson.chain(view.chain()));
-    json.set("height", Json.number(view.height() + 1));
-    json.put("tolerates", NodeJson.tolerance(committee.tolerates()));
-    json.set(
-        "validators",
-        Json.array(
-            committee.members(),
-            member -> {
-              ObjectNode validator = ChainJson.member(view.chain().network(), member);
-              validator.set("last_seen", LastSeen.json(seen, member.key()));
-              return validator;
-            }));
-    return json;
+    return new ChainValidatorsJson(
+        ChainIdJson.of(view.chain()),
+        view.height() + 1,
+        ChainApi.tolerance(committee.tolerates()),
+        ValidatorJson.all(view.chain().network(), committee, lastSeen(view)));
   }
 
-  private static GovernanceState governance(LedgerView view) {
-    return view.state().governance();
+  /**
+   * Returns the latest recent height that each validator signed. This is only a hint, because other
+   * nodes may store certificates with other signers.
+   */
+  private static Map<PublicKey, Long> lastSeen(LedgerView view) {
+    Map<PublicKey, Long> seen = new TreeMap<>();
+    for (long at = view.height(); at > Math.max(0, view.height() - RECENT_BLOCKS); at--) {
+      for (var vote : view.block(at).map(b -> b.certificate().signatures()).orElse(List.of())) {
+        seen.putIfAbsent(vote.validator(), at);
+      }
+    }
+    return seen;
   }
 
-  /** C: the electorate of Alpha is the committee of its genesis, also after a split. */
+  /** Returns the voters: Alpha's genesis committee, even after validators left in an upgrade. */
   private static Committee electorate(LedgerView view) {
     return view.genesis().parameters().committee();
-  }
-
-  private static Proposal present(GovernanceState governance, Hash id) {
-    Optional<Proposal> found = governance.proposal(id);
-    return found.orElseThrow(
-        () ->
-            Problem.of(
-                    Status.NOT_FOUND,
-                    "unknown-proposal",
-                    id.hex(),
-                    "the id of a proposal of this chain")
-                .withHint("GET /v1/proposals lists them")
-                .exception());
   }
 }

@@ -1,56 +1,62 @@
 package org.alphadelta.api.routes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Json;
-import org.alphadelta.api.http.Problem;
-import org.alphadelta.api.http.Status;
+import org.alphadelta.api.http.Operation;
 import org.alphadelta.journal.JournalRecord;
 
-/** A page of records of one stream. Links are not verified. */
+/** A page of records of one journal stream. The hash links between them are not verified. */
 record JournalPage(String stream, long from, List<JournalRecord> records) {
-  private static final int DEFAULT = 100;
+  private static final int DEFAULT_RECORDS = 100;
 
-  /** Most records of one answer. */
-  static final int MOST = 1_000;
+  /** The maximum number of records in a page. */
+  private static final int MAX_RECORDS = 1_000;
 
-  /** Payload bytes after which an answer ends early; the client goes on at {@code next}. */
-  private static final long MOST_BYTES = 1024 * 1024;
+  /** A page ends early at this many payload bytes. The client continues at {@code next}. */
+  private static final long MAX_BYTES = 1024 * 1024;
 
   JournalPage {
     records = List.copyOf(records);
   }
 
-  /** The page of {@code ?from=} and {@code ?limit=}; a problem when the stream does not exist. */
+  /** Declares the query parameters that {@link #read} understands. */
+  static Operation paged(Operation operation) {
+    return operation
+        .with("from", "The first sequence number to return. Default: 1.")
+        .with(
+            "limit",
+            "The maximum number of records, up to "
+                + MAX_RECORDS
+                + ". Default: "
+                + DEFAULT_RECORDS
+                + ".");
+  }
+
+  /** Reads the requested page. Fails with a 404 problem if the stream does not exist. */
   static CompletionStage<JournalPage> read(NodePort node, Call call) {
     String stream = call.pathParam("stream");
     long from = call.number("from", 1, 1, Long.MAX_VALUE);
-    int limit = (int) call.number("limit", DEFAULT, 1, MOST);
+    int limit = (int) call.number("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
     return node.journalStreams()
         .thenCompose(
             streams -> {
               if (!streams.contains(stream)) {
-                String expected = "one of " + String.join(", ", streams);
-                throw Problem.of(Status.NOT_FOUND, "unknown-stream", Call.brief(stream), expected)
-                    .exception();
+                throw NodeClient.unknown("stream", stream, "one of " + String.join(", ", streams));
               }
               return node.journalRecords(stream, from, limit);
             })
         .thenApply(records -> new JournalPage(stream, from, bounded(records)));
   }
 
-  /** The first records up to the byte bound, at least one if there is any. */
+  /** Returns the leading records that fit the byte limit, and always the first record. */
   static List<JournalRecord> bounded(List<JournalRecord> records) {
     long bytes = 0;
     int count = 0;
     for (JournalRecord record : records) {
       bytes += record.payload().length();
-      if (count > 0 && bytes > MOST_BYTES) {
+      if (count > 0 && bytes > MAX_BYTES) {
         break;
       }
       count++;
@@ -58,12 +64,8 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
     return records.subList(0, count);
   }
 
-  ObjectNode json(String name, Function<JournalRecord, JsonNode> mapper) {
-    long next = records.isEmpty() ? from : records.get(records.size() - 1).sequence() + 1;
-    ObjectNode json = Json.object();
-    json.put("stream", stream);
-    json.set("next", Json.number(next));
-    json.set(name, Json.array(records, mapper));
-    return json;
+  /** Returns the sequence number at which the following page starts. */
+  long next() {
+    return records.isEmpty() ? from : records.getLast().sequence() + 1;
   }
 }

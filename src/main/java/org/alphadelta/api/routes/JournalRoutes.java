@@ -1,9 +1,9 @@
 package org.alphadelta.api.routes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -15,11 +15,15 @@ import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.EventStream;
-import org.alphadelta.api.http.Json;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
-import org.alphadelta.api.json.NodeJson;
+import org.alphadelta.api.json.JournalApi.EventJson;
+import org.alphadelta.api.json.JournalApi.EventsJson;
+import org.alphadelta.api.json.JournalApi.StreamStateJson;
+import org.alphadelta.api.json.JournalApi.StreamStatesJson;
+import org.alphadelta.api.json.JournalApi.StreamsJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
@@ -27,24 +31,25 @@ import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StateJson;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 
-/** Routes of the journal: its streams, the states that they led to, and new events as they come. */
+/** Routes for the journal: its streams, their events and state hashes, and a live event feed. */
 public final class JournalRoutes {
   private static final String EVENT_STREAM = "text/event-stream";
-  private static final int MOST_STREAMS = 32;
+  private static final int MAX_STREAMS = 32;
 
-  /** Records of one part of the event stream. */
-  private static final int MOST_EVENTS = 200;
+  /** The maximum number of events in one batch of the live feed. */
+  private static final int MAX_EVENTS = 200;
 
-  /** The id before the first event of every stream. */
+  /** The event id that replays the journal from its start. */
   private static final String BEGINNING = "0";
 
   private final NodePort node;
   private final EventCodecs codecs;
 
-  /** A hash is computed once for each position, however often somebody asks. */
+  /** Caches each stream's latest state hash, so that repeated requests do not recompute it. */
   private final Map<String, Digest> digests = new ConcurrentHashMap<>();
 
   private record Digest(LinkChain position, Hash state) {}
@@ -56,37 +61,61 @@ public final class JournalRoutes {
 
   public List<Operation> endpoints() {
     return List.of(
-        Operation.get("/v1/journal/streams", "The streams of the journal", this::streams),
-        Operation.get("/v1/journal/streams/{stream}/events", "Events of one stream", this::events)
-            .with("from", "the first sequence number, from 1")
-            .with("limit", "at most so many, up to " + JournalPage.MOST),
-        Operation.get(
-            "/v1/journal/state", "Hashes of the states that the streams led to", this::state),
-        Operation.get("/v1/events", "New events, as server-sent events", this::news)
-            .with("topics", "journal"));
+        Operation.get("/v1/journal/streams", "List the journal's streams", this::streams)
+            .named("listStreams", StreamsJson.class),
+        JournalPage.paged(
+                Operation.get(
+                    "/v1/journal/streams/{stream}/events", "List a stream's events", this::events))
+            .named("listEvents", EventsJson.class),
+        Operation.get("/v1/journal/state", "Get the hash of each stream's state", this::state)
+            .named("getJournalState", StreamStatesJson.class),
+        Operation.get("/v1/events", "Follow new journal events as server-sent events", this::follow)
+            .named("followEvents")
+            .producing(EVENT_STREAM)
+            .with("topics", "Required. The only topic is 'journal'."));
   }
 
   private CompletionStage<Answer> streams(Call call) {
-    return node.journalStreams().thenApply(NodeRoutes::streams);
+    return node.journalStreams().thenApply(StreamsJson::new).thenApply(Answer::ok);
   }
 
   private CompletionStage<Answer> events(Call call) {
     return JournalPage.read(node, call)
-        .thenApply(page -> Answer.ok(page.json("events", r -> NodeJson.event(codecs(), r))));
+        .thenApply(
+            p -> new EventsJson(p.stream(), p.next(), Json.list(p.records(), r -> event(r, false))))
+        .thenApply(Answer::ok);
   }
 
-  /** Sentences name validators by their addresses on the network that runs. */
-  private EventCodecs codecs() {
-    return codecs.on(node.network());
+  private EventJson event(JournalRecord record, boolean withStream) {
+    // Descriptions name validators by address, and an address depends on the network.
+    Map.Entry<String, String> reading =
+        switch (codecs.on(node.network()).read(record)) {
+          case EventReading.Known known -> Map.entry("known", known.sentence());
+          case EventReading.Unknown(String type) ->
+              Map.entry("unknown", "This build cannot decode events of type " + type + ".");
+          case EventReading.Malformed(String type, String why) ->
+              Map.entry("malformed", "The payload is not a valid " + type + " event: " + why);
+        };
+    return new EventJson(
+        record.sequence(),
+        record.manifest(),
+        record.timeMillis(),
+        record.previous(),
+        record.link(),
+        record.payload(),
+        record.correlation().map(Object::toString),
+        record.cause().map(Object::toString),
+        reading.getKey(),
+        reading.getValue(),
+        withStream ? Optional.of(record.stream()) : Optional.empty());
   }
 
   private CompletionStage<Answer> state(Call call) {
-    ObjectNode json = Json.object();
-    json.set("streams", Json.array(node.journalStates(), this::state));
+    var json = new StreamStatesJson(Json.list(node.journalStates(), this::state));
     return CompletableFuture.completedFuture(Answer.ok(json));
   }
 
-  private ObjectNode state(Journaled<?, ?> journaled) {
+  private StreamStateJson state(Journaled<?, ?> journaled) {
     LinkChain position = journaled.chain();
     Digest digest =
         digests.compute(
@@ -95,19 +124,15 @@ public final class JournalRoutes {
                 known != null && known.position().equals(position)
                     ? known
                     : new Digest(position, StateJson.hash(position, journaled.state())));
-    ObjectNode json = Json.object();
-    json.put("stream", position.stream());
-    json.set("sequence", Json.number(position.sequence()));
-    json.put("link", position.link().hex());
-    json.put("state_hash", digest.state().hex());
-    return json;
+    return new StreamStateJson(
+        position.stream(), position.sequence(), position.link(), digest.state());
   }
 
   /**
-   * A part of the event stream: what was journaled since {@code Last-Event-ID}; without it, the
-   * place to go on from.
+   * Returns one batch of the live feed: the events after {@code Last-Event-ID}. Without that
+   * header, the batch holds only the id of the journal's current end.
    */
-  private CompletionStage<Answer> news(Call call) {
+  private CompletionStage<Answer> follow(Call call) {
     String topics = call.text("topics").orElse("");
     if (!topics.equals("journal")) {
       throw Problem.malformed("topics", Call.brief(topics), "journal").exception();
@@ -128,17 +153,17 @@ public final class JournalRoutes {
     return Call.parsed(
         "last-event-id",
         id,
-        "an id of this stream",
+        "an event id from this feed",
         text -> {
           Map<String, Long> positions = new TreeMap<>();
           if (text.equals(BEGINNING)) {
             return positions;
           }
-          for (String part : text.split(",", MOST_STREAMS)) {
+          for (String part : text.split(",", MAX_STREAMS)) {
             int sign = part.indexOf('=');
             long sequence = Digits.toLong(part.substring(sign + 1));
             if (sign < 1 || sequence == Long.MAX_VALUE) {
-              throw new IllegalArgumentException("no position in a stream");
+              throw new IllegalArgumentException("not of the form STREAM=SEQUENCE");
             }
             positions.put(part.substring(0, sign), sequence);
           }
@@ -146,7 +171,7 @@ public final class JournalRoutes {
         });
   }
 
-  /** The records after these positions, in the order in which they were written. */
+  /** Returns the records after the given positions, in the order in which they were written. */
   private CompletionStage<List<JournalRecord>> since(Map<String, Long> seen, List<String> streams) {
     SortedMap<String, Long> from = new TreeMap<>();
     CompletionStage<List<JournalRecord>> all = CompletableFuture.completedFuture(List.of());
@@ -155,7 +180,7 @@ public final class JournalRoutes {
       from.put(stream, next);
       all =
           all.thenCombine(
-              node.journalRecords(stream, next, MOST_EVENTS),
+              node.journalRecords(stream, next, MAX_EVENTS),
               (before, more) -> {
                 List<JournalRecord> both = new ArrayList<>(before);
                 both.addAll(JournalPage.bounded(more));
@@ -175,7 +200,7 @@ public final class JournalRoutes {
           if (item instanceof Timeline.Told told) {
             ordered.add(told.record());
           }
-          return ordered.size() < MOST_EVENTS;
+          return ordered.size() < MAX_EVENTS;
         });
     return ordered;
   }
@@ -185,7 +210,7 @@ public final class JournalRoutes {
     for (JournalRecord record : records) {
       seen.put(record.stream(), record.sequence());
       text.append("event: journal\nid: ").append(id(seen)).append("\ndata: ");
-      text.append(NodeJson.event(codecs(), record).put("stream", record.stream())).append("\n\n");
+      text.append(Json.write(event(record, true)).utf8()).append("\n\n");
     }
     return Answer.of(Status.OK, EVENT_STREAM, Bytes.utf8(text.toString()))
         .followedBy(new EventStream.Sequel(id(seen), () -> hasNews(seen)));

@@ -1,22 +1,24 @@
 package org.alphadelta.api.routes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Json;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
-import org.alphadelta.api.http.Status;
-import org.alphadelta.api.json.ChainJson;
-import org.alphadelta.api.json.ProposalJson;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.GovernanceApi.BallotJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ReadinessJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi.AccountJson;
+import org.alphadelta.api.json.StateApi.ClosureJson;
+import org.alphadelta.api.json.StateApi.ProofJson;
+import org.alphadelta.api.json.StateApi.StateEntryJson;
+import org.alphadelta.api.json.StateApi.StateValueJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -31,8 +33,8 @@ import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.tree.StateKey;
 
 /**
- * Routes for chain state by program, mapping and key, with a proof for readers who trust only a
- * certified header.
+ * The route that reads chain state by program, mapping and key. On request it adds a Merkle proof,
+ * so that a client only has to trust a certified header.
  */
 public final class MappingRoutes {
   private static final List<String> NAMES =
@@ -48,8 +50,8 @@ public final class MappingRoutes {
   /** The state after the block at a height. */
   private record Version(ChainId chain, long height, Hash block, ChainState state) {}
 
-  /** A key as the state writes it, and its value as people read it, if it has one. */
-  private record Entry(String key, Optional<JsonNode> value) {}
+  /** A key in its normalised form, and its value if it has one. */
+  private record Entry(String key, Optional<StateValueJson> value) {}
 
   public MappingRoutes(NodeClient client) {
     this.client = client;
@@ -59,10 +61,12 @@ public final class MappingRoutes {
     return List.of(
         Operation.get(
                 "/{network}/program/{program}/mapping/{name}/{key}",
-                "A value of chain state: " + String.join(", ", NAMES),
+                "Get a value of the chain state from one of these mappings: "
+                    + String.join(", ", NAMES),
                 this::value)
-            .with("proof", "true, to get a Merkle proof against the state root")
-            .with("height", "of an earlier block whose state is kept; the newest without it")
+            .named("getStateEntry", StateEntryJson.class)
+            .with("proof", "If true, the response has a Merkle proof against the state root.")
+            .with("height", "A recent height whose state is still stored. Default: the latest.")
             .ofGeneration());
   }
 
@@ -70,8 +74,7 @@ public final class MappingRoutes {
     ChainKind kind = chain(call.pathParam("program"));
     String name = call.pathParam("name");
     if (!NAMES.contains(name)) {
-      String expected = "one of " + String.join(", ", NAMES);
-      throw Problem.of(Status.NOT_FOUND, "unknown-mapping", Call.brief(name), expected).exception();
+      throw NodeClient.unknown("mapping", name, "one of " + String.join(", ", NAMES));
     }
     boolean proof = call.flag("proof");
     Optional<Long> wanted =
@@ -84,7 +87,7 @@ public final class MappingRoutes {
           try {
             return answer(version(view, height), name, call.pathParam("key"), proof);
           } catch (IllegalArgumentException unreadable) {
-            // The next block may have deleted the oldest state while it was read.
+            // A new block may have pruned this state while it was being read.
             throw view.state(height).isEmpty() ? notKept(view, height) : unreadable;
           }
         });
@@ -96,37 +99,23 @@ public final class MappingRoutes {
   }
 
   private static ProblemException notKept(LedgerView view, long height) {
-    boolean deleted = height <= view.height();
-    return Problem.of(
-            Status.NOT_FOUND,
-            deleted ? "state-not-kept" : "unknown-height",
-            "height " + height,
-            deleted
-                ? "a newer one; see adn.state.keep-heights"
-                : "a height from 1 to " + view.height())
-        .exception();
+    return NodeClient.noHeight(view, height, "state", "adn.state.keep-heights");
   }
 
   private static Answer answer(Version version, String name, String key, boolean proof) {
     Entry entry = lookUp(version.state(), name, key);
     if (entry.value().isEmpty() && !proof) {
-      String expected = "a key of " + name + " at height " + version.height();
-      throw Problem.of(Status.NOT_FOUND, "unknown-key", Call.brief(key), expected).exception();
+      String expected = "a key that has a value in " + name + " at height " + version.height();
+      throw NodeClient.unknown("key", key, expected);
     }
     StateKey at = new StateKey(Mappings.program(version.chain().kind()), name, entry.key());
-    ObjectNode json = Json.object();
-    json.put("program", at.program());
-    json.put("mapping", at.mapping());
-    json.put("key", at.key());
-    json.set("height", Json.number(version.height()));
-    json.set("value", Json.optional(entry.value(), value -> value));
-    if (proof) {
-      json.set("proof", proof(version, at));
-    }
-    return Answer.ok(json);
+    Optional<ProofJson> proven = proof ? Optional.of(proof(version, at)) : Optional.empty();
+    return Answer.ok(
+        new StateEntryJson<>(
+            at.program(), at.mapping(), at.key(), version.height(), entry.value(), proven));
   }
 
-  /** One of {@link #NAMES}; other names were refused before. */
+  /** Looks a key up in a mapping, whose name must be in {@link #NAMES}. */
   private static Entry lookUp(ChainState state, String name, String key) {
     NetworkId network = state.network();
     GovernanceState governance = state.governance();
@@ -134,15 +123,16 @@ public final class MappingRoutes {
       case Mappings.ACCOUNT -> {
         PublicKey owner = Call.key("key", network, key);
         yield new Entry(
-            new Address(network, owner).toString(), state.existing(owner).map(ChainJson::account));
+            new Address(network, owner).toString(),
+            state.existing(owner).map(a -> new AccountJson(a.balance(), a.nextSequence())));
       }
       case Mappings.PROPOSALS -> {
         Hash id = hash(key);
-        yield new Entry(id.hex(), governance.proposal(id).map(ProposalJson::proposal));
+        yield new Entry(id.hex(), governance.proposal(id).map(ProposalJson::of));
       }
       case Mappings.CLOSURES -> {
         Hash id = hash(key);
-        yield new Entry(id.hex(), governance.closure(id).map(ProposalJson::closure));
+        yield new Entry(id.hex(), governance.closure(id).map(c -> new ClosureJson(c.height())));
       }
       case Mappings.VOTES -> {
         VoteKey at = voteKey(network, key);
@@ -150,7 +140,7 @@ public final class MappingRoutes {
             text(network, at),
             governance
                 .vote(at.proposal(), at.voter())
-                .map(vote -> ProposalJson.vote(network, at.voter(), vote)));
+                .map(vote -> BallotJson.of(new Address(network, at.voter()), vote)));
       }
       case Mappings.READINESS -> {
         VoteKey at = voteKey(network, key);
@@ -162,41 +152,32 @@ public final class MappingRoutes {
                     attested ->
                         governance
                             .proposal(at.proposal())
-                            .map(p -> ProposalJson.readiness(p.terms(), attested))));
+                            .map(p -> ReadinessJson.of(p.terms(), attested))));
       }
-      default -> throw new IllegalStateException("a known mapping without a look-up: " + name);
+      default ->
+          throw new IllegalStateException("no lookup is implemented for the mapping " + name);
     };
   }
 
-  /** A proof for the reader to verify, who takes the state root from a certified header. */
-  private static ObjectNode proof(Version version, StateKey at) {
+  private static ProofJson proof(Version version, StateKey at) {
     StateProof proof = version.state().prove(at).orElseThrow();
-    ObjectNode json = Json.object();
-    json.set("chain", ChainJson.chain(version.chain()));
-    json.set("height", Json.number(version.height()));
-    json.put("block", version.block().hex());
-    json.put("state_root", version.state().root().hex());
-    json.set("value", Json.optional(proof.value(), value -> Json.text(value.hex())));
-    json.set("siblings", Json.array(proof.siblings(), Json::hex));
-    json.set("mappings", Json.array(proof.mappings(), Json::hex));
-    json.put("canonical", proof.canonical().hex());
-    return json;
+    return new ProofJson(
+        ChainIdJson.of(version.chain()),
+        version.height(),
+        version.block(),
+        version.state().root(),
+        proof.value(),
+        proof.siblings(),
+        proof.mappings(),
+        proof.canonical());
   }
 
   private static ChainKind chain(String program) {
-    return Stream.of(ChainKind.values())
-        .filter(kind -> Mappings.program(kind).equals(program))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                Problem.of(
-                        Status.NOT_FOUND,
-                        "unknown-program",
-                        Call.brief(program),
-                        Stream.of(ChainKind.values())
-                            .map(Mappings::program)
-                            .collect(Collectors.joining(" or ")))
-                    .exception());
+    List<String> programs = Json.list(List.of(ChainKind.values()), Mappings::program);
+    if (!programs.contains(program)) {
+      throw NodeClient.unknown("program", program, String.join(" or ", programs));
+    }
+    return ChainKind.values()[programs.indexOf(program)];
   }
 
   private static Hash hash(String key) {
@@ -206,8 +187,7 @@ public final class MappingRoutes {
   private static VoteKey voteKey(NetworkId network, String key) {
     String[] parts = key.split(":", -1);
     if (parts.length != 2) {
-      throw Problem.malformed("key", Call.brief(key), "a proposal id, a colon, an address")
-          .exception();
+      throw Problem.malformed("key", Call.brief(key), "PROPOSAL_ID:ADDRESS").exception();
     }
     return new VoteKey(hash(parts[0]), Call.key("key", network, parts[1]));
   }

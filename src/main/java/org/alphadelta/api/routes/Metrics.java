@@ -27,61 +27,71 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Address;
 
 /**
- * A node's status in the Prometheus text format, computed for each request: nothing is registered,
- * and nothing goes stale.
+ * Renders a node's status in the Prometheus text format. The values are computed for each request,
+ * so there is no registry and no value goes stale.
  */
 final class Metrics {
   private static final List<PerNode> PER_NODE =
       List.of(
           new PerNode(
               "adn_generation",
-              "How often this network has been given a new genesis",
+              "Generation of the network: the number of times it has restarted from a new genesis",
               NodeStatus::generation),
           new PerNode(
               "adn_genesis_verified",
-              "1 when the genesis is accepted",
+              "1 if the node has accepted a genesis",
               s -> s.genesis().verified() ? 1 : 0),
           new PerNode(
               "adn_genesis_attestations",
-              "Pinned governors that attest the pair",
+              "Number of trusted (pinned) governors that have attested the genesis",
               s -> s.genesis().have()),
           new PerNode(
               "adn_genesis_attestations_needed",
-              "Attestations the 67 % rule asks for",
+              "Number of attestations needed to accept a genesis (67% of the pinned governors)",
               s -> s.genesis().needed()),
-          new PerNode("adn_peers", "Open connections", s -> s.peers().size()),
-          new PerNode("adn_evidence", "Pieces of evidence kept", NodeStatus::evidence),
+          new PerNode("adn_peers", "Number of connected peers", s -> s.peers().size()),
           new PerNode(
-              "adn_disk_free_bytes", "Room on the disk of the home", NodeStatus::diskFreeBytes),
-          new PerNode("adn_warnings", "What the operator should look at", s -> s.warnings().size()),
+              "adn_evidence",
+              "Number of stored proofs of validator misbehaviour",
+              NodeStatus::evidence),
+          new PerNode(
+              "adn_disk_free_bytes",
+              "Free space on the disk of the node's home directory",
+              NodeStatus::diskFreeBytes),
+          new PerNode(
+              "adn_warnings", "Number of warnings in the node's status", s -> s.warnings().size()),
           new PerNode(
               "adn_upgrade_blocked",
-              "1 when an upgrade waits for the operator",
+              "1 if an upgrade is blocked and needs the operator",
               s -> s.upgrade().flatMap(NodeStatus.UpgradeProgress::blocked).isPresent() ? 1 : 0));
 
   private static final List<PerChain> PER_CHAIN =
       List.of(
-          new PerChain("adn_height", "Newest executed block", ChainProgress::height),
-          new PerChain("adn_round", "Round of the height being agreed on", ChainProgress::round),
+          new PerChain("adn_height", "Height of the latest executed block", ChainProgress::height),
+          new PerChain("adn_round", "Current consensus round", ChainProgress::round),
           new PerChain(
               "adn_signed_height",
-              "Newest block whose certificate holds this node's signature",
+              "Height of the latest block whose certificate contains this node's signature",
               ChainProgress::signedHeight),
           new PerChain(
-              "adn_committee_size", "Validators of the next height", ChainProgress::committeeSize),
+              "adn_committee_size",
+              "Number of validators of the next block",
+              ChainProgress::committeeSize),
           new PerChain(
               "adn_tolerates",
-              "Byzantine validators that agreement survives",
+              "Number of Byzantine validators that consensus tolerates",
               ChainProgress::tolerates),
           new PerChain(
-              "adn_concluded", "1 when the chain makes no more blocks", c -> c.concluded() ? 1 : 0),
+              "adn_concluded",
+              "1 if the chain has produced its last block",
+              c -> c.concluded() ? 1 : 0),
           new PerChain(
               "adn_stalled",
-              "1 when blocks are overdue or too few validators are in sight",
+              "1 if blocks are overdue or too few validators are reachable",
               c -> c.liveness().stalled() ? 1 : 0),
           new PerChain(
               "adn_missing_validators",
-              "Validators of the next height that are not heard",
+              "Number of validators from which this node receives no messages",
               c -> c.liveness().missing().size()));
 
   private record PerNode(String name, String help, ToDoubleFunction<NodeStatus> value) {}
@@ -96,7 +106,7 @@ final class Metrics {
     try {
       writer.write(out, snapshots(status), EscapingScheme.UNDERSCORE_ESCAPING);
     } catch (IOException e) {
-      throw new UncheckedIOException("memory can always be written", e);
+      throw new UncheckedIOException("cannot write the metrics to a buffer", e);
     }
     return Answer.of(Status.OK, writer.getContentType(), Bytes.of(out.toByteArray()));
   }
@@ -116,32 +126,38 @@ final class Metrics {
 
   private static void seat(SeatStatus seat, MetricSnapshots.Builder all) {
     all.metricSnapshot(
-        gauge("adn_seat_epoch", "How often the seat was taken or given up", seat.epoch()));
+        gauge(
+            "adn_seat_epoch",
+            "Number of times the seat (the right to sign) was acquired or released",
+            seat.epoch()));
     all.metricSnapshot(
-        gauge("adn_seat_held", "1 when this machine signs for the validator", seat.held() ? 1 : 0));
+        gauge("adn_seat_held", "1 if this machine signs for the validator", seat.held() ? 1 : 0));
     all.metricSnapshot(
         CounterSnapshot.builder()
             .name("adn_seat_takeovers")
-            .help("How often this process took the seat")
+            .help("Number of times this process acquired the right to sign")
             .dataPoint(CounterDataPointSnapshot.builder().value(seat.takeovers()).build())
             .build());
     all.metricSnapshot(
         gauge(
             "adn_database_in_order",
-            "1 when the validator's database answers and lets a machine sign",
+            "1 if the validator's database responds and allows signing",
             seat.trouble().isEmpty() ? 1 : 0));
     all.metricSnapshot(
         gauge(
             "adn_database_answer_seconds",
-            "How long the database took for its last answer",
+            "Latency of the latest database request",
             seat.answerMillis() / 1000.0));
     all.metricSnapshot(
-        gauge("adn_database_machines", "Machines of the validator that run", seat.machines()));
+        gauge(
+            "adn_database_machines",
+            "Number of the validator's machines that are running",
+            seat.machines()));
   }
 
   private static void chains(NodeStatus status, MetricSnapshots.Builder all) {
     for (PerChain metric : PER_CHAIN) {
-      // A chain may be reported twice briefly; a label set may occur only once.
+      // The status can briefly list a chain twice, but Prometheus forbids duplicate label sets.
       Map<Labels, Double> points = new LinkedHashMap<>();
       status.chains().forEach(c -> points.put(labels(c), metric.value().applyAsDouble(c)));
       GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(metric.name()).help(metric.help());
@@ -161,7 +177,7 @@ final class Metrics {
   private static InfoSnapshot build(NodeStatus status) {
     return InfoSnapshot.builder()
         .name("adn_build")
-        .help("Which build runs")
+        .help("Build, version and network of this node")
         .dataPoint(
             InfoDataPointSnapshot.builder()
                 .labels(
@@ -175,7 +191,9 @@ final class Metrics {
 
   private static GaugeSnapshot phase(NodeStatus status) {
     GaugeSnapshot.Builder gauge =
-        GaugeSnapshot.builder().name("adn_phase").help("1 for the phase the node is in");
+        GaugeSnapshot.builder()
+            .name("adn_phase")
+            .help("1 for the node's current phase, 0 for the others");
     for (NodePhase phase : NodePhase.values()) {
       gauge.dataPoint(point(Labels.of("phase", phase.label()), phase == status.phase() ? 1 : 0));
     }
@@ -186,7 +204,7 @@ final class Metrics {
     GaugeSnapshot.Builder gauge =
         GaugeSnapshot.builder()
             .name("adn_readiness_divergent")
-            .help("1 for each Yes voter that computed another genesis than an open proposal's");
+            .help("1 for each Yes voter whose computed genesis differs from an open proposal's");
     status
         .divergent()
         .forEach(

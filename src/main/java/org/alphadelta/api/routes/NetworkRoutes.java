@@ -1,22 +1,33 @@
 package org.alphadelta.api.routes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Json;
 import org.alphadelta.api.http.Operation;
-import org.alphadelta.api.json.ChainJson;
-import org.alphadelta.api.json.GenesisJson;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.GenesisApi.AttestationJson;
+import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.GenesisJson;
+import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
+import org.alphadelta.api.json.GenesisApi.GovernorJson;
+import org.alphadelta.api.json.GenesisApi.GovernorsJson;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.core.chain.Role;
 
-/** Routes for the network's genesis and its attestations. */
+/** Routes for the network's genesis blocks and the governors' attestations of them. */
 public final class NetworkRoutes {
-  private static final String CHAIN = "alpha or delta, to ask for one of the two";
-  private static final String SAME = "alpha or delta; the answer is the same for both";
+  private static final String CHAIN = "alpha or delta. Limits the response to that chain.";
+  private static final String IGNORED = "Ignored: the response is the same for both chains.";
 
   private final NodeClient client;
 
@@ -26,59 +37,69 @@ public final class NetworkRoutes {
 
   public List<Operation> endpoints() {
     return List.of(
-        Operation.get("/network/genesis", "The genesis blocks in full", this::genesis)
+        Operation.get("/network/genesis", "Get the genesis blocks", this::genesis)
+            .named("getGenesis", GenesisPairJson.class, GenesisJson.class)
             .with("chain", CHAIN),
-        Operation.get("/network/genesis/hash", "The genesis hashes", this::hash)
+        Operation.get("/network/genesis/hash", "Get the genesis hashes", this::hash)
+            .named("getGenesisHash", PairJson.class, ChainIdJson.class)
             .with("chain", CHAIN),
         Operation.get(
                 "/network/genesis/certificate",
-                "The governors' attestations, and the upgrade certificates since the first"
-                    + " generation",
-                this::certificate)
-            .with("chain", SAME),
-        Operation.get("/network/governors", "The governors of this generation", this::governors)
-            .with("chain", SAME));
+                "Get the governors' attestations and all upgrade certificates",
+                call -> client.genesis().thenApply(NetworkRoutes::certificate))
+            .named("getGenesisCertificate", GenesisCertificateJson.class)
+            .with("chain", IGNORED),
+        Operation.get(
+                "/network/governors",
+                "List the governors of the current generation",
+                call -> client.genesis().thenApply(NetworkRoutes::governors))
+            .named("listGovernors", GovernorsJson.class)
+            .with("chain", IGNORED));
   }
 
   private CompletionStage<Answer> genesis(Call call) {
-    var kind = call.chainQuery();
+    Optional<ChainKind> kind = call.chainQuery();
     return client
         .genesis()
+        .thenApply(ServedGenesis::pair)
         .thenApply(
-            served ->
-                Answer.immutable(
-                    kind.map(k -> GenesisJson.genesis(served.pair().of(k)))
-                        .orElseGet(() -> both(served.pair()))));
-  }
-
-  private static ObjectNode both(GenesisPair pair) {
-    ObjectNode json = Json.object();
-    json.put("network", pair.id().network().label());
-    json.put("generation", pair.id().generation());
-    for (ChainKind kind : ChainKind.values()) {
-      json.set(kind.label(), GenesisJson.genesis(pair.of(kind)));
-    }
-    return json;
+            pair ->
+                kind.isPresent() ? GenesisJson.of(pair.of(kind.get())) : GenesisPairJson.of(pair))
+        .thenApply(Answer::immutable);
   }
 
   private CompletionStage<Answer> hash(Call call) {
-    var kind = call.chainQuery();
+    Optional<ChainKind> kind = call.chainQuery();
     return client
         .genesis()
-        .thenApply(
-            served -> {
-              GenesisPairId pair = served.pair().id();
-              return Answer.immutable(
-                  kind.map(k -> ChainJson.chain(pair.chain(k)))
-                      .orElseGet(() -> GenesisJson.pair(pair)));
-            });
+        .thenApply(served -> served.pair().id())
+        .thenApply(id -> kind.isPresent() ? ChainIdJson.of(id.chain(kind.get())) : PairJson.of(id))
+        .thenApply(Answer::immutable);
   }
 
-  private CompletionStage<Answer> certificate(Call call) {
-    return client.genesis().thenApply(served -> Answer.ok(GenesisJson.certificate(served)));
+  private static Answer certificate(ServedGenesis served) {
+    return Answer.ok(
+        new GenesisCertificateJson(
+            PairJson.of(served.pair().id()),
+            Json.list(served.attestations(), AttestationJson::of),
+            Json.list(served.certificates(), UpgradeCertificateJson::of)));
   }
 
-  private CompletionStage<Answer> governors(Call call) {
-    return client.genesis().thenApply(served -> Answer.ok(GenesisJson.governors(served)));
+  private static Answer governors(ServedGenesis served) {
+    GenesisPairId pair = served.pair().id();
+    List<PublicKey> attesters =
+        served.attestations().stream()
+            .filter(a -> a.attestation().pair().equals(pair))
+            .map(a -> a.attestation().governor())
+            .toList();
+    List<GovernorJson> all =
+        Json.list(
+            served.pair().committee().keys(Role.GOVERNOR),
+            key ->
+                new GovernorJson(new Address(pair.network(), key), key, attesters.contains(key)));
+    long needed = Quorum.governanceNeeded(all.size());
+    int attested = (int) all.stream().filter(GovernorJson::attested).count();
+    return Answer.ok(
+        new GovernorsJson(pair.network(), pair.generation(), all.size(), needed, attested, all));
   }
 }

@@ -10,13 +10,14 @@ import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.PairName;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 
-/** Queries the node, and turns "not yet" and "not this network" into problems. */
+/** Queries the node, and reports a chain that is unknown or not open yet as an HTTP problem. */
 public final class NodeClient {
-  /** Stands for the network this node runs, whichever that is. */
+  /** The placeholder in a path for the network that this node currently runs. */
   private static final String ANY = "network";
 
   private static final String GENERATION = "generation";
@@ -31,19 +32,43 @@ public final class NodeClient {
     return node;
   }
 
-  CompletionStage<NodeStatus> status() {
-    return node.status();
+  /** Returns a 404 problem with the code {@code unknown-KIND} for a name that does not exist. */
+  static ProblemException unknown(String kind, String name, String expected) {
+    String found = Call.brief(name);
+    return Problem.of(Status.NOT_FOUND, "unknown-" + kind, found, expected)
+        .withDetail("Unknown " + kind + " '" + found + "'. Use " + expected + ".")
+        .exception();
   }
 
-  /** Queries the chain that the call names, of the pair that it names. */
-  <T> CompletionStage<T> chainOf(Call call, Function<LedgerView, T> question) {
-    return chain(call, call.chain(), question);
+  /** Returns a 404 problem for a height whose block or state is pruned or does not exist yet. */
+  static ProblemException noHeight(LedgerView view, long height, String kind, String setting) {
+    String found = "height " + height;
+    if (height > view.height()) {
+      return Problem.of(
+              Status.NOT_FOUND, "unknown-height", found, "a height from 1 to " + view.height())
+          .withDetail(
+              "Block "
+                  + height
+                  + " does not exist yet. The chain is at height "
+                  + view.height()
+                  + ".")
+          .exception();
+    }
+    return Problem.of(Status.NOT_FOUND, kind + "-not-kept", found, "a more recent height")
+        .withDetail("This node no longer stores the " + kind + " at " + found + ".")
+        .withHint("Ask another node, or see the setting " + setting + ".")
+        .exception();
   }
 
-  /** Queries a chain of the pair that the call names; a problem while its ledger is not open. */
-  <T> CompletionStage<T> chain(Call call, ChainKind kind, Function<LedgerView, T> question) {
+  /** Runs a query on the chain and chain pair that the request names. */
+  <T> CompletionStage<T> chainOf(Call call, Function<LedgerView, T> query) {
+    return chain(call, call.chain(), query);
+  }
+
+  /** Runs a query on a chain of the requested pair. Fails with a problem if it is not open. */
+  <T> CompletionStage<T> chain(Call call, ChainKind kind, Function<LedgerView, T> query) {
     PairName pair = pair(call);
-    return node.read(pair, kind, question)
+    return node.read(pair, kind, query)
         .thenApply(
             found ->
                 found.orElseThrow(
@@ -53,18 +78,18 @@ public final class NodeClient {
   }
 
   private static Problem notOpen(ChainKind kind) {
-    return Problem.of(
-            Status.UNAVAILABLE, "chain-not-open", "no ledger of " + kind + " yet", "an open one")
-        .withHint("GET /v1/node/status says what the node waits for");
+    return Problem.of(Status.UNAVAILABLE, "chain-not-open", kind + " is not open", "an open chain")
+        .withDetail("The node has not opened the " + kind + " chain yet.")
+        .withHint("GET /v1/node/status shows what the node is waiting for.");
   }
 
   private static Problem notHere(PairName pair) {
-    return Problem.of(
-            Status.NOT_FOUND, "other-network", pair.toString(), "a pair that this node has")
-        .withHint("GET /v1/node/status lists them");
+    return Problem.of(Status.NOT_FOUND, "other-network", pair.toString(), "a stored chain pair")
+        .withDetail("This node does not store the chains of " + pair + ".")
+        .withHint("GET /v1/node/status lists the node's chains.");
   }
 
-  /** The pair of {@code {network}} or {@code ?network=}, and {@code ?generation=}. */
+  /** Returns the pair named by {@code {network}} or {@code ?network=}, and {@code ?generation=}. */
   private PairName pair(Call call) {
     Optional<Integer> generation =
         call.text(GENERATION)
@@ -77,23 +102,21 @@ public final class NodeClient {
     return new PairName(network, generation);
   }
 
-  /** The accepted genesis; a problem while there is none. */
+  /** Returns the accepted genesis. Fails with a 503 problem until the node has accepted one. */
   CompletionStage<ServedGenesis> genesis() {
     return node.genesis()
         .thenCombine(
-            node.status(),
-            (found, status) ->
-                found.orElseThrow(
-                    () ->
-                        Problem.of(
-                                Status.UNAVAILABLE,
-                                "genesis-not-accepted",
-                                status.genesis().sentence(),
-                                status.genesis().needed() + " attestations of one pair")
-                            .exception()));
+            node.status(), (found, status) -> found.orElseThrow(() -> noGenesis(status.genesis())));
   }
 
-  /** A problem unless the call's {@code {network}} is the one this node runs. */
+  private static ProblemException noGenesis(NodeStatus.GenesisProgress progress) {
+    String expected = progress.needed() + " attestations of the same genesis pair";
+    return Problem.of(Status.UNAVAILABLE, "genesis-not-accepted", progress.sentence(), expected)
+        .withDetail("The node has not accepted a genesis yet: " + progress.sentence())
+        .exception();
+  }
+
+  /** Throws a problem unless {@code {network}} names the network that this node runs. */
   void requireNetwork(Call call) {
     String named = call.pathParam("network");
     if (!named.equals(ANY) && !named.equals(node.network().label())) {
@@ -103,6 +126,7 @@ public final class NodeClient {
 
   private Problem other(String named) {
     return Problem.of(
-        Status.NOT_FOUND, "other-network", Call.brief(named), ANY + " or " + node.network());
+            Status.NOT_FOUND, "other-network", Call.brief(named), ANY + " or " + node.network())
+        .withDetail("This node runs " + node.network() + ", not '" + Call.brief(named) + "'.");
   }
 }

@@ -1,92 +1,136 @@
 package org.alphadelta.api.routes;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.api.http.Answer;
-import org.alphadelta.api.http.Json;
 import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.json.NodeApi.ReadyJson;
+import org.alphadelta.api.json.RequestApi.ProblemJson;
+import org.jspecify.annotations.Nullable;
 
-/** Generates the OpenAPI 3.1 document of a route table from the table itself. */
+/** Generates the OpenAPI 3.1 document of a port from its operations and their JSON records. */
 public final class OpenApi {
-  private OpenApi() {}
+  private final boolean isAdmin;
+  private final List<Operation> operations;
+  private @Nullable Answer cached;
 
-  /** The endpoint that serves the document of {@code others} and of itself. */
-  public static Operation endpoint(List<Operation> others) {
-    return Operation.get(
-        "/openapi.json",
-        "This document",
-        call -> CompletableFuture.completedFuture(Answer.ok(document(others))));
+  private OpenApi(String path, boolean isAdmin, List<Operation> others) {
+    this.isAdmin = isAdmin;
+    this.operations = new ArrayList<>(others);
+    operations.add(
+        Operation.get(
+                path,
+                "Get this OpenAPI document",
+                call -> CompletableFuture.completedFuture(answer()))
+            .named("getOpenApi")
+            .producing(Answer.JSON));
   }
 
-  public static ObjectNode document(List<Operation> operations) {
-    ObjectNode document = Json.object();
-    document.put("openapi", "3.1.0");
-    ObjectNode info = document.putObject("info");
-    info.put("title", "adn");
-    info.put("version", "1");
-    info.put(
-        "description",
-        "A validator node for a pair of chains. Heights, credits and sequence numbers are"
-            + " strings.");
-    ObjectNode paths = document.putObject("paths");
-    for (Operation operation : operations) {
-      ObjectNode path =
-          paths.get(operation.template()) instanceof ObjectNode known
-              ? known
-              : paths.putObject(operation.template());
-      path.set(operation.method().name().toLowerCase(Locale.ROOT), describe(operation));
+  /** Returns the route that serves the public port's document, which describes that route too. */
+  public static Operation endpoint(List<Operation> others) {
+    return new OpenApi("/openapi.json", false, others).operations.getLast();
+  }
+
+  static Operation adminEndpoint(List<Operation> others) {
+    return new OpenApi("/v1/admin/openapi.json", true, others).operations.getLast();
+  }
+
+  /** Generates the document on the first request, which keeps the generator out of start-up. */
+  private synchronized Answer answer() {
+    if (cached == null) {
+      cached = Answer.ok(document());
     }
-    document.putObject("components").putObject("schemas").set("Problem", problem());
+    return cached;
+  }
+
+  private ObjectNode document() {
+    JsonSchemas schemas = new JsonSchemas();
+    ObjectNode document = JsonNodeFactory.instance.objectNode().put("openapi", "3.1.0");
+    ObjectNode info = document.putObject("info").put("version", "1");
+    info.put("title", isAdmin ? "adn admin API" : "adn");
+    info.put("description", "Heights, credits and sequence numbers are decimal strings.");
+    info.putObject("license").put("name", "Apache-2.0").put("identifier", "Apache-2.0");
+    document.putArray("servers").addObject().put("url", "/");
+    ArrayNode security = document.putArray("security");
+    for (Operation operation : operations) {
+      String method = operation.method().name().toLowerCase(Locale.ROOT);
+      ObjectNode path =
+          document.withObjectProperty("paths").withObjectProperty(operation.template());
+      describe(operation, path.putObject(method), schemas);
+    }
+    ObjectNode components = document.putObject("components").set("schemas", schemas.definitions());
+    if (isAdmin) {
+      security.addObject().putArray("token");
+      components.withObject("/securitySchemes/token").put("type", "http").put("scheme", "bearer");
+    }
     return document;
   }
 
-  private static ObjectNode describe(Operation operation) {
-    ObjectNode json = Json.object();
-    json.put("summary", operation.summary());
+  private static void describe(Operation operation, ObjectNode json, JsonSchemas schemas) {
+    Operation.Contract contract = operation.contract();
+    json.put("operationId", contract.id()).put("summary", operation.summary());
     ArrayNode parameters = json.putArray("parameters");
-    for (String pathParam : operation.pathParams()) {
-      ObjectNode parameter = parameters.addObject();
-      parameter.put("name", pathParam).put("in", "path").put("required", true);
-      parameter.putObject("schema").put("type", "string");
+    for (String name : operation.pathParams()) {
+      parameter(parameters, name, "path").put("required", true);
     }
     for (Operation.Query query : operation.queries()) {
-      ObjectNode parameter = parameters.addObject();
-      parameter.put("name", query.name()).put("in", "query").put("description", query.meaning());
-      parameter.putObject("schema").put("type", "string");
+      parameter(parameters, query.name(), "query").put("description", query.meaning());
     }
-    if (operation.body().maxBytes() > 0) {
-      ObjectNode content = json.putObject("requestBody").put("required", true).putObject("content");
-      operation.body().contentTypes().forEach(type -> content.putObject(type).putObject("schema"));
+    for (String type : operation.body().contentTypes()) {
+      ObjectNode body = json.withObjectProperty("requestBody").put("required", true);
+      content(
+          body,
+          type,
+          type.equals(Answer.JSON) ? schemas.of(contract.request().orElseThrow()) : raw(type));
     }
-    ObjectNode responses = json.putObject("responses");
-    boolean accepts = operation.method() == Operation.Method.POST;
-    responses
-        .putObject(accepts ? "202" : "200")
-        .put("description", accepts ? "Taken; the id of what it became" : "The answer");
-    responses
-        .putObject("default")
-        .put("description", "A problem")
-        .putObject("content")
-        .putObject(Answer.PROBLEM_JSON)
-        .putObject("schema")
-        .put("$ref", "#/components/schemas/Problem");
-    return json;
+    boolean isPost = operation.method() == Operation.Method.POST;
+    ObjectNode success = response(json, isPost ? "202" : "200", isPost ? "Accepted" : "OK");
+    if (!contract.responses().isEmpty()) {
+      content(success, Answer.JSON, schemas.anyOf(contract.responses()));
+    }
+    contract.mediaType().ifPresent(type -> content(success, type, raw(type)));
+    if (contract.responses().contains(ReadyJson.class)) {
+      ObjectNode notReady = response(json, "503", "The node is not ready or did not respond");
+      content(notReady, Answer.JSON, schemas.of(ReadyJson.class));
+      content(notReady, Answer.PROBLEM_JSON, schemas.of(ProblemJson.class));
+    }
+    content(
+        response(json, "4XX", "The request was refused"),
+        Answer.PROBLEM_JSON,
+        schemas.of(ProblemJson.class));
+    content(
+        response(json, "5XX", "The node is unavailable or failed"),
+        Answer.PROBLEM_JSON,
+        schemas.of(ProblemJson.class));
   }
 
-  private static ObjectNode problem() {
-    ObjectNode schema = Json.object();
-    schema.put("type", "object");
-    ObjectNode properties = schema.putObject("properties");
-    properties.putObject("status").put("type", "integer");
-    for (String name : List.of("type", "title", "detail", "code")) {
-      properties.putObject(name).put("type", "string");
-    }
-    for (String name : List.of("actual", "expected", "hint")) {
-      properties.putObject(name).putArray("type").add("string").add("null");
-    }
-    return schema;
+  private static ObjectNode parameter(ArrayNode parameters, String name, String location) {
+    ObjectNode parameter = parameters.addObject().put("name", name).put("in", location);
+    parameter.putObject("schema").put("type", "string");
+    return parameter;
+  }
+
+  private static ObjectNode response(ObjectNode operation, String status, String description) {
+    return operation
+        .withObjectProperty("responses")
+        .putObject(status)
+        .put("description", description);
+  }
+
+  private static void content(ObjectNode message, String mediaType, ObjectNode schema) {
+    message.withObjectProperty("content").putObject(mediaType).set("schema", schema);
+  }
+
+  /** Returns the schema of a body that has no record. */
+  private static ObjectNode raw(String mediaType) {
+    ObjectNode schema = JsonNodeFactory.instance.objectNode();
+    return mediaType.equals(Answer.JSON)
+        ? schema.put("type", "object").put("additionalProperties", true)
+        : schema.put("type", "string").put("contentMediaType", mediaType);
   }
 }

@@ -6,6 +6,7 @@ import static org.alphadelta.FewDescriptorsProcess.takeAll;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,7 @@ public final class FewDescriptors {
                         Operation.get(
                             "/livez",
                             "",
-                            call -> CompletableFuture.completedFuture(Answer.ok(Json.object()))))),
+                            call -> CompletableFuture.completedFuture(Answer.ok(Map.of()))))),
                 authorization -> Optional.empty()),
             new ConnectionEviction(20, 20));
     // Loads from directories of this build what a line takes; a jar is open already.

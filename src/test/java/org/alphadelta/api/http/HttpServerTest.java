@@ -48,8 +48,7 @@ class HttpServerTest {
                       "",
                       new Operation.Body(List.of("text/plain"), 100),
                       call -> done(call.body().utf8())))),
-          authorization ->
-              authorization.filter(a -> !a.equals(TOKEN)).map(a -> Answer.ok(Json.text(a))));
+          authorization -> authorization.filter(a -> !a.equals(TOKEN)).map(a -> Answer.ok(a)));
   private final HttpServer server =
       HttpServer.bind("127.0.0.1", 0, gateway, new ConnectionEviction(40, 30), DEADLINES);
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,6 @@ import java.util.stream.IntStream;
 import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.api.FakeNode;
 import org.alphadelta.api.RestServer;
-import org.alphadelta.api.routes.OpenApi;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.NodeEvents;
 import org.junit.jupiter.api.Test;
@@ -64,23 +62,6 @@ class RouteTableTest {
                     .isInstanceOfSatisfying(
                         RouteTable.Found.Route.class,
                         route -> assertThat(route.operation()).isEqualTo(operation)));
-  }
-
-  @Test
-  void describesEachOfItsRoutes() {
-    JsonNode document = OpenApi.document(operations);
-    assertThat(operations)
-        .allSatisfy(
-            operation -> {
-              JsonNode documented =
-                  document
-                      .path("paths")
-                      .path(operation.template())
-                      .path(operation.method() == Operation.Method.GET ? "get" : "post");
-              assertThat(documented.path("summary").asText()).isEqualTo(operation.summary());
-              assertThat(documented.path("parameters").size())
-                  .isEqualTo(operation.pathParams().size() + operation.queries().size());
-            });
   }
 
   @Test

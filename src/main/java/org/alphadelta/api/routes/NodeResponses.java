@@ -1,0 +1,224 @@
+package org.alphadelta.api.routes;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.actor.chain.Liveness;
+import org.alphadelta.actor.genesis.GenesisSource;
+import org.alphadelta.actor.node.NodePort.Offence;
+import org.alphadelta.actor.node.NodeStatus;
+import org.alphadelta.actor.node.SeatStatus;
+import org.alphadelta.api.json.ChainApi;
+import org.alphadelta.api.json.ChainApi.KeyJson;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.EvidenceJson;
+import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
+import org.alphadelta.api.json.NodeApi.IdentityJson;
+import org.alphadelta.api.json.NodeApi.LivenessJson;
+import org.alphadelta.api.json.NodeApi.MissingJson;
+import org.alphadelta.api.json.NodeApi.OffenceJson;
+import org.alphadelta.api.json.NodeApi.PeerJson;
+import org.alphadelta.api.json.NodeApi.PeersJson;
+import org.alphadelta.api.json.NodeApi.ScheduledJson;
+import org.alphadelta.api.json.NodeApi.SeatJson;
+import org.alphadelta.api.json.NodeApi.SignedJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.NodeApi.UpgradeJson;
+import org.alphadelta.api.json.NodeApi.UpgradesJson;
+import org.alphadelta.api.json.NodeApi.VersionJson;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.DoubleAttestation;
+import org.alphadelta.genesis.SignedAttestation;
+import org.jspecify.annotations.Nullable;
+
+/** Maps the node's status and its evidence of misbehaviour to JSON records. */
+final class NodeResponses {
+  private NodeResponses() {}
+
+  static IdentityJson identity(NodeStatus s) {
+    Optional<KeyJson> validator = s.validator().map(key -> KeyJson.of(s.network(), key));
+    return new IdentityJson(s.network(), s.generation(), s.nodeKey(), validator);
+  }
+
+  static VersionJson version(NodeStatus s) {
+    long heapBytes = Runtime.getRuntime().maxMemory();
+    return new VersionJson(s.version(), s.build(), Runtime.version().toString(), heapBytes);
+  }
+
+  static StatusJson status(NodeStatus s) {
+    NodeStatus.GenesisProgress g = s.genesis();
+    String source = g.source().map(GenesisSource::label).orElse("none");
+    return new StatusJson(
+        s.network(),
+        s.generation(),
+        s.build(),
+        s.version(),
+        s.nodeKey(),
+        identity(s).validator(),
+        s.phase().label(),
+        s.pair().map(PairJson::of),
+        new GenesisStatusJson(g.verified(), g.have(), g.needed(), g.pinned(), g.sentence(), source),
+        Json.list(s.chains(), NodeResponses::chain),
+        s.peers().size(),
+        s.peers().stream().filter(peer -> peer.stale()).map(peer -> peer.address()).toList(),
+        s.scheduled().map(upgrade -> new ScheduledJson(upgrade.activation(), upgrade.stale())),
+        s.upgrade().map(NodeResponses::upgrade),
+        s.evidence(),
+        Json.list(s.offenders(), key -> new Address(s.network(), key)),
+        s.warnings(),
+        s.seat().map(NodeResponses::seat));
+  }
+
+  private static SeatJson seat(SeatStatus s) {
+    return new SeatJson(s.machine(), s.holder(), s.held(), s.epoch(), s.machines(), s.sentence());
+  }
+
+  private static ChainStatusJson chain(NodeStatus.ChainProgress c) {
+    return new ChainStatusJson(
+        c.pair().network(),
+        c.pair().generation(),
+        c.kind(),
+        c.genesis(),
+        c.height(),
+        c.headHash(),
+        c.role().map(Role::label).orElse("observer"),
+        c.activity().label(),
+        c.round(),
+        c.signedHeight(),
+        c.committeeSize(),
+        ChainApi.tolerance(c.tolerates()),
+        c.concluded(),
+        liveness(c.pair().network(), c.liveness()));
+  }
+
+  private static LivenessJson liveness(NetworkId network, Liveness l) {
+    List<MissingJson> missing =
+        Json.list(
+            l.missing(),
+            m ->
+                new MissingJson(
+                    new Address(network, m.validator()),
+                    m.silentMillis().map(millis -> millis / 1000)));
+    return new LivenessJson(l.stalled(), l.idleMillis() / 1000, l.inSight(), missing);
+  }
+
+  static PeersJson peers(NodeStatus s) {
+    return new PeersJson(Json.list(s.peers(), peer -> peer(s.network(), peer)));
+  }
+
+  private static PeerJson peer(NetworkId network, NodeStatus.ConnectedPeer p) {
+    Optional<Address> validator = p.validator().map(key -> new Address(network, key));
+    return new PeerJson(
+        p.nodeKey(),
+        validator,
+        p.address(),
+        p.inbound(),
+        p.scope().toString(),
+        p.pair(),
+        p.stale());
+  }
+
+  static UpgradesJson upgrades(NodeStatus s) {
+    return new UpgradesJson(Json.list(s.upgrades(), NodeResponses::upgrade));
+  }
+
+  static UpgradeJson upgrade(NodeStatus.UpgradeProgress u) {
+    String step = u.blocked().isPresent() ? "blocked" : u.step().label();
+    return new UpgradeJson(
+        u.proposal(), step, u.target().map(PairJson::of), u.blocked(), u.sentence());
+  }
+
+  static EvidenceJson evidence(NetworkId network, List<Offence> offences) {
+    Stream<PublicKey> offenders = offences.stream().map(Offence::offender).distinct().sorted();
+    return new EvidenceJson(
+        offences.size(),
+        offenders.map(key -> KeyJson.of(network, key)).toList(),
+        Json.list(offences, offence -> offence(KeyJson.of(network, offence.offender()), offence)));
+  }
+
+  private static OffenceJson offence(KeyJson offender, Offence offence) {
+    return switch (offence) {
+      case Offence.OnChain(ChainKind chain, Evidence evidence) ->
+          onChain(offender, chain, evidence);
+      case Offence.OnGenesis(DoubleAttestation e) ->
+          new OffenceJson(
+              Optional.empty(),
+              "double-attestation",
+              offender,
+              Optional.empty(),
+              Optional.empty(),
+              "attestation",
+              signed(e.first()),
+              Optional.of(signed(e.second())),
+              Optional.empty(),
+              e.canonical());
+    };
+  }
+
+  private static OffenceJson onChain(KeyJson offender, ChainKind chain, Evidence evidence) {
+    record Parts(
+        String kind,
+        String type,
+        SignedJson first,
+        @Nullable SignedJson second,
+        @Nullable Long last) {}
+    Parts parts =
+        switch (evidence) {
+          case Evidence.DoubleVote e ->
+              new Parts(
+                  "double-vote", type(e.first()), signed(e.first()), signed(e.second()), null);
+          case Evidence.DoubleProposal e ->
+              new Parts("double-proposal", "proposal", signed(e.first()), signed(e.second()), null);
+          case Evidence.DepartedSignature e ->
+              new Parts(
+                  "departed-signature", type(e.vote()), signed(e.vote()), null, e.lastHeight());
+          case Evidence.DepartedProposal e ->
+              new Parts(
+                  "departed-proposal", "proposal", signed(e.proposal()), null, e.lastHeight());
+        };
+    return new OffenceJson(
+        Optional.of(chain),
+        parts.kind(),
+        offender,
+        Optional.of(evidence.height()),
+        Optional.of((long) evidence.round()),
+        parts.type(),
+        parts.first(),
+        Optional.ofNullable(parts.second()),
+        Optional.ofNullable(parts.last()),
+        evidence.canonical());
+  }
+
+  private static String type(SignedVote signed) {
+    return signed.vote().type().name().toLowerCase(Locale.ROOT);
+  }
+
+  private static SignedJson signed(SignedVote signed) {
+    Optional<String> value = signed.vote().value().map(Hash::hex);
+    return new SignedJson(value, Optional.empty(), signed.signature().bytes());
+  }
+
+  private static SignedJson signed(SignedProposal signed) {
+    long validRound = signed.proposal().validRound().orElse(-1);
+    String value = signed.proposal().value().hex();
+    return new SignedJson(Optional.of(value), Optional.of(validRound), signed.signature().bytes());
+  }
+
+  private static SignedJson signed(SignedAttestation signed) {
+    GenesisPairId pair = signed.attestation().pair();
+    String value = pair.alpha().hex() + "/" + pair.delta().hex();
+    return new SignedJson(Optional.of(value), Optional.empty(), signed.signature().bytes());
+  }
+}
