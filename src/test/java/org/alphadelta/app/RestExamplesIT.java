@@ -1,7 +1,6 @@
 package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -36,9 +35,10 @@ class RestExamplesIT {
   /** Every documented POST is what brings it there; what differs is kept for a test of its own. */
   @BeforeAll
   static void bringEverythingIntoTheChain() throws IOException {
-    SoleValidator validator = SoleValidator.found(directory);
+    SoleValidator validator = SoleValidator.onDemand(directory);
     started = Optional.of(validator);
     validator.start();
+    validator.startDelta();
     String transaction = transfer(); // first, while this validator's node signs nothing by itself
     String terms = hex(validator.draft("upgrade.terms", SoleValidator.FAR));
     for (String parameters : List.of("alpha.params", "delta.params")) {
@@ -109,18 +109,12 @@ class RestExamplesIT {
   @Test
   void thePublicPortAnswersAsDocumented() {
     SoleValidator validator = started.orElseThrow();
-    // A busy machine is not ready for a moment.
-    await()
-        .atMost(SoleValidator.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        EXAMPLES
-                            .publicPort()
-                            .readOnly()
-                            .differences(
-                                URI.create(validator.node().rest()), Optional.empty(), places))
-                    .isEmpty());
+    assertThat(
+            EXAMPLES
+                .publicPort()
+                .readOnly()
+                .differences(URI.create(validator.node().rest()), Optional.empty(), places))
+        .isEmpty();
   }
 
   @Test

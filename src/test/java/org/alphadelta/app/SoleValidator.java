@@ -382,8 +382,7 @@ final class SoleValidator implements AutoCloseable {
    * Submits terms and waits until the proposal stands in chain state; what the chain says of it.
    */
   JsonNode propose(Path terms) {
-    // Nobody proposes before Delta may start.
-    pacemaker().advanceTo(ChainTiming.DELTA_GATE + 1);
+    startDelta();
     int before = get("/v1/proposals").body().path("proposals").size();
     command(
         "proposal",
@@ -407,6 +406,12 @@ final class SoleValidator implements AutoCloseable {
     command("proposal", "vote", id, "yes", "--home", home.toString(), "--yes");
     until("/v1/proposals/" + id + "/tally", tally -> !tally.body().path("committed").isEmpty());
     return proposal;
+  }
+
+  /** Drives Alpha far enough for Delta to start and for proposals to be accepted. */
+  void startDelta() {
+    pacemaker().advanceTo(ChainTiming.DELTA_GATE + 1);
+    until("/network/delta/block/1", answer -> answer.status() == 200);
   }
 
   /** Drives Alpha to this height in the background. */
