@@ -16,8 +16,8 @@ import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * The key that the machines of a validator show each other. The database has its public half, so
- * that a wrong copy is one line at the start and not a machine that nobody answers.
+ * The key with which the machines of a clustered validator authenticate each other. The database
+ * stores the public key, so that a machine with the wrong copy fails at startup with a clear error.
  */
 public final class ClusterKey {
   private ClusterKey() {}
@@ -26,19 +26,25 @@ public final class ClusterKey {
     return home.nodeKey().resolveSibling("cluster.key");
   }
 
-  /** This machine's copy; exit code 2 without one. */
+  /**
+   * Reads this machine's copy of the key.
+   *
+   * @throws OperatorError with exit code 2 if the file is missing
+   */
   public static KeyPair read(NodeConfig config) throws KeyFileException {
     Path file = file(new HomeLayout(config.home().root()));
     if (!Files.exists(file)) {
       throw OperatorError.usage(
-          file.toString(),
-          "no file",
-          "a copy of the one that 'adn cluster init' made on the first machine");
+          file
+              + " is missing. Copy it from the machine on which 'adn cluster init' was first run.");
     }
     return KeyFile.read(file, Passphrase.read(config.passphraseFile()));
   }
 
-  /** Makes the key where the database knows of none, and else requires that one. */
+  /**
+   * Creates and registers the key if the database has none. Otherwise checks that this machine has
+   * the registered key.
+   */
   public static void ensure(NodeConfig config, Database database, SecureRandom random)
       throws KeyFileException {
     HomeLayout home = new HomeLayout(config.home().root());
@@ -62,13 +68,16 @@ public final class ClusterKey {
     }
   }
 
-  /** Exit code 2 when the others have another key. */
+  /** Fails with exit code 2 if the database has registered a different key. */
   static void require(Seat seat, HomeLayout home, PublicKey own) {
     if (!seat.clusterKey().equals(own.hex())) {
       throw OperatorError.usage(
-          file(home).toString(),
-          "key " + own.hex(),
-          "the one of the other machines, " + seat.clusterKey());
+          file(home)
+              + " holds key "
+              + own.hex()
+              + ", but the other machines use "
+              + seat.clusterKey()
+              + ". Copy the file from one of them.");
     }
   }
 }

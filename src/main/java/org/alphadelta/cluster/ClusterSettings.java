@@ -16,10 +16,11 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * One machine of a validator, and the database that it shares with the others.
+ * The name of this machine and the connection settings of the database that it shares with the
+ * validator's other machines.
  *
- * @param machine this machine's name; no other has it
- * @param authority certificates that the database's server may show; with TLS alone
+ * @param machine this machine's unique name
+ * @param authority the CA certificate file for the database server; used only with TLS
  */
 public record ClusterSettings(
     String machine,
@@ -33,7 +34,11 @@ public record ClusterSettings(
     servers = List.copyOf(servers);
   }
 
-  /** Exit code 2 when a key is missing. */
+  /**
+   * Reads the settings from the configuration.
+   *
+   * @throws OperatorError with exit code 2 if a required key is missing
+   */
   public static ClusterSettings of(NodeConfig config) {
     return of(config, authority(config.home()));
   }
@@ -42,21 +47,22 @@ public record ClusterSettings(
     Settings settings = config.settings();
     String machine = settings.get(ClusterKeys.MACHINE);
     if (machine.isEmpty()) {
-      throw OperatorError.usage(ClusterKeys.MACHINE.key(), "nothing", "a name for this machine");
+      throw OperatorError.usage(
+          ClusterKeys.MACHINE.key() + " is not set. Give this machine a unique name.");
     }
     if (settings.get(ClusterKeys.DATABASE_SERVERS).isEmpty()) {
       throw OperatorError.usage(
-          ClusterKeys.DATABASE_SERVERS.key(), "nothing", "the validator's PostgreSQL");
+          ClusterKeys.DATABASE_SERVERS.key()
+              + " is not set. Set it to the address of the validator's PostgreSQL server.");
     }
     Path home = config.home().root();
 
     if (settings.get(ClusterKeys.DATABASE_TLS) && !Files.isReadable(authority)) {
       throw OperatorError.usage(
-          authority.toString(),
-          "no readable file",
-          "the certificate that signed the database server's, or "
+          authority
+              + " is missing or unreadable. Put the database server's CA certificate there, or set "
               + ClusterKeys.DATABASE_TLS.key()
-              + " = false");
+              + " = false.");
     }
     return new ClusterSettings(
         machine,
@@ -72,7 +78,11 @@ public record ClusterSettings(
     return home.configDirectory().resolve("database-ca.pem");
   }
 
-  /** How this machine finds the others; exit code 2 when the keys contradict each other. */
+  /**
+   * Returns the settings with which this machine finds the others.
+   *
+   * @throws OperatorError with exit code 2 if the keys contradict each other
+   */
   public static MembershipSettings membership(Settings settings) {
     String host = settings.get(ClusterKeys.HOST);
     InetAddress address = resolved(host);
@@ -95,13 +105,17 @@ public record ClusterSettings(
     if (!points.isEmpty()) {
       if (discovery.isPresent()) {
         throw OperatorError.usage(
-            ClusterKeys.DNS_NAME.key(), "a name beside contact points", "one of the two");
+            ClusterKeys.DNS_NAME.key()
+                + " and "
+                + ClusterKeys.CONTACT_POINTS.key()
+                + " are both set. Use only one of them.");
       }
       discovery = Optional.of(new MembershipSettings.Configured(points));
     }
     if (discovery.isPresent() && management == 0) {
       throw OperatorError.usage(
-          ClusterKeys.MANAGEMENT_PORT.key(), "0", "a port, for the bootstrap");
+          ClusterKeys.MANAGEMENT_PORT.key()
+              + " is 0. Set a port, because the machines discover each other through it.");
     }
     return new MembershipSettings(
         host,
@@ -118,11 +132,14 @@ public record ClusterSettings(
       return InetAddress.getByName(host);
     } catch (UnknownHostException e) {
       throw OperatorError.usage(
-          ClusterKeys.HOST.key(), host + ", an unknown host", "an address of this machine");
+          ClusterKeys.HOST.key()
+              + ": cannot resolve "
+              + host
+              + ". Use an address of this machine.");
     }
   }
 
-  /** Loopback, RFC 1918, or RFC 4193. */
+  /** Returns whether an address is loopback or private (RFC 1918, RFC 4193). */
   private static boolean isPrivate(InetAddress address) {
     return address.isLoopbackAddress()
         || address.isSiteLocalAddress()

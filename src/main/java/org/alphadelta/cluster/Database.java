@@ -18,7 +18,10 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
-/** The seat of a validator in its PostgreSQL: who has it, and who takes it. */
+/**
+ * A clustered validator's PostgreSQL database. It provides the operations that read, take and move
+ * the seat, which is the exclusive right to sign.
+ */
 public final class Database {
   private static final int TOKEN_BYTES = 16;
 
@@ -32,7 +35,11 @@ public final class Database {
     this.sessions = new Sessions(settings);
   }
 
-  /** The database that a home names, for a command; exit code 2 when it holds another validator. */
+  /**
+   * Returns the database that a home is configured for.
+   *
+   * @throws OperatorError with exit code 2 if it holds another validator
+   */
   public static Database ofValidator(NodeConfig config) {
     Database database = new Database(ClusterSettings.of(config));
     try (Connection connection = database.watch()) {
@@ -49,14 +56,14 @@ public final class Database {
     return sessions;
   }
 
-  /** Name of this machine. */
+  /** Returns the name of this machine. */
   public String machine() {
     return settings.machine();
   }
 
   /**
-   * Refuses a database that this validator cannot use, with exit code 2 or 10. One that does not
-   * answer may do so later.
+   * Fails with exit code 2 or 10 if this validator must not use the database. An unreachable
+   * database is not an error here, because it may come back.
    */
   public void requireUsable(HomeLayout home, MachinePoller.Identity keys) {
     try (Connection connection = sessions.open(Optional.empty())) {
@@ -72,42 +79,45 @@ public final class Database {
     }
   }
 
-  /** Why a command cannot use the database: exit code 2 when it is refused, else 5. */
+  /**
+   * Converts a failure to an error for the operator: exit code 2 if access was refused, otherwise
+   * 5.
+   */
   public OperatorError failure(SQLException e) {
     return DatabaseFailures.of(settings.database(), e);
   }
 
-  /** A session that writes nothing of the validator's. */
+  /** Opens a session without the seat. It cannot write the validator's files or journal. */
   public Connection watch() throws SQLException {
     return sessions.open(Optional.empty());
   }
 
-  /** Reads like the holder of the seat, and cannot write. */
+  /** Opens a session that can read like the seat's holder but cannot write. */
   HeldSeat reader() throws SQLException {
     Connection connection = sessions.open(Optional.empty());
     return new HeldSeat(connection, seat(connection));
   }
 
-  /** Ends a session whose outcome does not matter any more. */
+  /** Closes a session and ignores any failure. */
   static void close(Connection session) {
     try {
       session.close();
     } catch (SQLException e) {
-      // The server ends it when it notices.
+      // The server closes the session when it notices the broken connection.
     }
   }
 
   /**
-   * Takes the seat from whoever had it at a look.
+   * Takes the seat, provided that it has not changed since the poll {@code seen}.
    *
-   * @throws SQLException when the database cannot be reached, or another machine was quicker
-   * @throws CommandFailure when this database must not be used by this validator
+   * @throws SQLException if the database is unreachable or another machine took the seat first
+   * @throws OperatorError if this validator must not use the database
    */
   public HeldSeat take(PublicKey validator, SeatPoll seen) throws SQLException {
     long epoch = seen.seat().epoch();
     try (Connection connection = sessions.open(Optional.empty())) {
       if (!SeatPoll.at(connection, machine()).server().equals(seen.server())) {
-        throw new SQLException("another server answers than the one that was looked at");
+        throw new SQLException("the database server has changed since the last poll");
       }
       requireOwn(seat(connection), validator.hex());
       endSessions(connection, epoch);
@@ -122,7 +132,7 @@ public final class Database {
     }
   }
 
-  /** What the database says after this machine has compared it with the memory in its home. */
+  /** Polls the seat, after checking the database for a rollback against this home's records. */
   public SeatPoll look(HomeLayout home) throws SQLException {
     try (Connection connection = watch()) {
       return new SeatWatch(machine(), new FileDisk(), home, MonotonicClock.system(), line -> {})
@@ -132,8 +142,8 @@ public final class Database {
   }
 
   /**
-   * See {@link MachinePoller#lease}; in a session of its own, so that nothing else can keep it
-   * waiting.
+   * Acquires or renews a lease for {@link MachinePoller#lease}. It uses its own session, so that
+   * other work cannot delay it.
    */
   boolean lease(String name, String owner, Duration time) throws SQLException {
     try (Connection connection = watch();
@@ -150,7 +160,7 @@ public final class Database {
     }
   }
 
-  /** Takes the seat from its holder, for one machine alone to take it in the next seconds. */
+  /** Takes the seat from its holder and reserves it for one machine for the next few seconds. */
   public void offer(long epoch, String machine) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty());
         PreparedStatement update =
@@ -160,12 +170,16 @@ public final class Database {
       update.setString(1, machine);
       update.setLong(2, epoch);
       if (update.executeUpdate() == 0) {
-        throw new SQLException("another machine has taken the seat meanwhile");
+        throw new SQLException("another machine has taken the seat in the meantime");
       }
     }
   }
 
-  /** Whether the database has this validator; false when it has none, exit code 2 for another. */
+  /**
+   * Returns whether the database holds this validator, or false if it holds none.
+   *
+   * @throws OperatorError with exit code 2 if it holds another validator
+   */
   public boolean hasValidator(PublicKey validator) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
       Seat seen = seat(connection);
@@ -176,7 +190,7 @@ public final class Database {
     }
   }
 
-  /** Refuses a database that holds a validator, with exit code 2. */
+  /** Fails with exit code 2 if the database already holds a validator. */
   void requireEmpty() throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
       requireEmpty(seat(connection));
@@ -186,19 +200,23 @@ public final class Database {
   private void requireEmpty(Seat seen) {
     if (!seen.validator().isEmpty()) {
       throw OperatorError.usage(
-          "database " + settings.database(), "validator " + seen.validator(), "an empty one");
+          "database "
+              + settings.database()
+              + " already holds validator "
+              + seen.validator()
+              + ". Use an empty database.");
     }
   }
 
-  /** Writes files and journal of a validator. */
+  /** Writes a validator's files and journal. */
   interface Filling {
     void with(HeldSeat seat);
   }
 
   /**
-   * Fills a database that holds no validator yet, in one transaction.
+   * Fills an empty database in one transaction.
    *
-   * @throws CommandFailure when it holds one
+   * @throws OperatorError if it already holds a validator
    */
   void fill(PublicKey validator, Filling filling) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
@@ -214,7 +232,9 @@ public final class Database {
     }
   }
 
-  /** Reading files may take longer than a signer's session may be idle. */
+  /**
+   * Starts a transaction with a longer idle timeout, because reading the home's files takes time.
+   */
   private static boolean begin(Connection session) throws SQLException {
     try (Statement command = session.createStatement()) {
       command.execute("SET idle_in_transaction_session_timeout = '60s'");
@@ -226,9 +246,9 @@ public final class Database {
     seen.requireNotHalted();
     if (seen.validator().isEmpty()) {
       throw OperatorError.usage(
-          "database " + settings.database(),
-          "no validator",
-          "the one that 'adn cluster migrate' brings there");
+          "database "
+              + settings.database()
+              + " holds no validator yet. Run 'adn cluster migrate' first.");
     }
     requireNoOther(seen, validator);
   }
@@ -240,7 +260,9 @@ public final class Database {
     }
   }
 
-  /** Keeps every machine from the seat until it is known what was signed. */
+  /**
+   * Marks the database as rolled back. No machine may sign until the lost signatures are recovered.
+   */
   static void doubt(Connection connection, Seat seen, long epoch, String reason)
       throws SQLException {
     try (PreparedStatement update =
@@ -255,14 +277,14 @@ public final class Database {
     }
   }
 
-  /** What the machines remember while the database is doubted. */
+  /** Returns what each machine has reported as signed since a database rollback was detected. */
   public SigningRecovery recollection() throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
       return SigningRecovery.of(connection);
     }
   }
 
-  /** An operator's word that no machine is missing that has signed more. */
+  /** Records the operator's confirmation that no missing machine has signed anything later. */
   public void complete(Seat seen) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty());
         PreparedStatement update =
@@ -270,7 +292,7 @@ public final class Database {
                 "UPDATE seat SET epoch = epoch + 1, complete = true WHERE epoch = ?")) {
       update.setLong(1, seen.epoch());
       if (update.executeUpdate() == 0) {
-        throw new SQLException("another machine has taken the seat meanwhile");
+        throw new SQLException("another machine has taken the seat in the meantime");
       }
     }
   }
@@ -283,7 +305,10 @@ public final class Database {
     }
   }
 
-  /** A holder that was paused inside a write would keep its successor waiting. */
+  /**
+   * Terminates the previous holder's sessions. If it was paused during a write, it would block its
+   * successor.
+   */
   private static void endSessions(Connection connection, long epoch) throws SQLException {
     try (PreparedStatement query =
         connection.prepareStatement(
@@ -295,7 +320,7 @@ public final class Database {
     }
   }
 
-  /** One statement that touches this row alone and names the epoch that was seen. */
+  /** Advances the epoch with a compare-and-set on the seat's row. */
   private static Seat raise(Connection connection, long epoch, String validator, String holder)
       throws SQLException {
     byte[] token = new byte[TOKEN_BYTES];

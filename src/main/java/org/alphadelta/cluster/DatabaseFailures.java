@@ -7,42 +7,50 @@ import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 
-/** Tells an operator's mistake from a database that may answer later. */
+/** Distinguishes a configuration error from a database that is temporarily unreachable. */
 final class DatabaseFailures {
   /**
-   * Beginnings of SQLSTATE: wrong password or role; no password or no TLS; no such database; no
-   * right.
+   * SQLSTATE prefixes, in order: wrong password or role, missing password or TLS, unknown database,
+   * missing privilege.
    */
   private static final List<String> REFUSALS = List.of("28", "08004", "3D000", "42501");
 
-  /** SQLSTATE of a server that may forget what it has confirmed. */
+  /** Our SQLSTATE for a server whose settings can lose confirmed writes. */
   static final String UNSAFE = "AD003";
 
   private DatabaseFailures() {}
 
-  /** One line; exit code 2 when waiting does not help, else 5. */
+  /**
+   * Returns a one-line error, with exit code 2 if retrying cannot help and exit code 5 otherwise.
+   */
   static OperatorError of(String database, SQLException failure) {
     String said = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     if (UNSAFE.equals(failure.getSQLState())) {
       return new OperatorError(ExitCode.USAGE, "database " + database + ": " + said);
     }
-    return expected(failure, said)
-        .map(expected -> OperatorError.usage("database " + database, "'" + said + "'", expected))
-        .orElseGet(() -> new OperatorError(ExitCode.UNREACHABLE, "the database: " + said));
+    return advice(failure, said)
+        .map(
+            advice ->
+                OperatorError.usage(
+                    "cannot use database " + database + ": '" + said + "'. " + advice))
+        .orElseGet(
+            () -> new OperatorError(ExitCode.UNREACHABLE, "the database is unreachable: " + said));
   }
 
-  private static Optional<String> expected(SQLException failure, String said) {
+  private static Optional<String> advice(SQLException failure, String said) {
     if (said.contains("unsupported startup parameter")) {
-      return Optional.of("PostgreSQL itself, and no connection pooler");
+      return Optional.of("Connect directly to PostgreSQL, not through a connection pooler.");
     }
-    // The driver has one state for these and for a lost connection.
+    // The driver uses the same SQLSTATE for certificate errors and for a lost connection.
     if (isOfCertificate(failure) || said.contains("HostnameVerifier")) {
-      return Optional.of("a certificate for this host, signed by the authority");
+      return Optional.of(
+          "The server needs a certificate for this host that is signed by the "
+              + "configured authority.");
     }
     return REFUSALS.stream()
         .filter(String.valueOf(failure.getSQLState())::startsWith)
         .findFirst()
-        .map(any -> "access for a node");
+        .map(any -> "Check the database name, user, password and TLS settings.");
   }
 
   private static boolean isOfCertificate(Throwable failure) {

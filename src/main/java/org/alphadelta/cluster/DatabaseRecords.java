@@ -11,7 +11,10 @@ import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
-/** Reads a validator's records from its database, where a session without the seat only reads. */
+/**
+ * Reads a clustered validator's journal and signing files from its database, without taking the
+ * seat.
+ */
 public final class DatabaseRecords {
   private DatabaseRecords() {}
 
@@ -20,7 +23,7 @@ public final class DatabaseRecords {
     return new Reading(new SharedJournal(reader(config)));
   }
 
-  /** A session that ends costs a command no seat: the database does not answer. */
+  /** Reports a failed session as an unreachable database, because a reader has no seat to lose. */
   private record Reading(SharedJournal journal) implements RecordSource {
     @Override
     public List<String> streams() {

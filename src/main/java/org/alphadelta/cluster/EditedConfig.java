@@ -13,17 +13,20 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
 
-/** The text of a home's configuration with some keys changed; every other line stays as it is. */
+/** Edits keys in a home's configuration file and leaves all other lines unchanged. */
 public final class EditedConfig {
   private EditedConfig() {}
 
-  /** Changes the file; durable on return. */
+  /** Applies a change to the configuration file, durably. */
   public static void write(Home home, UnaryOperator<String> change) throws IOException {
     String text = Files.readString(home.configFile());
     new AtomicFile(new FileDisk(), home.configFile()).replace(Bytes.utf8(change.apply(text)));
   }
 
-  /** The text with these keys set, each where the file has it, or at its end. */
+  /**
+   * Returns the text with these keys set. Existing keys are replaced in place, and new ones are
+   * appended.
+   */
   public static String with(String text, Map<String, String> values) {
     Map<String, String> missing = new LinkedHashMap<>(values);
     List<String> lines = new ArrayList<>();
@@ -39,7 +42,7 @@ public final class EditedConfig {
     return String.join("\n", lines) + "\n";
   }
 
-  /** The text with a key at its default. */
+  /** Returns the text with a key commented out, so that its default applies. */
   static String without(String text, String unset) {
     return text.lines()
         .map(line -> key(line).equals(unset) && !line.startsWith("#") ? "#" + line : line)
@@ -50,7 +53,10 @@ public final class EditedConfig {
     return key + " = " + ConfigUtil.quoteString(value);
   }
 
-  /** The key that a line sets, or would set without its '#'; a comment has a blank after that. */
+  /**
+   * Returns the key of a line, even if it is commented out. A line that starts with "# " is prose
+   * and has no key.
+   */
   private static String key(String line) {
     int end = line.indexOf('=');
     return end < 0 || line.startsWith("# ")

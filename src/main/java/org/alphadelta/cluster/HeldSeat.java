@@ -7,9 +7,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The seat while this machine holds it: one database session under one epoch. After the first
- * failure of any kind its outcome is unknown, so nothing is written or read under this epoch again;
- * a new epoch begins with a new session.
+ * The seat (the exclusive right to sign) while this machine holds it: one database session under
+ * one epoch. After any failure the outcome of the last write is unknown, so the epoch is never used
+ * again.
+ *
+ * <pre>
+ * held -> closed   by close(), or by lose() after a failed statement or doubt()
+ * held -> revoked  by giveUp(), trust(), halt(), or another machine's takeover
+ * revoked -> closed  when the database refuses the next write or check()
+ * </pre>
+ *
+ * <p>Closed is final. Taking the seat again creates a new instance with a higher epoch.
  */
 public final class HeldSeat implements AutoCloseable {
   private final Connection connection;
@@ -22,7 +30,7 @@ public final class HeldSeat implements AutoCloseable {
     this.seat = seat;
   }
 
-  /** One statement, or several reads. */
+  /** A single write statement, or several reads. */
   interface Work<T> {
     T on(Connection connection) throws SQLException;
   }
@@ -31,23 +39,23 @@ public final class HeldSeat implements AutoCloseable {
     return seat;
   }
 
-  /** Completes with the reason when the seat is lost. */
+  /** Returns a stage that completes with the reason when the seat is lost. */
   public CompletionStage<String> lost() {
     return lost.copy();
   }
 
   /**
-   * Works in this session.
+   * Runs work in this session.
    *
-   * @throws SeatLost when that fails, or anything before it did
+   * @throws SeatLost if this or any earlier work has failed
    */
   synchronized <T> T run(Work<T> work) {
     if (closed) {
-      throw new SeatLost(lost.getNow("given up"));
+      throw new SeatLost(lost.getNow("this machine has released it"));
     }
     try {
       T result = work.on(connection);
-      // A commit that a standby never confirmed is reported as a warning and a success.
+      // PostgreSQL reports a commit that a standby never confirmed as a success with a warning.
       if (connection.getWarnings() != null) {
         throw connection.getWarnings();
       }
@@ -57,7 +65,7 @@ public final class HeldSeat implements AutoCloseable {
     }
   }
 
-  /** Ends this epoch because a session of it has failed; returns what to throw. */
+  /** Closes this epoch after one of its sessions has failed. Returns the exception to throw. */
   public SeatLost lose(String why) {
     String reason = why.lines().findFirst().orElse("");
     close();
@@ -66,8 +74,8 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Asks the database whether this machine still holds the seat; returns whether an operator wants
-   * another one to have it.
+   * Verifies that this machine still holds the seat. Returns whether the operator has asked to move
+   * it to another machine.
    */
   public boolean check() {
     return run(
@@ -86,7 +94,9 @@ public final class HeldSeat implements AutoCloseable {
         });
   }
 
-  /** Leaves the seat to the machine that an operator has named, or to whichever asks first. */
+  /**
+   * Releases the seat, either to the machine that the operator chose or to the first one that asks.
+   */
   public void giveUp() {
     run(
         session -> {
@@ -102,14 +112,14 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Ends this epoch because the database has forgotten a signature.
-   *
-   * @throws SeatLost always
+   * Marks the database as rolled back because it has lost a signature, and closes this epoch.
+   * Returns the exception to throw.
    */
   SeatLost doubt(String reason) {
     run(
         session -> {
-          // The database may have forgotten this machine, too, and has to wait for what it tells.
+          // The rollback may have removed this machine's row too. Restore it, so that recovery
+          // waits for this machine's report.
           SigningRecovery.name(session, List.of(seat.holder()));
           Database.doubt(session, seat, seat.epoch(), reason);
           return true;
@@ -117,7 +127,7 @@ public final class HeldSeat implements AutoCloseable {
     return lose(reason);
   }
 
-  /** Gives the seat up after everything that was signed is in the database again. */
+  /** Clears the rollback mark and releases the seat, once the database has all signatures again. */
   void trust() {
     run(
         session -> {
@@ -131,7 +141,7 @@ public final class HeldSeat implements AutoCloseable {
         });
   }
 
-  /** Keeps every machine from the seat for good. */
+  /** Permanently prevents every machine from taking the seat. */
   void halt(String reason) {
     run(
         session -> {

@@ -15,11 +15,11 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * This machine's copies of the files that the database has. Nothing walks the home: a node that
- * follows deletes files beside them.
+ * This machine's copies of the files that are shared through the database. It lists only known
+ * directories instead of walking the home, because a running follower deletes other files there.
  */
 record LocalCopies(Disk disk, HomeLayout home) {
-  /** Logs first, then what is in {@code signing/}. */
+  /** Returns all shared files: first the consensus logs, then the files in {@code signing/}. */
   List<Path> all() {
     return Stream.of(logs(), in(home.signing()), in(home.certificates()))
         .flatMap(files -> files)
@@ -33,7 +33,7 @@ record LocalCopies(Disk disk, HomeLayout home) {
         .toList();
   }
 
-  /** The last signature of each sign-state, as "name position". */
+  /** Returns the last signature of each signing state, as "name position". */
   List<String> signed() {
     return signStates().stream()
         .filter(copy -> !record(copy).watermark().equals(Position.NONE))
@@ -49,20 +49,22 @@ record LocalCopies(Disk disk, HomeLayout home) {
         .findFirst();
   }
 
-  /** Whether a name is that of a log of a pair that this machine has no directory for. */
+  /**
+   * Returns whether a name is the consensus log of a pair that this machine has no directory for.
+   */
   boolean isOfUnseenPair(String name) {
     return name.endsWith(SharedDisk.LOG)
         && !disk.exists(home.chains().resolve(Path.of(name).getName(1)));
   }
 
-  /** Whether a log is of a pair with a terminal mark. */
+  /** Returns whether a log belongs to a pair that the validator has left. */
   boolean isOfLeftPair(String log) {
     return signStates().stream()
         .map(this::record)
         .anyMatch(signed -> signed.lastHeight().isPresent() && isOfPair(log, signed.chain()));
   }
 
-  /** Whether a log is of a generation before this one. */
+  /** Returns whether a log belongs to a pair that precedes {@code pair}. */
   boolean isBefore(String log, GenesisPairId pair) {
     return signStates().stream()
         .map(copy -> record(copy).chain())
@@ -89,7 +91,7 @@ record LocalCopies(Disk disk, HomeLayout home) {
     }
   }
 
-  /** As the database names a file. */
+  /** Returns a file's name in the database. */
   String name(Path file) {
     return home.home().relativize(file).toString();
   }

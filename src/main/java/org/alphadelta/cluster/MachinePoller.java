@@ -19,24 +19,32 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * This machine among those of its validator: tells the database that it runs, and has {@link
- * SeatWatch} look at it. A holder that is wrongly taken for dead loses the seat, and the database
- * refuses its next write.
+ * The thread on each machine of a clustered validator that polls the seat through {@link SeatWatch}
+ * and writes this machine's heartbeat to the database.
+ *
+ * <p>Mistaking a live holder for dead is safe: it loses the seat, and the database refuses its next
+ * write.
  */
 public final class MachinePoller implements MachinePort, AutoCloseable {
   private static final Duration LOOK_EVERY = Duration.ofMillis(250);
   private static final Duration LEAVING = Duration.ofSeconds(2);
 
-  /** What can wait is done once in so many looks. */
+  /** Housekeeping runs on every fourth poll of the database. */
   private static final int LOOKS_BETWEEN_CHORES = 4;
 
-  /** A process that was killed and started again finds its own name in use for a while. */
+  /**
+   * How long to wait for this machine's name. After a kill and restart, the old process's heartbeat
+   * still claims it for a while.
+   */
   private static final Duration NAME_PATIENCE = Duration.ofSeconds(10);
 
-  /** What the other machines saw counts until another coordinator can have told of them. */
+  /**
+   * How long the other machines' views stay valid. This is long enough for a new coordinator to
+   * report them again.
+   */
   private static final Duration VIEWS_COUNT = Duration.ofSeconds(12);
 
-  /** After a failover the others still report the server before for a moment. */
+  /** After a database failover, the other machines briefly still report the old server. */
   private static final Duration SETTLING = Duration.ofSeconds(3);
 
   /** The public keys of this machine. */
@@ -64,7 +72,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile List<Listed> listed = List.of();
   private volatile Others others = new Others(List.of(), 0);
 
-  /** Begins to look; {@code say} hears when no machine can sign, and when that is over. */
+  /**
+   * Starts polling. {@code say} receives a log line when signing becomes impossible and when it is
+   * possible again.
+   */
   public MachinePoller(
       Database database, HomeLayout home, Identity identity, Consumer<String> say) {
     this.database = database;
@@ -75,25 +86,32 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     this.say = say;
     this.named = clock.millis();
     this.status =
-        new SeatStatus(name, Optional.empty(), 0, 0, 0, 0, Optional.of("the database is asked"));
+        new SeatStatus(
+            name,
+            Optional.empty(),
+            0,
+            0,
+            0,
+            0,
+            Optional.of("waiting for the first response from the database"));
     this.thread = Thread.ofPlatform().daemon().name("machines").start(this::run);
   }
 
-  /** The seat as this machine last saw it. */
+  /** Returns the seat's status as of the last poll. */
   public SeatStatus status() {
     return status;
   }
 
-  /** For the node that runs from now on. */
+  /** Starts a fresh record of member heights for the node that is about to run. */
   public MemberHeights nextHeights() {
     heights = new MemberHeights(clock);
     return heights;
   }
 
   /**
-   * Returns as soon as this machine is to do something about the seat.
+   * Blocks until this machine must act on the seat.
    *
-   * @throws CommandFailure when this machine must not take part
+   * @throws OperatorError if this machine must not take part in the cluster
    */
   public synchronized SeatWatch.Call await() throws InterruptedException {
     call = Optional.empty();
@@ -104,14 +122,17 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return call.get();
   }
 
-  /** Throws why this machine must not take part, if so. */
+  /** Throws the error that bars this machine from the cluster, if there is one. */
   public synchronized void requireFit() {
     if (failure.isPresent()) {
       throw failure.get();
     }
   }
 
-  /** That another machine writes to another server, if one does: each would have a seat. */
+  /**
+   * Returns a message if another machine writes to a different database server. Each server would
+   * then grant its own seat.
+   */
   public Optional<String> secondPrimary() {
     Others last = others;
     MachineView own = view();
@@ -121,9 +142,9 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         .findFirst()
         .map(
             view ->
-                "two database servers take writes: "
+                "two database servers accept writes: machine "
                     + view.name()
-                    + " has another one than "
+                    + " is connected to a different server than machine "
                     + name);
   }
 
@@ -133,7 +154,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         try (Connection open = database.watch()) {
           lookOn(new MachineSession(open, name, process));
         } catch (SQLException e) {
-          unreachable(String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason"));
+          unreachable(String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given"));
         }
         Thread.sleep(LOOK_EVERY);
       }
@@ -158,7 +179,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       Optional<String> second =
           asked - agreed > SETTLING.toMillis() ? secondPrimary() : Optional.empty();
       show(seen.look(), clock.millis() - asked, second);
-      // Only after the comparison: the others wait for this word when the server is new.
+      // Write the heartbeat only after the rollback check. On a new server, the other machines
+      // wait for it before they take the seat.
       boolean own = beat(session, second.orElse(""));
       if (own && count % LOOKS_BETWEEN_CHORES == 0) {
         doChores(session);
@@ -188,12 +210,12 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             last.takeovers(),
             last.machines(),
             last.answerMillis(),
-            Optional.of("the database is out of reach: " + reason)));
+            Optional.of("the database is unreachable: " + reason)));
   }
 
   private void show(SeatPoll look, long answerMillis, Optional<String> second) {
     Seat seat = look.seat();
-    // The row names a holder that was killed until the next one comes.
+    // The row still names a killed holder until another machine takes the seat.
     Optional<String> holder =
         Optional.of(seat.holder()).filter(any -> !any.isEmpty() && look.free().isEmpty());
     boolean taken = holder.filter(name::equals).isPresent() && seat.epoch() != heldEpoch;
@@ -213,12 +235,12 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     boolean isFirstAnswer = status.epoch() == 0 && now.trouble().isEmpty();
     if (!now.trouble().equals(status.trouble()) && !isFirstAnswer) {
       say.accept(
-          now.trouble().map(why -> "cannot sign: " + why).orElse("the database is in order"));
+          now.trouble().map(why -> "cannot sign: " + why).orElse("the database is usable again"));
     }
     status = now;
   }
 
-  /** Whether this machine's name is its own. */
+  /** Writes the heartbeat. Returns false while another process is using this machine's name. */
   private boolean beat(MachineSession session, String trouble) throws SQLException {
     if (session.beat(
         new MachineSession.Heartbeat(identity.node(), self, heights.heights(), trouble))) {
@@ -227,9 +249,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     }
     if (clock.millis() - named > NAME_PATIENCE.toMillis()) {
       throw OperatorError.usage(
-          ClusterKeys.MACHINE.key(),
-          name + ", which another running machine has",
-          "a name of its own for each");
+          ClusterKeys.MACHINE.key()
+              + ": another running machine is already named "
+              + name
+              + ". Give each machine its own name.");
     }
     return false;
   }
@@ -268,7 +291,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   public void move(long epoch, String machine) {
     try {
       database.offer(epoch, machine);
-      say.accept("has moved the seat to " + machine + ", which hears far more validators");
+      say.accept(
+          "moved the seat to machine " + machine + ", which is connected to far more validators");
     } catch (SQLException | OperatorError e) {
       say.accept("could not move the seat: " + e.getMessage());
     }
@@ -283,7 +307,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     }
   }
 
-  /** Waits a moment for the last look, which may write to the home, and for the leave. */
+  /**
+   * Stops polling. Waits briefly for the last poll, which may write to the home, and for this
+   * machine to deregister.
+   */
   @Override
   public void close() {
     thread.interrupt();

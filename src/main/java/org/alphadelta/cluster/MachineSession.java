@@ -21,10 +21,10 @@ import org.alphadelta.wire.ListenAddress;
 import org.postgresql.PGConnection;
 
 /**
- * The session in which a machine looks at the seat and tells that it runs. It writes nothing of the
- * validator's.
+ * The database session in which a machine polls the seat and writes its heartbeat. It cannot write
+ * the validator's files or journal.
  *
- * @param process random for a node, empty for a command
+ * @param process a random id for a node, or empty for a command
  */
 public record MachineSession(Connection open, String name, String process) implements SeatView {
   private static final String SEEN =
@@ -42,7 +42,7 @@ public record MachineSession(Connection open, String name, String process) imple
         OR machine.seen_at < clock_timestamp() - interval '3 s'
       """;
 
-  /** An older machine that runs with this node key. */
+  /** Finds a running machine that started earlier with the same node key. */
   private static final String TWIN =
       """
       SELECT name FROM machine WHERE node_key = ? AND name <> ? AND process <> ''
@@ -50,7 +50,7 @@ public record MachineSession(Connection open, String name, String process) imple
         AND began_at < coalesce((SELECT began_at FROM machine WHERE process = ? AND process <> ''), 'infinity')
       """;
 
-  /** What a running machine tells of itself. */
+  /** The status that a running machine reports. */
   record Heartbeat(
       PublicKey nodeKey,
       Optional<MachinePort.Listed> listed,
@@ -79,7 +79,7 @@ public record MachineSession(Connection open, String name, String process) imple
     return SigningRecovery.of(open);
   }
 
-  /** False when another running process has this machine's name. */
+  /** Writes a heartbeat. Returns false if another running process has this machine's name. */
   boolean beat(Heartbeat beat) throws SQLException {
     ObjectNode heights = JsonNodeFactory.instance.objectNode();
     beat.heights().forEach((chain, height) -> heights.put(chain.genesis().hex(), height));
@@ -97,7 +97,7 @@ public record MachineSession(Connection open, String name, String process) imple
     }
   }
 
-  /** Lets the next process of this machine have its name at once. */
+  /** Releases this machine's name, so that its next process can use it immediately. */
   void leave() throws SQLException {
     try (PreparedStatement update =
         open.prepareStatement("UPDATE machine SET process = '', port = 0 WHERE process = ?")) {
@@ -106,7 +106,7 @@ public record MachineSession(Connection open, String name, String process) imple
     }
   }
 
-  /** Exit code 2 when a machine that began earlier has this one's node key. */
+  /** Fails with exit code 2 if a machine that started earlier has the same node key. */
   void requireNoTwin(HomeLayout home, PublicKey nodeKey) throws SQLException {
     try (PreparedStatement query = open.prepareStatement(TWIN)) {
       query.setString(1, nodeKey.hex());
@@ -115,9 +115,10 @@ public record MachineSession(Connection open, String name, String process) imple
       try (ResultSet row = query.executeQuery()) {
         if (row.next()) {
           throw OperatorError.usage(
-              home.nodeKey().toString(),
-              "the key of machine " + row.getString(1),
-              "one of its own, as 'adn init' makes it");
+              home.nodeKey()
+                  + " is also the node key of machine "
+                  + row.getString(1)
+                  + ". Each machine needs its own; 'adn init' creates one.");
         }
       }
     }
@@ -143,17 +144,17 @@ public record MachineSession(Connection open, String name, String process) imple
     execute("SELECT forget_stored_blocks()");
   }
 
-  /** From now on {@link #awaitChange} hears of the seat. */
+  /** Subscribes to changes of the seat, for {@link #awaitChange}. */
   public void listen() throws SQLException {
     execute("LISTEN seat");
   }
 
-  /** False when the time has passed without one. */
+  /** Waits for a change of the seat. Returns false on timeout. */
   public boolean awaitChange(Duration atMost) throws SQLException {
     return open.unwrap(PGConnection.class).getNotifications((int) atMost.toMillis()).length > 0;
   }
 
-  /** Asks the holder of an epoch to end in order and leave the seat to this machine. */
+  /** Asks the holder of an epoch to stop signing cleanly and release the seat to this machine. */
   public void askForSeat(long epoch) throws SQLException {
     try (PreparedStatement ask =
         open.prepareStatement("UPDATE machine SET follows = ? WHERE name = ?")) {

@@ -21,8 +21,8 @@ import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
- * Brings a validator from the home of its only machine into the database and back, as a whole, with
- * the node stopped.
+ * Moves a validator's signing files and journal from a single machine's home into the database, or
+ * back. The node must be stopped.
  */
 public final class Migration {
   private final Disk disk = new FileDisk();
@@ -38,28 +38,35 @@ public final class Migration {
     this.validator = validator;
   }
 
-  /** Refuses a home without signatures: the validator's are elsewhere, or it has no genesis yet. */
+  /**
+   * Fails if the home has no signing states, which means that they are elsewhere or that there is
+   * no genesis yet.
+   */
   public void requireSignStates() {
     if (disk.list(home.signing()).isEmpty()) {
       throw OperatorError.usage(
-          home.signing().toString(),
-          "nothing",
-          "the sign-states that 'adn genesis import' or a first start makes");
+          home.signing()
+              + " holds no signing states. Run 'adn genesis import' or start the node once first.");
     }
   }
 
-  /** Refuses that, and a damaged home. The caller holds its lock. */
+  /**
+   * Fails if the home has no signing states or is damaged. The caller must hold the home's lock.
+   */
   public void requireWhole() {
     requireSignStates();
     StartCheck.run(disk, home);
   }
 
-  /** From now on this home starts as one machine of several only. */
+  /** Marks the home so that it can only start as a machine of a clustered validator. */
   public void mark() {
     disk.mkdirs(home.follower().records());
   }
 
-  /** Durable on return; after a failure the database is empty, or has all of it. */
+  /**
+   * Moves the validator into the database, durably. After a failure the database holds either
+   * nothing or everything.
+   */
   public void there() {
     requireSignStates();
     RecordSource journal = journal();
@@ -81,13 +88,15 @@ public final class Migration {
     } catch (SeatLost e) {
       throw new OperatorError(
           ExitCode.UNREACHABLE,
-          "the database has not confirmed it: " + e.getMessage() + "; run it again");
+          "the database did not confirm the migration: "
+              + e.getMessage()
+              + "; run the command again");
     }
   }
 
   /**
-   * Brings the validator back into this home, and keeps every other machine from signing for good.
-   * After a failure it is repeated, or the machines go on.
+   * Moves the validator back into this home and permanently stops all other machines from signing.
+   * After a failure it is safe to run this again.
    */
   public void back() throws IOException {
     String moved = "the validator runs on " + database.machine() + " alone";
@@ -99,16 +108,16 @@ public final class Migration {
         if (doubt.exists()) {
           throw new OperatorError(
               ExitCode.SAFETY_STOP,
-              "the database may have forgotten signatures ("
+              "the database may have lost signatures ("
                   + doubt.reason()
-                  + "): see 'adn cluster recover'");
+                  + "); run 'adn cluster recover' first");
         }
         try (HeldSeat seat = database.take(validator, look)) {
           fetch(seat);
           seat.halt(moved);
         }
       }
-      // Until here this home starts as one machine of several only.
+      // Removing the follower directory lets this home start on its own again.
       if (disk.exists(home.follower().records())) {
         new Quarantine(disk, home).take(home.follower().records());
       }
@@ -116,7 +125,7 @@ public final class Migration {
     } catch (SQLException e) {
       throw database.failure(e);
     } catch (SeatLost e) {
-      throw new OperatorError(ExitCode.UNREACHABLE, e.getMessage() + "; run it again");
+      throw new OperatorError(ExitCode.UNREACHABLE, e.getMessage() + "; run the command again");
     }
   }
 
@@ -126,9 +135,8 @@ public final class Migration {
     if (!shared.hasBlocks(SharedHome::storedHeight, false)) {
       seat.giveUp();
       throw OperatorError.no(
-          "blocks of " + home.home(),
-          "fewer than the validator has agreed on",
-          "all: start this machine until it has followed");
+          home.home()
+              + " lacks blocks that the validator has decided. Run this machine until it has caught up.");
     }
     shared.putFollowedAside(validator);
     JournalCopy.replace(disk, home, new SharedJournal(seat));

@@ -11,16 +11,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The seat, every machine that ever asked for it, and the settings on which durability rests.
+ * The status of a clustered validator: the seat, every known machine, and the database settings
+ * that affect durability.
  *
- * @param since when the seat was last taken or given up, by the database's clock
+ * @param since when the seat was last taken or released, by the database's clock
  */
 public record Overview(
     Seat seat, Instant since, List<Machine> machines, Map<String, String> settings) {
-  /** A machine that runs tells it four times a second. Seconds. */
+  /**
+   * Seconds without a heartbeat after which a machine counts as down. Machines send four per
+   * second.
+   */
   private static final double SILENCE = 3;
 
-  /** So many blocks a machine fetches in a moment when it takes the seat. */
+  /** The largest lag in blocks that a machine can make up quickly when it takes the seat. */
   private static final long MOST_LAG = 100;
 
   private static final String MACHINES =
@@ -42,12 +46,14 @@ public record Overview(
           + " 'full_page_writes', 'synchronous_commit', 'synchronous_standby_names', 'ssl')";
 
   /**
-   * @param secondsAgo since it was seen; negative when it never was
-   * @param joined whether it is in the cluster of machines
-   * @param trouble why it must not sign; empty when it may
-   * @param lag the most blocks of one chain that it lacks of the holder's
-   * @param keepsUp on the chains that it has; one that came after an upgrade never has the earlier
-   *     ones
+   * The status of one machine.
+   *
+   * @param secondsAgo the age of its last heartbeat, or negative if there was none
+   * @param joined whether it has joined the cluster of machines
+   * @param trouble why it must not sign, or empty if it may
+   * @param lag the most blocks by which it trails the seat's holder on any chain
+   * @param keepsUp whether its lag is small on the chains that it has; a machine that was added
+   *     after an upgrade lacks the earlier chains
    */
   public record Machine(
       String name,
@@ -84,7 +90,10 @@ public record Overview(
     }
   }
 
-  /** Whether all machines run, keep up and have found each other, and one of them signs. */
+  /**
+   * Returns whether all machines are running, up to date and connected to each other, and one of
+   * them is signing.
+   */
   public boolean complete() {
     return !seat.doubt().exists()
         && machines.stream().allMatch(machine -> machine.joined() && machine.trouble().isEmpty())

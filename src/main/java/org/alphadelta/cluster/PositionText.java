@@ -5,7 +5,10 @@ import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.Digits;
 
-/** The position of a signature as the database has it: a text that rises with it. */
+/**
+ * Encodes a signing position for the database, as text that sorts in the same order as the
+ * positions.
+ */
 public final class PositionText {
   private PositionText() {}
 
@@ -17,7 +20,7 @@ public final class PositionText {
         + position.step().number();
   }
 
-  /** Of a text that {@link #of} has made. */
+  /** Parses the output of {@link #of}. */
   public static Position parse(String text) {
     String[] parts = text.split("\\.", 3);
     return new Position(

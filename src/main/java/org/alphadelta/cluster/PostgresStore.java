@@ -16,8 +16,9 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 
 /**
- * The validator's files in the database, in blocks, written by the holder of the seat alone. Each
- * write names the version it follows, so that a lost one is noticed by the next.
+ * Stores the validator's shared files in PostgreSQL, split into fixed-size blocks. Only the seat's
+ * holder can write. Each write names the version that it replaces, so a lost write is detected by
+ * the next one.
  */
 public final class PostgresStore implements SharedStore {
 
@@ -73,7 +74,7 @@ public final class PostgresStore implements SharedStore {
         });
   }
 
-  /** Durable on return, in one statement: mostly the update of one row. */
+  /** Writes durably in one statement, which usually updates a single row. */
   @Override
   public synchronized void write(String name, Change change) {
     long seen = versions.getOrDefault(name, 0L);
@@ -179,7 +180,9 @@ public final class PostgresStore implements SharedStore {
     return statement;
   }
 
-  /** A commit that a standby never confirmed is reported as a warning and a success. */
+  /**
+   * Fails on a warning, which is how PostgreSQL reports a commit that a standby never confirmed.
+   */
   private static void requireConfirmed(Statement write) throws SQLException {
     if (write.getWarnings() != null) {
       throw write.getWarnings();

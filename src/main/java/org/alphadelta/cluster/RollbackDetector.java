@@ -18,14 +18,14 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * What a machine last saw of the database. One that has less, or another history, was restored from
- * an older copy, or failed over to a server that lacked the last writes.
+ * A machine's last observation of the database. If the database later has less data or a different
+ * history, it was restored from a backup or failed over to a server that lacked the last writes.
  *
- * @param system PostgreSQL's identifier of the server's data
- * @param timeline of its write-ahead log
- * @param log where that ended. Bytes
- * @param signed the last signature of each sign-state, as "name position"
- * @param machines names of the validator's machines
+ * @param system PostgreSQL's system identifier
+ * @param timeline the timeline of PostgreSQL's write-ahead log
+ * @param log the end position of the write-ahead log, in bytes
+ * @param signed the last signature of each signing state, as "name position"
+ * @param machines the names of the validator's machines
  */
 public record RollbackDetector(
     String system,
@@ -55,12 +55,16 @@ public record RollbackDetector(
     machines = List.copyOf(machines);
   }
 
-  /** Where a machine keeps it. */
+  /** Returns the file in which a machine stores its observation. */
   static AtomicFile file(Disk disk, HomeLayout home) {
     return new AtomicFile(disk, home.follower().records().resolve("database.seen"));
   }
 
-  /** Empty before a machine's first look; damage is a {@link StoreDamage}. */
+  /**
+   * Reads the stored observation, or returns empty before the machine's first poll.
+   *
+   * @throws StoreDamage if the file is damaged
+   */
   static Optional<RollbackDetector> read(AtomicFile file) {
     return file.read(LIMIT)
         .map(
@@ -72,37 +76,44 @@ public record RollbackDetector(
                 });
   }
 
-  /** The last signatures that a machine has seen in the database, whichever made them. */
+  /**
+   * Returns the last signatures that this machine saw in the database, whichever machine made them.
+   */
   public static List<String> seen(Disk disk, HomeLayout home) {
     return read(file(disk, home)).map(RollbackDetector::signed).orElse(List.of());
   }
 
-  /** What the database has forgotten since, if anything. */
+  /**
+   * Compares this observation with a later one. Returns a description of the rollback, if there was
+   * one.
+   */
   Optional<String> forgotten(RollbackDetector now) {
     if (!system.equals(now.system)) {
-      return differs("system identifier", now.system, system);
+      return changed("its system identifier changed", system, now.system);
     } else if (!timeline.equals(now.timeline)) {
-      return differs("timeline", now.timeline, timeline);
+      return changed("its timeline changed", timeline, now.timeline);
     } else if (now.log < log) {
-      return differs("end of its log", String.valueOf(now.log), log + " or later");
+      return changed("its WAL position moved back", log, now.log);
     } else if (now.epoch < epoch) {
-      return differs("epoch", String.valueOf(now.epoch), epoch + " or later");
+      return changed("the seat's epoch moved back", epoch, now.epoch);
     }
     return now.lacks(signed);
   }
 
-  /** That one of these signatures is later than the last that the database has, if so. */
+  /**
+   * Returns a message if any signature in {@code known} is later than the last one in the database.
+   */
   Optional<String> lacks(List<String> known) {
     return newest(List.of(known, signed)).equals(newest(List.of(signed)))
         ? Optional.empty()
-        : Optional.of("signatures are missing that it had");
+        : Optional.of("signatures that it had stored are missing");
   }
 
-  private static Optional<String> differs(String what, String found, String expected) {
-    return Optional.of(what + ": found " + found + ", expected " + expected);
+  private static Optional<String> changed(String what, Object before, Object now) {
+    return Optional.of(what + " from " + before + " to " + now);
   }
 
-  /** By sign-state, the last signature that any of these knows. */
+  /** Returns the latest signature for each signing state across all lists. */
   static Map<String, String> newest(List<List<String>> all) {
     return all.stream()
         .flatMap(List::stream)
@@ -115,7 +126,7 @@ public record RollbackDetector(
                 TreeMap::new));
   }
 
-  /** The lines of a text, none of an empty one. */
+  /** Splits a text into its non-empty lines. */
   static List<String> lines(String text) {
     return Arrays.stream(text.split("\n", -1)).filter(line -> !line.isEmpty()).toList();
   }

@@ -9,9 +9,9 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** The tables of a validator's database, made and changed by Flyway's versioned migrations. */
+/** Creates and upgrades the tables of a validator's database with Flyway migrations. */
 public final class Schema {
-  /** Where this build's migrations are, among its resources. */
+  /** The resource directory of this build's migrations. */
   public static final String MIGRATIONS = "adn-schema";
 
   static final String NAME = "adn";
@@ -20,12 +20,12 @@ public final class Schema {
   private Schema() {}
 
   /**
-   * Applies what is missing, all or nothing; returns how many migrations that were.
+   * Applies all missing migrations in one transaction and returns their number.
    *
-   * @param owner how the owner of the database reaches it
-   * @param node the role of the nodes, which gets the rights that they need
-   * @param location of the migrations, as Flyway names it
-   * @throws CommandFailure when the database refuses, or has migrations that this build lacks
+   * @param owner the connection settings of the database's owner
+   * @param node the role that the nodes use, which is granted the privileges that they need
+   * @param location the Flyway location of the migrations
+   * @throws OperatorError if the database refuses, or has migrations that this build lacks
    */
   public static int migrate(ClusterSettings owner, String node, String location) {
     Sessions sessions = new Sessions(owner);
@@ -43,7 +43,7 @@ public final class Schema {
           .locations(location)
           .placeholders(Map.of("node", node))
           .ignoreMigrationPatterns(new String[0])
-          // The first version was a script, which left no history.
+          // Version 1 was installed by a plain script, so it has no Flyway history.
           .baselineOnMigrate(true)
           .group(true)
           .load()
@@ -53,9 +53,15 @@ public final class Schema {
       throw new Database(owner).failure(e);
     } catch (FlywayException e) {
       throw OperatorError.usage(
-          "schema of database " + owner.database(),
-          "'" + reason(e) + "'",
-          "one of version " + VERSION + " or earlier, that " + owner.user() + " may change");
+          "cannot migrate the schema of database "
+              + owner.database()
+              + ": '"
+              + reason(e)
+              + "'. It must have version "
+              + VERSION
+              + " or earlier, and role "
+              + owner.user()
+              + " must be allowed to change it.");
     }
   }
 

@@ -6,15 +6,17 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 
 /**
- * The right to sign for a validator, as the database's one row says it.
+ * The seat, which is the exclusive right to sign for a validator, as stored in one row of its
+ * database.
  *
- * @param validator the validator's public key in hex; empty before its files are in the database
- * @param epoch how often the seat was taken or given up; it only rises
- * @param token random, drawn with the epoch, so that a restored database is not taken for the same
- * @param holder name of the machine; empty when nobody has it
- * @param halted why no machine may take it any more; empty when one may
- * @param doubt why the database may have forgotten signatures; empty when it has not
- * @param clusterKey the public key that all machines show each other, in hex
+ * @param validator the validator's public key in hex; empty until its files are in the database
+ * @param epoch a counter that increases whenever the seat is taken or released
+ * @param token a random value drawn with each epoch, which tells a restored database from the
+ *     original
+ * @param holder the name of the machine that holds the seat, or empty
+ * @param halted why no machine may ever take the seat again, or empty
+ * @param doubt whether the database is suspected of having lost signatures
+ * @param clusterKey the public key with which the machines authenticate each other, in hex
  */
 public record Seat(
     String validator,
@@ -28,12 +30,13 @@ public record Seat(
       "validator, epoch, token, holder, halted, doubt, doubted, complete, trusted, cluster_key";
 
   /**
-   * Whether the database remembers every signature.
+   * The state of a suspected database rollback.
    *
-   * @param reason empty when it does
-   * @param since the epoch at which the doubt began
-   * @param complete an operator says that no machine is missing that remembers more
-   * @param trusted the epoch at which the last doubt ended
+   * @param reason why signatures may be lost; empty if there is no suspicion
+   * @param since the epoch at which the rollback was detected
+   * @param complete whether the operator has confirmed that no missing machine signed anything
+   *     later
+   * @param trusted the epoch at which the last recovery finished
    */
   public record Doubt(String reason, long since, boolean complete, long trusted) {
     public boolean exists() {
@@ -41,7 +44,7 @@ public record Seat(
     }
   }
 
-  /** From a row that begins with these columns. */
+  /** Reads a row that starts with {@link #COLUMNS}. */
   static Seat of(ResultSet row) throws SQLException {
     return new Seat(
         row.getString(1),
@@ -53,25 +56,26 @@ public record Seat(
         row.getString(10));
   }
 
-  /** Exit code 10 when the validator has left this database. */
+  /** Fails with exit code 10 if the validator has been moved out of this database. */
   public void requireNotHalted() {
     if (!halted.isEmpty()) {
       throw new OperatorError(ExitCode.SAFETY_STOP, "the seat is halted: " + halted);
     }
   }
 
-  /** Like {@link #requireNotHalted}, and exit code 3 while no machine may take it. */
+  /** Like {@link #requireNotHalted}, and also fails with exit code 3 during a rollback recovery. */
   public void requireMovable() {
     requireNotHalted();
     if (doubt.exists()) {
       throw OperatorError.no(
-          "database",
-          "one that may have forgotten signatures",
-          "the end of that; see 'adn cluster recover'");
+          "The database may have lost signatures, so the seat cannot be moved. Run 'adn cluster recover'.");
     }
   }
 
-  /** What every session of the holder says it holds; the database compares it at each write. */
+  /**
+   * Returns the value with which the holder's sessions identify themselves. The database checks it
+   * on every write.
+   */
   String claim() {
     return epoch + ":" + token;
   }

@@ -1,6 +1,9 @@
 package org.alphadelta.cluster;
 
-/** This machine no longer holds the seat, or cannot know whether it does: it signs nothing. */
+/**
+ * Thrown when this machine has lost the seat or cannot tell whether it still holds it. The machine
+ * must stop signing.
+ */
 public final class SeatLost extends RuntimeException {
   private static final long serialVersionUID = 1;
 

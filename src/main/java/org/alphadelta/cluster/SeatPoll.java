@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the database says of the seat at one moment.
+ * The result of one poll of the seat.
  *
- * @param server tells one running server from every other, also from a copy of it
- * @param running how many machines run
- * @param free why any machine may ask for the seat; empty when its holder is alive
+ * @param server identifies the running database server, and differs even for a copy of it
+ * @param running the number of running machines
+ * @param free why this machine may take the seat, or empty if it may not
  */
 public record SeatPoll(
     Seat seat, RollbackDetector now, String server, int running, Optional<String> free) {
   /**
-   * The session of a holder that was killed ends at once. One that is paused or cut off is silent;
-   * one that has just taken the seat may have no session yet. A server that has just started waits
-   * for every machine to compare it with what it remembers.
+   * The query that decides whether the seat is free. A killed holder's session ends at once, while
+   * a paused or disconnected holder stops sending heartbeats. A new holder gets three seconds to
+   * open its session. After a server start, the machines get three seconds to check for a rollback.
    */
   private static final String QUESTION =
       "SELECT "
@@ -49,7 +49,7 @@ public record SeatPoll(
           FROM seat
           """;
 
-  /** Asks for a machine. */
+  /** Polls on behalf of the named machine. */
   static SeatPoll at(Connection open, String machine) throws SQLException {
     try (PreparedStatement query = open.prepareStatement(QUESTION)) {
       query.setString(1, machine);

@@ -3,19 +3,19 @@ package org.alphadelta.cluster;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Port to the validator's database for one machine that need not hold the seat. Calls block. */
+/** The database operations that a machine can use without holding the seat. All calls block. */
 public interface SeatView {
   SeatPoll look() throws SQLException;
 
   /**
-   * Keeps every machine from the seat, at an epoch above the one given, unless the seat has changed
-   * since it was seen. These machines have to tell what they remember.
+   * Marks the database as rolled back and raises the epoch above {@code epoch}, unless the seat has
+   * changed since {@code seen}. Recovery then waits for reports from {@code machines}.
    */
   void doubt(Seat seen, long epoch, String reason, List<String> machines) throws SQLException;
 
   /**
-   * Tells what this machine has signed, and which machines it knows of, for a doubt. False while
-   * another process has its name.
+   * Reports this machine's last signatures and the machines that it knows, for the rollback
+   * detected at epoch {@code doubt}. Returns false while another process has this machine's name.
    */
   boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException;
 

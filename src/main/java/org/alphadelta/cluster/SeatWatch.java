@@ -12,33 +12,45 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Decides what one machine is to do about the seat, and notices a database that has forgotten
- * something. It owns no thread and no connection: a process and the simulator drive the same one.
+ * Decides what one machine should do about the seat, and detects database rollbacks. It owns no
+ * thread or connection, so the node and the simulator run the same code.
+ *
+ * <p>Each poll finds the database in one of two states:
+ *
+ * <pre>
+ * trusted -> trusted  no rollback: returns Free if the seat has no live holder
+ * trusted -> doubted  the database has less than this machine saw or signed
+ * doubted -> doubted  reports this machine's signatures; if the seat is free, returns
+ *                     Remind if this machine can advance the recovery, else Doubted
+ * doubted -> trusted  a machine or the operator has finished the recovery
+ * </pre>
  */
 public final class SeatWatch {
-  /** What was seen is made durable at least so often. */
+  /** The longest interval between two writes of the last observation to disk. */
   private static final Duration REMEMBER_EVERY = Duration.ofSeconds(1);
 
-  /** What this machine is to do about the seat. */
+  /** The action that this machine should take. */
   public sealed interface Call {
-    /** What it follows from; it does not hold for another epoch or server. */
+    /**
+     * Returns the poll that led to this action. The action is valid only for that epoch and server.
+     */
     SeatPoll look();
   }
 
-  /** Take it: nobody holds it any more. */
+  /** Take the seat, because it has no live holder. */
   public record Free(SeatPoll look, String reason) implements Call {}
 
-  /** Bring back what the database has forgotten and this machine remembers. */
+  /** Take the seat to restore the signatures that the database lost, or to finish the recovery. */
   public record Remind(SeatPoll look, String doubt) implements Call {}
 
   /**
-   * The database may have forgotten signatures that no running machine remembers.
+   * Wait, because the database may have lost signatures that this machine cannot restore.
    *
-   * @param sinceMillis when this machine heard of it, by its clock
+   * @param sinceMillis when this machine learned of the rollback, by its monotonic clock
    */
   public record Doubted(SeatPoll look, long sinceMillis) implements Call {}
 
-  /** What the database says, and what follows from it. */
+  /** A poll and the action that follows from it, if any. */
   public record Seen(SeatPoll look, Optional<Call> call) {}
 
   private final String name;
@@ -49,7 +61,7 @@ public final class SeatWatch {
   private Optional<RollbackDetector> remembered;
   private long rememberedAt;
 
-  /** The server that was found to have all that this machine's files have. */
+  /** The last server that was verified to have all signatures in this machine's files. */
   private String compared = "";
 
   private String doubt = "";
@@ -66,7 +78,10 @@ public final class SeatWatch {
     this.remembered = RollbackDetector.read(memory);
   }
 
-  /** Looks once; has the database doubted when it has less than this machine has seen or signed. */
+  /**
+   * Polls once. Marks the database as rolled back if it has less than this machine has seen or
+   * signed.
+   */
   public Seen look(SeatView database) throws SQLException {
     SeatPoll look = database.look();
     Seat seat = look.seat();
@@ -75,7 +90,7 @@ public final class SeatWatch {
     }
     Optional<String> forgotten = forgotten(database, look);
     if (forgotten.isPresent()) {
-      say.accept("the database was restored: " + forgotten.get());
+      say.accept("the database was restored or rolled back: " + forgotten.get());
       database.doubt(
           seat, remembered.map(RollbackDetector::epoch).orElse(0L), forgotten.get(), machines());
       return new Seen(database.look(), Optional.empty());
@@ -93,21 +108,22 @@ public final class SeatWatch {
     if (since.isPresent() || compared.equals(look.server())) {
       return since;
     }
-    // The files first, because they are written after the database.
+    // Read the local files first. They are written after the database, so they cannot be ahead of
+    // a later poll.
     List<String> signed = copies.signed();
     return database.look().now().lacks(signed);
   }
 
   private Optional<Call> doubted(SeatView database, SeatPoll look) throws SQLException {
     Seat seat = look.seat();
-    // A database that forgets again may come to the same epoch again.
+    // Include the server, because a second rollback can reach the same epoch again.
     String which = seat.doubt().since() + " of " + look.server();
     if (!doubt.equals(which)) {
       told = false;
       doubt = which;
       doubtedAt = clock.millis();
     }
-    // A home that was made anew cannot speak for the machine whose name it has.
+    // A freshly created home must not report for the lost machine whose name it has.
     if (!told && (remembered.isPresent() || !copies.signed().isEmpty())) {
       told = database.tell(seat.doubt().since(), copies.signed(), machines());
     }
@@ -125,7 +141,10 @@ public final class SeatWatch {
         .toList();
   }
 
-  /** Durable at once when the epoch is new, else from time to time. */
+  /**
+   * Remembers an observation. It is written to disk at once for a new epoch, and otherwise
+   * periodically.
+   */
   private void remember(RollbackDetector now) {
     boolean isNews = remembered.filter(last -> last.epoch() == now.epoch()).isEmpty();
     if (isNews || clock.millis() - rememberedAt > REMEMBER_EVERY.toMillis()) {

@@ -17,8 +17,8 @@ import org.alphadelta.wire.ListenAddress;
 import org.postgresql.PGConnection;
 
 /**
- * Opens sessions of the validator's database. Every one is checked anew, because the server behind
- * an address may have become another one.
+ * Opens sessions to the validator's database. Each new session is checked, because the server
+ * behind an address may have changed.
  */
 record Sessions(ClusterSettings settings) {
   private static final String UNSAFE =
@@ -28,8 +28,8 @@ record Sessions(ClusterSettings settings) {
       """;
 
   /**
-   * The driver would print what it also throws. Held here, because an unused logger forgets its
-   * level.
+   * Silenced, because the driver would log the errors that it also throws. The field keeps the
+   * logger, and so its level, from being garbage collected.
    */
   private static final Logger DRIVER = Logger.getLogger("org.postgresql");
 
@@ -37,12 +37,17 @@ record Sessions(ClusterSettings settings) {
     DRIVER.setLevel(Level.OFF);
   }
 
-  /** By its name a holder's successor finds a session, to end it. */
+  /**
+   * Returns the application name by which a new holder finds and terminates the sessions of an
+   * epoch.
+   */
   static String name(long epoch) {
     return "adn seat " + epoch;
   }
 
-  /** A session; {@code seat}: on whose behalf it writes. */
+  /**
+   * Opens and checks a session. It can write the validator's data only if {@code seat} is given.
+   */
   Connection open(Optional<Seat> seat) throws SQLException {
     Connection connection = DriverManager.getConnection(url(), properties(seat));
     try {
@@ -56,14 +61,14 @@ record Sessions(ClusterSettings settings) {
     }
   }
 
-  /** The address as JDBC wants it. */
+  /** Returns the JDBC URL. */
   String url() {
     return settings.servers().stream()
         .map(ListenAddress::toString)
         .collect(Collectors.joining(",", "jdbc:postgresql://", "/" + settings.database()));
   }
 
-  /** Who connects and how, with the password. */
+  /** Returns the login and TLS properties, including the password. */
   Properties login() {
     Properties all = new Properties();
     all.setProperty("user", settings.user());
@@ -79,7 +84,7 @@ record Sessions(ClusterSettings settings) {
     return all;
   }
 
-  /** Everything but the address that a session of a node needs. */
+  /** Returns all connection properties for a node's session. */
   Properties properties(Optional<Seat> seat) {
     Properties all = login();
     all.setProperty("socketTimeout", "5");
@@ -100,25 +105,28 @@ record Sessions(ClusterSettings settings) {
       return lines.findFirst().map(String::strip);
     } catch (IOException e) {
       throw OperatorError.usage(
-          settings.passwordFile().toString(), "no readable file", "a password in its first line");
+          "cannot read the database password from "
+              + settings.passwordFile()
+              + ". Check the file's permissions.");
     }
   }
 
-  /** Behind a pooler a session setting belongs to whoever had the connection before. */
+  /** Rejects a connection pooler, which could pass one client's session settings to another. */
   private static void requireDirect(Connection connection) throws SQLException {
     int own = connection.unwrap(PGConnection.class).getBackendPID();
     try (Statement query = connection.createStatement();
         ResultSet row = query.executeQuery("SELECT pg_backend_pid()")) {
       row.next();
       if (row.getInt(1) != own) {
-        throw OperatorError.usage("database", "a connection pooler", "PostgreSQL itself");
+        throw OperatorError.usage(
+            "The database address leads to a connection pooler. Connect directly to PostgreSQL.");
       }
     }
   }
 
   /**
-   * The fence asks the same at each write; this tells the operator at once. A machine that runs
-   * waits until it is set back.
+   * Rejects settings that can lose commits. The database checks them on every write too, but this
+   * reports them earlier. A running machine waits until they are corrected.
    */
   private void requireDurable(Connection connection) throws SQLException {
     try (Statement query = connection.createStatement();
@@ -147,16 +155,16 @@ record Sessions(ClusterSettings settings) {
       }
       if (row.getBoolean(2)) {
         throw OperatorError.usage(
-            "role " + settings.user(),
-            "one that may change the schema",
-            "one that cannot get around the seat");
+            "role "
+                + settings.user()
+                + " may change the schema and could bypass the seat. Give the nodes a role that does not own the schema.");
       }
     } catch (SQLException e) {
       if ("42P01".equals(e.getSQLState())) {
         throw OperatorError.usage(
-            "database " + settings.database(),
-            "no schema 'adn'",
-            "the one that 'adn cluster schema' makes");
+            "database "
+                + settings.database()
+                + " has no schema 'adn'. Run 'adn cluster schema' first.");
       }
       throw e;
     }

@@ -13,9 +13,9 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * The disk of the machine that holds the seat. What a validator must not forget (signatures, locks,
- * certificates, the journal's anchor) is durable in the database first and then in the same file of
- * this machine, which is never ahead of it; all else is on this machine alone.
+ * The disk of the machine that holds the seat. Signing states, consensus logs, certificates and the
+ * journal anchor are written to the database first and then to the local file, so the local copy is
+ * never ahead. All other files are local only.
  */
 public final class SharedDisk implements Disk {
   static final String LOG = "consensus.log";
@@ -32,14 +32,17 @@ public final class SharedDisk implements Disk {
     this.files = files;
   }
 
-  /** Whether the database has a file, or will have it when it is written. */
+  /** Returns whether a file is stored in the database. */
   static boolean isShared(HomeLayout home, Path path) {
     String name = String.valueOf(path.getFileName());
     return !AtomicFile.isLeftover(name)
         && (path.startsWith(home.signing()) || path.startsWith(home.chains()) && name.equals(LOG));
   }
 
-  /** The last signature in a sign-state, in a text that rises with it; empty for other files. */
+  /**
+   * Returns the position of a signing state's last signature as sortable text, or empty for other
+   * files.
+   */
   static Optional<String> position(Path path, DiskFile file) {
     if (!path.toString().endsWith(SIGN_STATE)) {
       return Optional.empty();
@@ -54,7 +57,7 @@ public final class SharedDisk implements Disk {
         : local.open(file);
   }
 
-  /** Replaces a shared file, or makes it known to the database. */
+  /** Creates or replaces a shared file in the database. */
   void replace(Path file, Bytes content, Optional<String> position) {
     write(file, SharedStore.Change.whole(content, position));
   }
@@ -70,7 +73,8 @@ public final class SharedDisk implements Disk {
   @Override
   public DiskFile create(Path file) {
     if (isShared(home, file)) {
-      throw new DiskFailure("create", file, "a shared file is written beside and renamed");
+      throw new DiskFailure(
+          "create", file, "a shared file must be written under a temporary name and then renamed");
     }
     return local.create(file);
   }
@@ -78,7 +82,7 @@ public final class SharedDisk implements Disk {
   @Override
   public void rename(Path from, Path to) {
     if (isShared(home, from)) {
-      throw new DiskFailure("rename", from, "a shared file stays where it is");
+      throw new DiskFailure("rename", from, "a shared file cannot be renamed");
     }
     if (isShared(home, to)) {
       Bytes content = local.read(from, LIMIT).orElseThrow();
@@ -92,7 +96,7 @@ public final class SharedDisk implements Disk {
   @Override
   public void delete(Path file) {
     if (isShared(home, file)) {
-      throw new DiskFailure("delete", file, "a shared file is never deleted");
+      throw new DiskFailure("delete", file, "a shared file cannot be deleted");
     }
     local.delete(file);
   }

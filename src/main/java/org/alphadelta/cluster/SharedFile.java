@@ -12,8 +12,8 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.DiskFile;
 
 /**
- * An open file that the machines of a validator share. What is written stays in memory until {@link
- * #sync}, which makes it durable in the database and then writes it here.
+ * An open file that is shared through the validator's database. Writes are buffered until {@link
+ * #sync}, which commits them to the database and then writes them to the local copy.
  */
 final class SharedFile implements DiskFile {
   private final Path path;
@@ -67,10 +67,12 @@ final class SharedFile implements DiskFile {
     size = Math.max(size, position + content.length());
   }
 
-  /** Cuts what a crash left: nothing, because the database has whole writes alone. */
+  /**
+   * Always fails. The database holds only complete writes, so there is never a torn end to remove.
+   */
   @Override
   public void truncate(long shorter) {
-    throw new DiskFailure("truncate", path, "a shared file has no torn end");
+    throw new DiskFailure("truncate", path, "a shared file cannot be truncated");
   }
 
   @Override
@@ -82,11 +84,15 @@ final class SharedFile implements DiskFile {
     database.accept(new SharedStore.Change(size, signed, false, changed()));
     pending.forEach(write -> local.write(write.position(), write.content()));
     pending.clear();
-    // The copy bears witness: what a restored database forgot, locks included, is here.
+    // Sync the local copy too. After a database rollback, signatures and locks are recovered from
+    // it.
     local.sync();
   }
 
-  /** The blocks that hold what was written, and the one that was the last before. */
+  /**
+   * Returns the blocks that the pending writes change, plus the former last block if the file has
+   * grown past it.
+   */
   private SortedMap<Integer, Bytes> changed() {
     SortedMap<Integer, Bytes> blocks = new TreeMap<>();
     int last = SharedStore.lastBlock(local.size());

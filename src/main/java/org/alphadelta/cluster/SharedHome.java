@@ -38,13 +38,14 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Brings a machine's copies of the shared files to what the database has. The copies bear witness:
- * a database that knows of fewer signatures than this machine was restored, and nobody signs.
+ * Synchronizes a machine's copies of the shared files with the database. If a local copy has a
+ * later signature than the database, the database was rolled back, and no machine may sign until it
+ * is recovered.
  */
 public final class SharedHome {
   private static final int LIMIT = Integer.MAX_VALUE - 64;
 
-  /** Above the last block of every chain. */
+  /** A height that no chain ever reaches. */
   private static final long FOR_EVER = Long.MAX_VALUE - 1;
 
   private final Disk local;
@@ -61,29 +62,29 @@ public final class SharedHome {
     this.copies = new LocalCopies(local, home);
   }
 
-  /** The disk for the node that signs in this home. */
+  /** Returns the disk for the node that signs in this home. */
   public Disk disk() {
     return disk;
   }
 
-  /** The blocks that this node takes over, and leaves to the next one. */
+  /** Returns the recently decided blocks, which each holder of the seat passes to the next. */
   public SharedBlocks blocks() {
     return store;
   }
 
   /**
-   * Replaces every copy by the database's file.
+   * Replaces every local copy with the database's file.
    *
-   * @throws SeatLost when the database has forgotten a signature; no machine takes the seat until
-   *     it is known what was signed
+   * @throws SeatLost if the database has lost a signature; signing is then paused until recovery
    */
   public void copyHere() {
     copyKnown().forEach(this::download);
   }
 
   /**
-   * As {@link #copyHere}, unless this machine has joined a generation to which the validator is
-   * still on its way. A log of the earlier one would make it wait for those blocks for ever.
+   * Like {@link #copyHere}, but returns false if this machine has joined a later generation than
+   * the validator has reached. With the earlier generation's log it would wait forever for blocks
+   * that it cannot get.
    */
   public boolean copyUnlessTooLate() {
     Map<String, SharedStore.Entry> unseen = copyKnown();
@@ -98,16 +99,19 @@ public final class SharedHome {
     return !tooLate;
   }
 
-  /** Returns the logs that are needed too, of pairs that this machine has not seen. */
+  /**
+   * Copies the files of pairs that this machine knows. Returns the consensus logs of unknown pairs
+   * that are also needed.
+   */
   private Map<String, SharedStore.Entry> copyKnown() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
     for (Path copy : copies.signStates()) {
       if (isAhead(copy, entries)) {
         throw store.doubt(
             copy
-                + ": found a signature at "
+                + " holds a signature at "
                 + copies.record(copy).watermark()
-                + ", expected none that the database lacks; was it restored from an older copy?");
+                + " that the database lacks; was the database restored from an older copy?");
       }
     }
     copies.all().stream()
@@ -117,7 +121,8 @@ public final class SharedHome {
     unseen.keySet().removeIf(name -> !copies.isOfUnseenPair(name));
     entries.keySet().removeAll(unseen.keySet());
     entries.forEach(this::download);
-    // A machine that came after an upgrade needs nothing of the chains that the validator has left.
+    // A machine that was added after an upgrade does not need the chains that the validator has
+    // left.
     unseen.keySet().removeIf(copies::isOfLeftPair);
     return unseen;
   }
@@ -135,8 +140,8 @@ public final class SharedHome {
   }
 
   /**
-   * Brings back what the database forgot and this machine remembers, locks included; then signing
-   * goes on, unless another machine remembers more.
+   * Restores the signatures and locks that the database lost from this machine's copies. Signing
+   * then resumes, unless another machine has later signatures.
    */
   public void remind() throws IOException {
     uploadForgotten();
@@ -151,7 +156,10 @@ public final class SharedHome {
     }
   }
 
-  /** The log first: once the signature is there, nobody asks for the locks behind it. */
+  /**
+   * Uploads each log before its signing state, because recovery treats a restored signature as
+   * complete, including its locks.
+   */
   private void uploadForgotten() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
     for (Path copy : copies.signStates()) {
@@ -164,8 +172,9 @@ public final class SharedHome {
   }
 
   /**
-   * Forbids every signature up to a height of each chain, also of one that the database never heard
-   * of, and any on the others: what was signed there is not known.
+   * Ends a recovery by forbidding signatures up to the given height of each chain, even a chain
+   * that the database does not know. On all other chains it forbids signing entirely, because their
+   * lost signatures are unknown.
    */
   public void forbid(PublicKey validator, Map<ChainId, Long> heights) throws IOException {
     uploadForgotten();
@@ -178,8 +187,9 @@ public final class SharedHome {
   }
 
   /**
-   * An operator's word that a lost machine has signed nothing later does not outweigh what this one
-   * has seen: in the database, and in its blocks.
+   * Forbids signatures up to the latest position that this machine saw in the database or in its
+   * blocks. This applies even if the operator has confirmed that a lost machine signed nothing
+   * later.
    */
   private void forbidSeen() throws IOException {
     Map<String, String> seen = RollbackDetector.newest(List.of(RollbackDetector.seen(local, home)));
@@ -215,10 +225,10 @@ public final class SharedHome {
   }
 
   /**
-   * Whether every block below the heights that the validator has begun is at hand.
+   * Returns whether every block below the heights that the validator has started is available.
    *
-   * @param stored given a log of agreement, the height of its chain on this machine
-   * @param withShared whether those in the database count
+   * @param stored maps a consensus log's path to the local height of its chain
+   * @param withShared whether blocks in the database count as available
    */
   public boolean hasBlocks(ToLongFunction<Path> stored, boolean withShared) {
     for (Path copy : copies.signStates()) {
@@ -238,7 +248,7 @@ public final class SharedHome {
     return true;
   }
 
-  /** Opens a log, which cuts a torn end; returns its height. */
+  /** Opens a log, which removes any torn end, and returns its height. */
   private long recover(Path path) {
     try {
       FileConsensusLog log = FileConsensusLog.open(local, path);
@@ -249,21 +259,23 @@ public final class SharedHome {
     }
   }
 
-  /** The height of the LevelDB beside a log, which a node may have open. */
+  /**
+   * Returns the height of the block store next to a consensus log. A node may have the store open.
+   */
   public static long storedHeight(Path log) {
     try {
       return StoredBlocks.height(log.resolveSibling("blocks"));
     } catch (DiskFailure failure) {
       if (failure.getCause() instanceof NoSuchFileException) {
-        return 0; // that node has deleted a file: the next look tells
+        return 0; // the node has just deleted a file; the next poll reads again
       }
       throw failure;
     }
   }
 
   /**
-   * Puts aside each pair that this machine has only followed: without sign-states, its directory
-   * would look to the validator's node like a lost disk. No node runs meanwhile.
+   * Moves to quarantine each pair that this machine only followed. The signing node would mistake a
+   * pair without signing states for a lost disk. No node may be running.
    */
   public void putFollowedAside(PublicKey validator) {
     for (GenesisSummary known : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {
@@ -278,8 +290,8 @@ public final class SharedHome {
   }
 
   /**
-   * The database has forgotten the upgrade to this pair, and the governor's attestation with it:
-   * the upgrade is carried out again.
+   * Returns whether a rollback lost the upgrade to this pair, including the governor's attestation.
+   * The upgrade must then be carried out again.
    */
   private boolean isOnlyForbidden(GenesisSummary known, PublicKey validator) {
     GenesisPairId pair = known.pair();
@@ -289,8 +301,8 @@ public final class SharedHome {
   }
 
   /**
-   * Whether this machine has the genesis to which an upgrade has led the validator, or can rebuild
-   * it.
+   * Returns whether this machine has, or can rebuild, the genesis of every pair that the validator
+   * has upgraded to and not left.
    */
   public boolean hasGenesis(PublicKey validator) {
     for (UpgradeCertificate upgrade : new CertificateStore(local, home).all()) {
@@ -306,13 +318,16 @@ public final class SharedHome {
     return true;
   }
 
-  /** Fills the database with the files of a home that has signed alone until now. */
+  /** Uploads all shared files of a home that has signed on its own until now. */
   void copyThere() {
     store.entries();
     copies.all().forEach(this::upload);
   }
 
-  /** A log loses its torn end first: the database has whole writes alone. */
+  /**
+   * Uploads a file. A log's torn end is removed first, because the database holds only complete
+   * writes.
+   */
   private void upload(Path file) {
     if (file.endsWith(SharedDisk.LOG)) {
       recover(file);

@@ -21,11 +21,11 @@ import org.alphadelta.journal.JournalFormat;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * The validator's journal in the database: written by Akka Persistence JDBC in sessions of the
- * seat's epoch, read here without actors.
+ * The validator's journal in the database. Akka Persistence JDBC writes it under the seat's epoch,
+ * and this class reads it without actors.
  */
 public final class SharedJournal implements RecordSource {
-  /** Records that are in memory at once. */
+  /** The number of records held in memory at a time. */
   private static final int PAGE = 500;
 
   private final HeldSeat seat;
@@ -35,8 +35,8 @@ public final class SharedJournal implements RecordSource {
   }
 
   /**
-   * Settings of an actor system whose journal this is; its pool ends with that system. Without a
-   * seat it only reads.
+   * Returns the Akka settings for an actor system that uses this journal. Without a seat, the
+   * system can only read.
    */
   public static Map<String, Object> settings(Database database, Optional<Seat> seat) {
     Map<String, Object> values = new LinkedHashMap<>();
@@ -118,7 +118,7 @@ public final class SharedJournal implements RecordSource {
   private static StoredEntry entry(long sequence, int serializer, String manifest, Bytes payload) {
     if (serializer != JournalFormat.SERIALIZER || !manifest.equals(JournalFormat.MANIFEST)) {
       return new StoredEntry.Unreadable(
-          sequence, "an event of serializer " + serializer + ", expected a journal record");
+          sequence, "found an event of serializer " + serializer + ", expected a journal record");
     }
     return switch (JournalRecord.CODEC.decode(payload)) {
       case Decoded.Ok<JournalRecord> ok -> new StoredEntry.Recorded(sequence, ok.value());
@@ -127,7 +127,9 @@ public final class SharedJournal implements RecordSource {
     };
   }
 
-  /** Appends the journal of a home that has run alone until now, in one statement a page. */
+  /**
+   * Copies the journal of a single machine's home into the database, with one statement per page.
+   */
   void copyFrom(RecordSource source) {
     for (String stream : source.streams()) {
       List<JournalRecord> page = new ArrayList<>();
@@ -136,7 +138,7 @@ public final class SharedJournal implements RecordSource {
           1,
           entry -> {
             if (!(entry instanceof StoredEntry.Recorded recorded)) {
-              throw new IllegalStateException("a journal that was checked holds records alone");
+              throw new IllegalStateException("a verified journal contains an unreadable entry");
             }
             page.add(recorded.record());
             if (page.size() == PAGE) {

@@ -8,20 +8,21 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.SharedBlocks;
 
 /**
- * Port to the validator's database under one epoch of the seat. Calls block. Each throws {@link
- * SeatLost} when it fails or an earlier one did; a write that failed may have happened.
+ * The validator's shared files and blocks under one epoch of the seat. All calls block. A call
+ * throws {@link SeatLost} if it or an earlier call has failed. A failed write may still have been
+ * committed.
  */
 public interface SharedStore extends SharedBlocks {
-  /** Bytes of a block of a file. */
+  /** The size in bytes of the blocks into which files are split. */
   int BLOCK = 8192;
 
-  /** What the database has of a file; {@code position}: of the last signature in a sign-state. */
+  /** A file's size and, for a signing state, the position of its last signature. */
   record Entry(long size, Optional<String> position) {}
 
-  /** New bytes of a file. {@code whole}: it has no others. */
+  /** The changed blocks of a file. If {@code whole} is set, they replace the entire file. */
   record Change(
       long size, Optional<String> position, boolean whole, SortedMap<Integer, Bytes> blocks) {
-    /** A whole file. */
+    /** Returns a change that replaces the entire file. */
     static Change whole(Bytes content, Optional<String> position) {
       SortedMap<Integer, Bytes> blocks = new TreeMap<>();
       for (int at = 0; at < content.length(); at += BLOCK) {
@@ -31,30 +32,33 @@ public interface SharedStore extends SharedBlocks {
     }
   }
 
-  /** Number of the block in which a file of this size ends. */
+  /** Returns the index of the last block of a file with this size. */
   static int lastBlock(long size) {
     return Math.toIntExact(Math.max(0, size - 1) / BLOCK);
   }
 
-  /** Every file, by name; later writes follow what was seen here. */
+  /** Returns every file by name. Later writes must follow the versions that this call saw. */
   SortedMap<String, Entry> entries();
 
   Bytes read(String name, Entry entry);
 
-  /** Durable on return, whole or not at all. */
+  /** Writes a change atomically and durably. */
   void write(String name, Change change);
 
-  /** Whether every final block above one height and up to another is here. */
+  /**
+   * Returns whether the database has every decided block above {@code above} and up to {@code
+   * upTo}.
+   */
   boolean hasBlocks(ChainId chain, long above, long upTo);
 
   SigningRecovery recollection();
 
-  /** Ends this epoch, and leaves the seat to whichever machine asks first. */
+  /** Ends this epoch and releases the seat. */
   void giveUp();
 
-  /** Ends this epoch because the database has forgotten a signature; returns what to throw. */
+  /** Ends this epoch and marks the database as rolled back. Returns the exception to throw. */
   SeatLost doubt(String reason);
 
-  /** Ends this epoch and the doubt. */
+  /** Ends this epoch and clears the rollback mark. */
   void trust();
 }

@@ -14,12 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the machines of a validator remember to have signed, while its database may have forgotten
- * some of it. Every signature that left a machine is in that machine's own files.
+ * The signatures that a validator's machines have reported after a database rollback. Every
+ * released signature is also in the files of the machine that made it, so these reports show what
+ * the database has lost.
  *
- * @param database the last signatures that the database has
- * @param told the same of each machine that has looked since the doubt began
- * @param silent the others
+ * @param database the last signatures in the database
+ * @param told the last signatures of each machine that has reported
+ * @param silent the machines that have not reported
  */
 public record SigningRecovery(
     Seat seat, List<String> database, SortedMap<String, List<String>> told, List<String> silent) {
@@ -49,22 +50,24 @@ public record SigningRecovery(
     return new SigningRecovery(now.seat(), now.now().signed(), told, silent);
   }
 
-  /** Whether nothing can be missing that is in no file that was looked at. */
+  /**
+   * Returns whether all machines have reported, or the operator has vouched for the missing ones.
+   */
   public boolean isComplete() {
     return silent.isEmpty() || seat.doubt().complete();
   }
 
-  /** Whether the database has all that any of the machines remembers. */
+  /** Returns whether the database has every reported signature. */
   boolean isWhole() {
     return missing().values().stream().allMatch(Map::isEmpty);
   }
 
-  /** Whether a machine is to bring back what it remembers, or to end the doubt. */
+  /** Returns whether this machine should now restore its signatures or finish the recovery. */
   boolean needs(String machine) {
     return isComplete() && (isWhole() || !missing().getOrDefault(machine, Map.of()).isEmpty());
   }
 
-  /** By machine, the signatures that the database does not have. */
+  /** Returns, for each machine, its signatures that the database lacks. */
   public Map<String, Map<String, String>> missing() {
     Map<String, String> known = RollbackDetector.newest(List.of(database));
     Map<String, Map<String, String>> missing = new LinkedHashMap<>();
@@ -72,7 +75,10 @@ public record SigningRecovery(
     return missing;
   }
 
-  /** Of some signatures, those that only a silent machine can have made; by sign-state. */
+  /**
+   * Returns those signatures in {@code seen} that only a silent machine can have made, by signing
+   * state.
+   */
   public Map<String, String> unaccounted(List<String> seen) {
     Map<String, String> known =
         RollbackDetector.newest(
@@ -86,7 +92,7 @@ public record SigningRecovery(
     return later;
   }
 
-  /** Tells what a machine remembers, and which machines it knows of. */
+  /** Reports a machine's last signatures and the machines that it knows. */
   static boolean tell(
       MachineSession session, long doubt, List<String> signed, List<String> machines)
       throws SQLException {
@@ -105,7 +111,7 @@ public record SigningRecovery(
     }
   }
 
-  /** Names machines that have to tell what they remember. */
+  /** Registers machines whose reports the recovery must wait for. */
   static void name(Connection open, List<String> machines) throws SQLException {
     try (PreparedStatement known =
         open.prepareStatement("INSERT INTO machine (name) VALUES (?) ON CONFLICT DO NOTHING")) {

@@ -1,11 +1,11 @@
 /**
- * One validator on several machines: which of them may sign (the seat), and what they share of it
- * in PostgreSQL. Safety is the database's: it refuses every write of a machine that does not hold
- * the seat. {@link org.alphadelta.cluster.SeatWatch} only decides who asks for it.
+ * Runs one validator on several machines that share a PostgreSQL database. Only the machine that
+ * holds the seat may sign. The database enforces this by refusing writes from any other machine;
+ * {@link org.alphadelta.cluster.SeatWatch} only decides when to ask for the seat.
  *
- * <p>Must not know: how blocks are agreed on, what a file holds. Read first: {@link
- * org.alphadelta.cluster.HeldSeat}, {@link org.alphadelta.cluster.SharedDisk}, then {@code
- * resources/adn-schema}.
+ * <p>This package does not run consensus or parse commands. Read first: {@link
+ * org.alphadelta.cluster.HeldSeat}, {@link org.alphadelta.cluster.SharedDisk}, then the SQL in
+ * {@code resources/adn-schema}.
  */
 @NullMarked
 package org.alphadelta.cluster;

@@ -1,9 +1,12 @@
 package org.alphadelta.home;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.inspect.read.AkkaKey;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.JournalFiles;
 import org.alphadelta.inspect.read.JournalScan;
@@ -20,29 +23,30 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelEntries;
 import org.alphadelta.store.leveldb.LevelFiles;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
- * Deletes records of stream {@code governor} from which nothing follows any more; it is the one
- * that grows with what others do. Decisions and signing state are in other streams, which stay as
- * they are.
+ * Deletes obsolete records from the stream {@code governor}, which grows with the proposals and
+ * votes of other validators. The other streams, which hold decisions and signing state, are not
+ * changed.
  *
- * <p>Nothing is changed in place. A new journal is written beside the old one, read again from the
- * disk, and takes its place; the old one is deleted last. The caller holds the home's lock.
+ * <p>Pruning writes a new journal next to the old one, verifies it on disk, renames it into place
+ * and then deletes the old journal. The caller must hold the home's lock.
  */
 public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
-  /** Result of looking at what would be deleted. */
+  /** The result of {@link #plan}. */
   public sealed interface Outcome {}
 
   /**
-   * What can be deleted.
+   * The records that pruning would delete and keep.
    *
-   * @param end the stream's last record
-   * @param counting which records stay
+   * @param end the position of the stream's last record
+   * @param counting selects the records to keep
    */
   public record Plan(LinkChain end, LiveRecords counting) implements Outcome {
-    /** How many records would be deleted for good. */
+    /** Returns the number of records that would be deleted permanently. */
     public long deleted() {
       return counting.records() - counting.counting();
     }
@@ -52,13 +56,14 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     }
   }
 
-  /** The checkpoint does not cover the stream. */
+  /** Pruning is refused because the checkpoint does not cover the whole stream. */
   public record Refused(Rejection reason) implements Outcome {}
 
   /**
-   * Looks at what can be deleted, given a checkpoint of the stream whose signature was verified.
+   * Determines which records can be deleted.
    *
-   * @throws StoreDamage when the journal is damaged, or is not the one that the anchor names
+   * @param checkpoint a checkpoint of the stream, whose signature the caller has verified
+   * @throws StoreDamage if the journal is damaged or does not match its anchor
    */
   public Outcome plan(Checkpoint checkpoint) {
     finish(disk, home);
@@ -66,34 +71,42 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     JournalFiles source = scan.source(home.journal());
     Optional<Finding> missing = checkpoint.missingIn(source);
     if (missing.isPresent()) {
-      return refused(missing.get().what(), "one of this journal");
+      return refused(missing.get().what());
     }
     LinkChain end = position(scan);
     return end.sequence() > checkpoint.size()
         ? refused(
-            "one of " + checkpoint.size() + " records, of which there are " + end.sequence(),
-            "one that was made after the node had stopped")
+            "the checkpoint covers only "
+                + checkpoint.size()
+                + " of "
+                + end.sequence()
+                + " records; create a new checkpoint while the node is stopped")
         : new Plan(end, new LiveRecords(source, codecs));
   }
 
-  private static Refused refused(String found, String expected) {
-    return new Refused(Rejection.of("checkpoint", found, expected));
+  private static Refused refused(String message) {
+    return new Refused(Rejection.of("checkpoint", message));
   }
 
-  /** Deletes what was planned; durable on return. */
+  /** Deletes the planned records. The result is durable on return. */
   public void run(Plan plan, long nowMillis) {
     JournalScan old = checked(home.journal());
     JournalFiles source = old.source(home.journal());
     disk.mkdirs(home.prunedJournal());
-    try (JournalWriter pruned =
-        new JournalWriter(source, home.prunedJournal(), beginning(source, plan, nowMillis))) {
+    int stream = Objects.requireNonNull(source.numbers().get(Streams.GOVERNOR));
+    try (JournalWriter pruned = new JournalWriter(home.prunedJournal())) {
+      copyOtherStreams(stream, pruned);
+      JournalRecord[] last = {beginning(source, plan, nowMillis)};
+      pruned.put(stream, last[0]);
       LiveRecords.visit(
           source,
           record -> {
             if (plan.counting().counts(record)) {
-              pruned.repeat(record);
+              last[0] = copyAfter(last[0], record);
+              pruned.put(stream, last[0]);
             }
           });
+      pruned.putCounter(stream, last[0].sequence());
       pruned.finish();
     }
     makeDurable(disk, home.prunedJournal());
@@ -104,7 +117,42 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     finish(disk, home);
   }
 
-  /** LevelDB syncs the last of its logs, and may leave the one before as it is when it closes. */
+  /** Copies the newest value of every key, except the records and counter of one stream. */
+  private void copyOtherStreams(int stream, JournalWriter to) {
+    byte[][] previous = {new byte[0]};
+    LevelEntries.walk(
+        home.journal(),
+        new LevelEntries.Range(new byte[0], new byte[] {(byte) 0xff}),
+        entry -> {
+          AkkaKey key = AkkaKey.of(entry.key());
+          boolean isNewest = !Arrays.equals(entry.key(), previous[0]);
+          if (isNewest && (key.kind() == AkkaKey.Kind.NAME || key.stream() != stream)) {
+            to.put(entry.key(), entry.value().orElseThrow());
+          }
+          previous[0] = entry.key();
+          return true;
+        });
+  }
+
+  /**
+   * Returns a copy of a record that follows {@code last}. Its cause is dropped, because that record
+   * may be deleted.
+   */
+  private static JournalRecord copyAfter(JournalRecord last, JournalRecord record) {
+    return new JournalRecord(
+            record.stream(),
+            last.sequence() + 1,
+            last.link(),
+            record.manifest(),
+            record.payload(),
+            record.timeMillis(),
+            last.link(),
+            record.correlation(),
+            Optional.empty())
+        .linked();
+  }
+
+  /** Syncs every file of a closed LevelDB. LevelDB itself syncs only its newest log. */
   static void makeDurable(Disk disk, Path directory) {
     for (String name : disk.list(directory)) {
       try (DiskFile file = disk.open(directory.resolve(name))) {
@@ -114,15 +162,19 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     disk.syncDirectory(directory);
   }
 
-  /** Its time is that of the first record, so that it stays the first. */
+  /**
+   * Creates the record that replaces the deleted ones. It gets the time of the stream's first
+   * record, so that it still sorts first.
+   */
   private JournalRecord beginning(JournalFiles source, Plan plan, long nowMillis) {
     StreamPruned deleted = Checkpoint.deleted(source, Streams.GOVERNOR, plan.kept(), nowMillis);
     return plan.end().next(deleted, codecs, plan.counting().firstTimeMillis()).record();
   }
 
   /**
-   * Ends what a crash may have interrupted: a journal that was moved aside has a complete
-   * successor, and one that was not needs none.
+   * Completes or rolls back a journal replacement that a crash interrupted. If the old journal was
+   * already moved aside, the new one is complete and takes its place. Otherwise the new one is
+   * deleted.
    */
   public static void finish(Disk disk, HomeLayout home) {
     if (disk.exists(home.replacedJournal())) {
@@ -142,7 +194,10 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     }
   }
 
-  /** The anchor may be behind, and the new journal has nothing of what it names then. */
+  /**
+   * Advances the anchor to the end of the old journal. A lagging anchor would refer to a record
+   * that the pruned journal no longer has.
+   */
   private void remember(List<LinkChain> newest) {
     try (AnchorFile file = AnchorFile.open(disk, home).orElseThrow()) {
       JournalAnchor anchor = StoredAnchor.read(home).orElseThrow();

@@ -21,15 +21,15 @@ import org.alphadelta.store.leveldb.LevelFiles;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
- * What an operator can do about a journal that a node refuses: take it as it is, or begin a new
- * one. No record is changed. The caller holds the home's lock.
+ * The two ways to recover when a node refuses its journal: accept the journal as it is, or start a
+ * new one. Neither changes a record. The caller must hold the home's lock.
  */
 public record JournalRepair(Disk disk, HomeLayout home) {
 
   /**
-   * Makes the journal's present links its anchor, whatever the anchor said before; that is kept.
+   * Replaces the anchor with the journal's current links. The old anchor is moved to quarantine.
    *
-   * @throws StoreDamage when the journal itself is damaged
+   * @throws StoreDamage if the journal itself is damaged
    */
   public JournalAnchor accept() {
     JournalPruning.finish(disk, home);
@@ -41,7 +41,10 @@ public record JournalRepair(Disk disk, HomeLayout home) {
     return now;
   }
 
-  /** Where a damaged journal is kept, and its last readable links, which the next one names. */
+  /**
+   * The quarantine path of a retired journal, and its last readable links. The next journal records
+   * these links.
+   */
   public record Retired(Optional<Path> kept, List<LinkChain> links) {
     public Retired {
       links = List.copyOf(links);
@@ -49,8 +52,8 @@ public record JournalRepair(Disk disk, HomeLayout home) {
   }
 
   /**
-   * Puts the journal into quarantine; the next start begins a new one. Where the journal cannot be
-   * read, or is gone after a crash here, the anchor names its last links.
+   * Moves the journal to quarantine, so that the next start creates a new one. If the journal is
+   * unreadable or already gone, its last links are taken from the anchor.
    */
   public Retired retire() {
     JournalPruning.finish(disk, home);
@@ -93,7 +96,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
         .findFirst();
   }
 
-  /** The last position of every stream of a journal. */
+  /** Returns the last position of every stream in a journal. */
   static List<LinkChain> last(Path journal) {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.look(journal, scan);

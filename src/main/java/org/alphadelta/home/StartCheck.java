@@ -16,23 +16,25 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
- * Checks a home before anything in it is opened for writing, because LevelDB silently drops what it
- * cannot read. What this node alone had is a {@link StoreDamage}, and the home stays as it was.
- * Otherwise the unfinished ends that a crash left are cut and kept, and what exists elsewhere is
- * made again. The caller holds the home's lock.
+ * Checks a home before the node opens any file for writing, because LevelDB silently drops data
+ * that it cannot read. The caller must hold the home's lock.
+ *
+ * <p>If data that exists only on this node is damaged, the check throws {@link StoreDamage} and
+ * changes nothing. Otherwise it moves writes that a crash left incomplete to quarantine, and
+ * restores files that have another copy.
  */
 public final class StartCheck {
   private StartCheck() {}
 
-  /** One line for each file that was cut or made again. */
+  /** Checks and repairs a home. Returns one log line for each truncated or restored file. */
   public static List<String> run(Disk disk, HomeLayout home) {
     JournalPruning.finish(disk, home);
     return run(disk, home, FileCheck::journal, SharedBlocks.NONE);
   }
 
   /**
-   * As {@link #run(Disk, HomeLayout)}, for a validator whose journal and last blocks are not in its
-   * home.
+   * Like {@link #run(Disk, HomeLayout)}, for a clustered validator, whose journal and newest blocks
+   * are in its database.
    */
   public static List<String> run(
       Disk disk, HomeLayout home, RecordSource journal, SharedBlocks shared) {
@@ -48,9 +50,9 @@ public final class StartCheck {
       Path kept = quarantine.takeEnd(torn.file(), torn.offset());
       lines.add(
           torn.file()
-              + ": cut from byte "
+              + ": removed an incomplete write that a crash left at byte "
               + torn.offset()
-              + " on, a write that a crash left unfinished; kept in "
+              + "; the removed bytes are kept in "
               + kept);
     }
     return List.copyOf(lines);
@@ -74,10 +76,10 @@ public final class StartCheck {
   }
 
   /**
-   * Reads the data of every chain's tables, which the check before a start leaves out because it
-   * may be large; while the node runs, on a thread that may take its time.
+   * Verifies the data in every chain's LevelDB tables, which {@link #run} skips because it can be
+   * large. Call this on a background thread while the node runs.
    *
-   * @throws StoreDamage at the first damaged place
+   * @throws StoreDamage for the first damage found
    */
   public static void runInBackground(Disk disk, HomeLayout home) {
     for (String pair : disk.list(home.chains())) {

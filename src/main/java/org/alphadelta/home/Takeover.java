@@ -36,19 +36,24 @@ import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
- * Takes over a home that another build has handed over to mainnet. Its genesis is trusted because
- * upgrade certificates lead from the operator's pins to it; nobody edits a file.
+ * Prepares a home for mainnet after an upgrade, when the previous build has handed it over. The
+ * mainnet genesis is trusted because a chain of upgrade certificates leads to it from the
+ * operator's pin file.
  *
- * <p>What belongs to earlier networks becomes {@link HomeLayout#archive}, a home of its own. It is
- * put together beside: copies of configuration, certificates, parameter files and states, then the
- * journal, then the chains, the one that was left last at the end. Until then every step is
- * repeated after a crash, and whoever finds the archive finds all of it. {@code signing/} stays.
- * The caller holds the home's lock and has checked its files.
+ * <p>The data of earlier networks moves to {@link HomeLayout#archive}, which is a home of its own.
+ * The archive is assembled in a temporary directory and then renamed, so it is either absent or
+ * complete. Every step can be repeated after a crash. The order is: copies of the configuration,
+ * certificates, parameter files and states, then the journal, then the chains, with the source
+ * chain last. {@code signing/} is not moved.
+ *
+ * <p>The caller must hold the home's lock and must have checked its files.
  */
 public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   private static final int CONFIGURATION_LIMIT = 1 << 20;
 
-  /** The mainnet pair that a home goes on with; empty when none was handed over. */
+  /**
+   * Returns the mainnet pair that the home was handed over to, or empty if there was no handover.
+   */
   public static Optional<GenesisPairId> handedOver(Disk disk, HomeLayout home) {
     return disk.exists(home.upgradeInfo())
         ? GenesisFiles.read(disk, home).pairs().stream()
@@ -58,10 +63,11 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Verifies the pair and puts the earlier networks aside, unless that is done; returns the pair's
-   * governors.
+   * Verifies the pair and archives the earlier networks, unless that is already done. Returns the
+   * pair's governors.
    *
-   * @throws StoreDamage when the home does not prove the pair, or this key has attested another one
+   * @throws StoreDamage if the home's certificates do not prove the pair, or if the validator has
+   *     attested a different pair
    */
   public Pins run(Pins pinned, GenesisPairId pair, Optional<? extends Signer> validator) {
     GenesisPair genesis = genesis(pair);
@@ -83,8 +89,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * The pair that an archive of this home serves: the one that it points to, or the one that it has
-   * left as long as no takeover has begun.
+   * Returns the pair to serve when this home is started as an archive. That is the source pair of a
+   * handover whose takeover has not begun, or else the home's current pair.
    */
   public Optional<GenesisPairId> archived() {
     return handedOver(disk, home)
@@ -95,13 +101,13 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
         .or(() -> new ChainPointer(disk, home).read());
   }
 
-  /** Whether the earlier networks are still to be put aside for the pair that was handed over. */
+  /** Returns whether the home still holds chains of earlier networks that must be archived. */
   public boolean isDue(GenesisPairId pair) {
     return GenesisFiles.read(disk, home).pairs().stream()
         .anyMatch(one -> one.pair().network() != pair.network());
   }
 
-  /** The pair in the cache, which is not the newest one after an upgrade of the validator. */
+  /** Returns the pair in the genesis cache. After an upgrade this may not be the newest pair. */
   public Optional<GenesisPairId> cached() {
     return cache(home).read() instanceof GenesisCache.Valid valid
         ? Optional.of(valid.genesis().pair().id())
@@ -109,9 +115,10 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * The governors of a pair of this home, proven by its certificates from the pinned ones.
+   * Returns the governors of {@code pair} by following the home's upgrade certificates from the
+   * pinned governors.
    *
-   * @throws StoreDamage when no certificates lead to the pair, or when two contradict each other
+   * @throws StoreDamage if no certificates lead to the pair, or if two contradict each other
    */
   public Pins pins(Pins pinned, GenesisPairId pair) {
     if (pinned.network() == pair.network() && pinned.generation() == pair.generation()) {
@@ -128,7 +135,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   private static String noLine(Pins pinned, GenesisPairId pair) {
-    return "found no certificates that lead from the pinned governors of "
+    return "no chain of upgrade certificates leads from the pinned governors of "
         + pinned.network()
         + " g"
         + pinned.generation()
@@ -144,10 +151,14 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     return new ChainDirectory(disk, home, pair)
         .genesis()
         .orElseThrow(
-            () -> new StoreDamage(home.genesis(pair), 0, "no such file, expected " + pair));
+            () ->
+                new StoreDamage(
+                    home.genesis(pair),
+                    0,
+                    "the file is missing; it should hold the genesis of " + pair));
   }
 
-  /** The pairs of other networks, the direct predecessor last. */
+  /** Returns the pairs of other networks, with the direct predecessor last. */
   private List<GenesisPair> earlier(GenesisPair now) {
     Optional<?> predecessor = now.alpha().header().predecessor();
     return ChainDirectory.all(disk, home).stream()
@@ -158,7 +169,10 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
         .toList();
   }
 
-  /** A governor of mainnet attests its genesis here, because the other build does not run it. */
+  /**
+   * Attests the mainnet genesis if the key is a governor. The previous build could not, because it
+   * does not run mainnet.
+   */
   private void attest(GenesisPair genesis, Signer key) {
     boolean governor =
         genesis.committee().role(key.publicKey()).filter(role -> role == Role.GOVERNOR).isPresent();
@@ -170,7 +184,10 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
       throw new StoreDamage(
           home.attestation(id.network().number(), id.generation(), key.publicKey()),
           0,
-          "this governor has attested " + refused.earlier().attestation().pair() + ", found " + id);
+          "this governor has already attested "
+              + refused.earlier().attestation().pair()
+              + " and must not attest "
+              + id);
     }
   }
 
@@ -200,7 +217,10 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     }
   }
 
-  /** A validator that is late and has lost them can ask nobody else: mainnet refuses it. */
+  /**
+   * Copies the parameter files to the archive. A lagging validator that has lost them can fetch
+   * them only there, because mainnet nodes refuse its connection.
+   */
   private void copyParameters(HomeLayout archive) {
     ParameterStore files = new ParameterStore(disk, home);
     for (Cid cid : files.list()) {
@@ -215,8 +235,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * The next journal names the last links of this one. The anchor comes first: a journal may always
-   * be longer than its anchor, and then the links are read again.
+   * Moves the journal to the archive and stores its last links in the anchor, for the next journal
+   * to record. The anchor is written first, so that the step can be repeated after a crash.
    */
   private void journal(HomeLayout archive) {
     if (!disk.exists(archive.journal())) {

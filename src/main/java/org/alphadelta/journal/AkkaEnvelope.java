@@ -7,11 +7,11 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.CanonicalWriter;
 
 /**
- * Akka Persistence's envelope of one event, as far as a reader without actors needs it.
+ * The parts of Akka Persistence's event envelope that are needed to read a journal without Akka.
  *
  * @param sequence Akka's sequence number within the stream
- * @param persistenceId the stream that the event was written for
- * @param serializer number of the serializer that wrote the payload
+ * @param persistenceId the name of the stream
+ * @param serializer the id of the serializer that wrote the payload
  */
 public record AkkaEnvelope(
     long sequence, String persistenceId, int serializer, Bytes manifest, Bytes payload) {
@@ -23,10 +23,10 @@ public record AkkaEnvelope(
   private static final int MANIFEST = 3;
 
   /**
-   * Parses an envelope that Akka's serializer wrote, skipping other fields. Names and numbers:
-   * {@code AkkaPersistentMessage} in {@code journal.proto}.
+   * Parses an envelope and skips unknown fields. The layout is {@code AkkaPersistentMessage} in
+   * {@code journal.proto}.
    *
-   * @throws IllegalArgumentException when it is no protobuf
+   * @throws IllegalArgumentException if the bytes are not valid protobuf
    */
   public static AkkaEnvelope parse(byte[] bytes) {
     try {
@@ -45,11 +45,12 @@ public record AkkaEnvelope(
       return new AkkaEnvelope(
           sequence, persistenceId, payload.serializer, payload.manifest, payload.payload);
     } catch (IOException e) {
-      throw new IllegalArgumentException("an envelope that is no protobuf: " + e.getMessage(), e);
+      throw new IllegalArgumentException(
+          "the event envelope is not valid protobuf: " + e.getMessage(), e);
     }
   }
 
-  /** The envelope in which Akka's journal reads this record. */
+  /** Wraps a record in an envelope that Akka's journal can read. */
   public static byte[] of(JournalRecord record) {
     Bytes payload =
         new CanonicalWriter()
@@ -82,14 +83,16 @@ public record AkkaEnvelope(
     return new AkkaEnvelope(0, "", serializer, manifest, content);
   }
 
-  /** Copies a field once; a start does this for every record. */
+  /**
+   * Reads a length-delimited field with a single copy, because a start does this for every record.
+   */
   private static Bytes field(CodedInputStream in, byte[] bytes) throws IOException {
     int length = in.readRawVarint32();
     in.skipRawBytes(length);
     return Bytes.between(bytes, in.getTotalBytesRead() - length, in.getTotalBytesRead());
   }
 
-  /** Whether the payload is a journal record. */
+  /** Returns whether the payload is a journal record. */
   public boolean holdsRecord() {
     return serializer == JournalFormat.SERIALIZER
         && manifest.equals(Bytes.utf8(JournalFormat.MANIFEST));

@@ -2,13 +2,13 @@ package org.alphadelta.journal;
 
 import org.alphadelta.core.Hash;
 
-/** A stream of a journal is not the one that the anchor names. */
+/** A difference between a journal stream and its position in the {@link JournalAnchor}. */
 public sealed interface AnchorMismatch {
   String stream();
 
   String sentence();
 
-  /** The stream ends before the anchor's link: an older copy, or its end was lost. */
+  /** The stream ends before the anchored position. It is an older copy or has lost its end. */
   record RolledBack(String stream, long last, long anchored) implements AnchorMismatch {
     @Override
     public String sentence() {
@@ -16,12 +16,12 @@ public sealed interface AnchorMismatch {
           + stream
           + " ends at "
           + last
-          + ", signing/journal.anchor names "
+          + ", but signing/journal.anchor says that it had reached "
           + anchored;
     }
   }
 
-  /** The record that the anchor names has another link: it, or one before it, is another. */
+  /** The anchored record has a different link, so that record or an earlier one was changed. */
   record Rewritten(String stream, long sequence, Hash found, Hash anchored)
       implements AnchorMismatch {
     @Override
@@ -32,7 +32,7 @@ public sealed interface AnchorMismatch {
           + sequence
           + " has link "
           + found.brief()
-          + ", signing/journal.anchor names "
+          + ", but signing/journal.anchor has "
           + anchored.brief();
     }
   }

@@ -11,17 +11,17 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
 /**
- * What a record belongs to, across all streams: a proposal or the upgrade that it became, both by
- * the proposal's id, or joining a network, by the hash of Alpha's genesis.
+ * The subject that groups related records across streams. A proposal and its upgrade are identified
+ * by the proposal id. Joining a network is identified by the Alpha genesis hash.
  */
 public record Correlation(Subject subject, Hash id) implements Canonical {
-  /** The kinds of what is told as one story. */
+  /** The kinds of subject that {@code adn journal explain} can follow. */
   public enum Subject implements Numbered, Labeled {
     PROPOSAL,
     UPGRADE,
     JOIN;
 
-    /** As a field of a value. */
+    /** The field type for codecs. */
     public static final FieldType<Subject> TYPE = Numbered.type("subject", Subject.class);
 
     @Override
@@ -51,15 +51,16 @@ public record Correlation(Subject subject, Hash id) implements Canonical {
   }
 
   /**
-   * Parses {@link #toString}.
+   * Parses the output of {@link #toString}.
    *
-   * @throws IllegalArgumentException when the text is anything else
+   * @throws IllegalArgumentException if the text has any other form
    */
   public static Correlation parse(String text) {
     int space = text.indexOf(' ');
     return new Correlation(
         Labeled.of(Subject.class, text.substring(0, Math.max(0, space)))
-            .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no correlation")),
+            .orElseThrow(
+                () -> new IllegalArgumentException("'" + text + "' is not a valid correlation")),
         Hash.ofHex(text.substring(space + 1)));
   }
 

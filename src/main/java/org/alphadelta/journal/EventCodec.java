@@ -10,12 +10,14 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
 
 /**
- * One kind of event: its manifest ({@code governor.vote-recorded.1}: stream, kind, version), the
- * codec of its canonical bytes, its sentence for people, and what it belongs to. The layout of a
- * version never changes: a new layout gets a new manifest, and the older one is still read.
+ * Describes how one kind of event is stored and displayed. The layout of a manifest never changes.
+ * A new layout gets a new version, and the old one remains readable.
  *
- * @param codec may also read siblings of {@code type}; their payload under this manifest is
- *     malformed
+ * @param manifest the stream, kind and version, such as {@code governor.vote-recorded.1}
+ * @param codec the codec of the payload; if it yields a type other than {@code type}, the payload
+ *     is malformed
+ * @param teller renders the event as a sentence for users
+ * @param subject returns the proposal, upgrade or join that the event belongs to
  * @param current whether new events are written in this layout
  */
 public record EventCodec<E extends Canonical>(
@@ -27,23 +29,24 @@ public record EventCodec<E extends Canonical>(
     boolean current) {
   public EventCodec {
     if (!JournalRecord.isManifest(manifest)) {
-      throw new IllegalArgumentException("a manifest is 'name.version', found '" + manifest + "'");
+      throw new IllegalArgumentException(
+          "a manifest must have the form 'name.version', found '" + manifest + "'");
     }
   }
 
-  /** A codec of events that belong to no story. */
+  /** Creates a codec for events without a subject. */
   public EventCodec(
       String manifest, Class<E> type, Codec<? super E> codec, Function<E, String> teller) {
     this(manifest, type, codec, (event, names) -> teller.apply(event));
   }
 
-  /** As above, of events that name validators. */
+  /** Creates a codec for events without a subject whose sentences name validators. */
   EventCodec(
       String manifest, Class<E> type, Codec<? super E> codec, BiFunction<E, Names, String> teller) {
     this(manifest, type, codec, teller, event -> Optional.empty(), true);
   }
 
-  /** The codecs of a family whose events say what they belong to. */
+  /** Returns the codecs with a common function that finds each event's subject. */
   public static <F extends Canonical> List<EventCodec<?>> family(
       Function<F, Optional<Correlation>> subject, List<EventCodec<? extends F>> codecs) {
     return codecs.stream().<EventCodec<?>>map(codec -> codec.about(subject)).toList();
@@ -53,7 +56,7 @@ public record EventCodec<E extends Canonical>(
     return new EventCodec<>(manifest, type, codec, teller, belongs::apply, current);
   }
 
-  /** An earlier layout of the same event. */
+  /** Returns a read-only codec for an earlier layout of the same event. */
   EventCodec<E> earlier(String before, Codec<E> layout) {
     return new EventCodec<>(before, type, layout, teller, subject, false);
   }
@@ -66,7 +69,7 @@ public record EventCodec<E extends Canonical>(
     return codec.encode(type.cast(event));
   }
 
-  /** Decodes a payload; never {@code Unknown}. */
+  /** Decodes a payload. The result is never {@code Unknown}. */
   EventReading read(Bytes payload, Names names) {
     Decoded<?> decoded = codec.decode(payload);
     return switch (decoded) {

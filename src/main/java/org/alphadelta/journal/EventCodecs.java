@@ -10,7 +10,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
-/** The event codecs of one build, by manifest and by event type; assembled at wiring. */
+/** The event codecs of one build, indexed by manifest and by event type. */
 public final class EventCodecs {
   private final Map<String, EventCodec<?>> byManifest = new TreeMap<>();
   private final Map<String, EventCodec<?>> byType = new TreeMap<>();
@@ -30,39 +30,34 @@ public final class EventCodecs {
     return new EventCodecs(List.copyOf(codecs), Names.WITHOUT_NETWORK);
   }
 
-  /** These codecs and more. */
+  /** Returns these codecs plus {@code more}. */
   public EventCodecs and(List<? extends EventCodec<?>> more) {
     List<EventCodec<?>> all = new ArrayList<>(all());
     all.addAll(more);
     return new EventCodecs(all, names);
   }
 
-  /** These codecs, whose sentences name validators by their addresses on a network. */
+  /** Returns codecs whose sentences show validator addresses with this network's prefix. */
   public EventCodecs on(NetworkId network) {
     return new EventCodecs(List.copyOf(byManifest.values()), names.on(network));
   }
 
-  /** These codecs, whose sentences about a pair have the addresses of its network. */
+  /** Returns codecs whose sentences about this pair show addresses with its network's prefix. */
   public EventCodecs knowing(GenesisPairId pair) {
     return new EventCodecs(all(), names.knowing(pair));
   }
 
-  /** The name of a validator of an Alpha chain, as sentences use it. */
+  /** Returns the name that sentences use for a validator of an Alpha chain. */
   public String name(Hash chain, PublicKey validator) {
     return names.on(chain).of(validator);
   }
 
-  /** All codecs, by manifest. */
+  /** Returns all codecs, sorted by manifest. */
   public List<EventCodec<?>> all() {
     return List.copyOf(byManifest.values());
   }
 
-  /** The types of the events, for a test that covers sealed families. */
-  public List<Class<?>> types() {
-    return byType.values().stream().<Class<?>>map(EventCodec::type).toList();
-  }
-
-  /** The codec of an event; a missing one is a bug. */
+  /** Returns the codec for an event. A missing codec is a bug. */
   EventCodec<?> codecOf(Object event) {
     EventCodec<?> codec = byType.get(event.getClass().getName());
     if (codec == null) {
@@ -71,18 +66,23 @@ public final class EventCodecs {
     return codec;
   }
 
-  /** The kind of event that a manifest names: {@code vote-cast} of {@code governor.vote-cast.1}. */
+  /**
+   * Returns the event kind in a manifest, such as {@code vote-cast} for {@code
+   * governor.vote-cast.1}.
+   */
   public static String kind(String manifest) {
     int end = manifest.lastIndexOf('.');
     return manifest.substring(manifest.lastIndexOf('.', end - 1) + 1, end);
   }
 
-  /** The kinds of events that this build can read, sorted. */
+  /** Returns the event kinds that this build can read, sorted. */
   public List<String> kinds() {
     return byManifest.keySet().stream().map(EventCodecs::kind).distinct().sorted().toList();
   }
 
-  /** What a record belongs to; for one of an earlier version, as its event says. */
+  /**
+   * Returns a record's subject. For older records that store none, it is derived from the event.
+   */
   public Optional<Correlation> subject(JournalRecord record) {
     return record
         .correlation()
@@ -93,14 +93,16 @@ public final class EventCodecs {
                     : Optional.empty());
   }
 
-  /** What a record says, or why this build cannot tell. */
+  /** Returns the event's sentence, or a sentence that says why it cannot be read. */
   public String sentence(JournalRecord record) {
     return switch (read(record)) {
       case EventReading.Known known -> known.sentence();
       case EventReading.Unknown unknown ->
-          "This build cannot read " + unknown.manifest() + ", only verify its link.";
+          "This build cannot read events of type "
+              + unknown.manifest()
+              + " and can only verify their links.";
       case EventReading.Malformed malformed ->
-          "A malformed " + malformed.manifest() + ": " + malformed.why() + ".";
+          "Malformed event " + malformed.manifest() + ": " + malformed.why() + ".";
     };
   }
 

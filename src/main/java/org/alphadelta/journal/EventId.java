@@ -7,7 +7,7 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** One record of a journal: its stream, and its number there. */
+/** Identifies a journal record by its stream and sequence number. */
 public record EventId(String stream, long sequence) implements Canonical {
   public static final Codec<EventId> CODEC =
       Codec.of(
@@ -18,9 +18,9 @@ public record EventId(String stream, long sequence) implements Canonical {
           EventId::new);
 
   /**
-   * Parses {@link #toString}.
+   * Parses the output of {@link #toString}.
    *
-   * @throws IllegalArgumentException when the text is anything else
+   * @throws IllegalArgumentException if the text has any other form
    */
   public static EventId parse(String text) {
     int space = text.indexOf(' ');

@@ -3,18 +3,20 @@ package org.alphadelta.journal;
 import java.util.function.Supplier;
 import org.alphadelta.core.codec.Canonical;
 
-/** Result of decoding a record's payload. */
+/** The result of decoding a record's payload. */
 public sealed interface EventReading {
-  /** {@code telling}: makes the sentence, which costs more than reading the event. */
+  /** A decoded event. Its sentence is built on demand, because that costs more than decoding. */
   record Known(Canonical event, Supplier<String> telling) implements EventReading {
     public String sentence() {
       return telling.get();
     }
   }
 
-  /** This build has no codec for the manifest: links can be verified, the meaning cannot. */
+  /**
+   * This build has no codec for the manifest. It can verify the record's link but not its content.
+   */
   record Unknown(String manifest) implements EventReading {}
 
-  /** The codec refuses the payload. */
+  /** The payload is not valid for its manifest. */
   record Malformed(String manifest, String why) implements EventReading {}
 }

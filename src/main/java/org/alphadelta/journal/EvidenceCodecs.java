@@ -10,8 +10,8 @@ import org.alphadelta.consensus.message.Evidence.DoubleVote;
 import org.alphadelta.consensus.message.Offence;
 
 /**
- * Codecs of the evidence streams. They do not verify signatures. Earlier versions had a manifest
- * for each kind of evidence, and did not record its chain.
+ * The codecs of the evidence streams. They do not verify signatures. Earlier versions used one
+ * manifest per kind of evidence and did not record the chain.
  */
 final class EvidenceCodecs {
   private static final EventCodec<Offence> FOUND =

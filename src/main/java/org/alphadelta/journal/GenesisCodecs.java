@@ -18,7 +18,7 @@ final class GenesisCodecs {
                   "genesis.imported.1",
                   GenesisImported.class,
                   GenesisImported.CODEC,
-                  e -> "The operator brought the genesis of " + e.pair() + "."),
+                  e -> "The operator imported the genesis of " + e.pair() + "."),
               new EventCodec<>(
                   "genesis.accepted.1",
                   GenesisAccepted.class,
@@ -47,7 +47,7 @@ final class GenesisCodecs {
                           + e.pair()
                           + " and "
                           + e.evidence().second().attestation().pair()
-                          + "; it counts for neither."),
+                          + "; neither attestation counts."),
               new EventCodec<>(
                   "genesis.cache-quarantined.1",
                   CacheQuarantined.class,
@@ -55,7 +55,7 @@ final class GenesisCodecs {
                   e ->
                       "The cached genesis of "
                           + e.pair()
-                          + " was moved aside: "
+                          + " was moved to quarantine: "
                           + e.reason()
                           + ".")));
 

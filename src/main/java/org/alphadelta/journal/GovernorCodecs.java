@@ -30,11 +30,11 @@ final class GovernorCodecs {
                   VoteRecorded.class,
                   VoteRecorded.CODEC,
                   (e, names) ->
-                      "Height "
+                      "Block "
                           + e.cast().height()
-                          + " counted "
+                          + " recorded the vote "
                           + e.cast().ballot()
-                          + " of "
+                          + " by "
                           + e.role()
                           + " "
                           + names.on(e.chain()).of(e.voter())
@@ -46,7 +46,7 @@ final class GovernorCodecs {
                   ReadinessRecorded.class,
                   ReadinessRecorded.CODEC,
                   (e, names) ->
-                      "Height "
+                      "Block "
                           + e.readiness().height()
                           + " recorded that "
                           + names.on(e.chain()).of(e.voter())
@@ -66,9 +66,9 @@ final class GovernorCodecs {
                           + e.height()
                           + " proposal "
                           + e.proposal().brief()
-                          + " has governors "
+                          + " has these votes: governors "
                           + count(e.governors())
-                          + " and public validators "
+                          + "; public validators "
                           + count(e.publics())
                           + "."),
               new EventCodec<>(
@@ -92,7 +92,7 @@ final class GovernorCodecs {
                           + e.cid()
                           + " of "
                           + e.size()
-                          + " bytes lies here, checked."),
+                          + " bytes was verified and stored."),
               new EventCodec<>(
                   "governor.genesis-rebuilt.1",
                   GenesisRebuilt.class,
@@ -104,7 +104,9 @@ final class GovernorCodecs {
                           + e.alpha().brief()
                           + ", delta "
                           + e.delta().brief()
-                          + (e.matches() ? ", as expected." : ", not what was expected.")),
+                          + (e.matches()
+                              ? ", as expected."
+                              : ", which differs from the proposal.")),
               new EventCodec<>(
                   "governor.vote-cast.1",
                   VoteCast.class,
@@ -130,7 +132,10 @@ final class GovernorCodecs {
 
   private GovernorCodecs() {}
 
-  /** A parameter file may be of several proposals. */
+  /**
+   * Returns an event's proposal. A pinned parameter file has none, because several proposals may
+   * share it.
+   */
   private static Optional<Correlation> subject(GovernorEvent event) {
     return switch (event) {
       case ProposalRecorded e -> Correlation.proposal(e.proposal().id());
@@ -146,19 +151,19 @@ final class GovernorCodecs {
   }
 
   private static String told(ProposalRecorded event, Names names) {
-    return "Height "
+    return "Block "
         + event.proposal().createdAtHeight()
-        + " took proposal "
+        + " recorded proposal "
         + event.proposal().id().brief()
-        + " of "
+        + " by "
         + names.on(event.chain()).of(event.proposal().proposer())
-        + ": to "
+        + ": upgrade to "
         + event.proposal().terms().targetNetwork()
         + " generation "
         + event.proposal().terms().targetGeneration()
         + " at height "
         + event.proposal().terms().activationHeight()
-        + ", votes until "
+        + ", with voting until height "
         + event.proposal().votingEndsHeight()
         + ".";
   }

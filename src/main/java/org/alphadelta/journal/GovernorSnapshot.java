@@ -7,16 +7,17 @@ import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
 
 /**
- * The governor's state after one record of its stream. It counts only for a journal that has this
- * record's link, which commits to all events before it.
+ * A snapshot of the governor's state at one position of its stream. It is valid only for a journal
+ * that has the same link there, because the link commits to all earlier events.
  *
- * @param newest the newest record of each recent proposal, which the next one names as its cause
+ * @param newest the latest record of each recent proposal, which the proposal's next record cites
+ *     as its cause
  */
 public record GovernorSnapshot(
     LinkChain position, List<JournalRecord> newest, GovernorState state) {
   /**
-   * The stream of the records that stand for the state. A version that makes another state of the
-   * same events takes another number, and so drops the snapshots of this one.
+   * The stream name of the records that encode the state. Change its number whenever the same
+   * events lead to a different state, so that old snapshots are discarded.
    */
   private static final LinkChain STATE = LinkChain.start("state-1");
 
@@ -26,7 +27,7 @@ public record GovernorSnapshot(
     newest = List.copyOf(newest);
   }
 
-  /** The position, then records. The state is written as events, which have their layouts. */
+  /** Encodes the position, the newest records, and then the state as a compacted list of events. */
   public List<Bytes> encode() {
     List<Bytes> values = new ArrayList<>(List.of(position.canonical()));
     newest.forEach(record -> values.add(record.canonical()));
@@ -37,13 +38,13 @@ public record GovernorSnapshot(
   }
 
   /**
-   * Reads what {@link #encode} wrote.
+   * Decodes the output of {@link #encode}.
    *
-   * @throws IllegalArgumentException when the values are anything else
+   * @throws IllegalArgumentException if the values are not a snapshot of this version
    */
   public static GovernorSnapshot decode(List<Bytes> values) {
     if (values.isEmpty()) {
-      throw new IllegalArgumentException("a snapshot without a position");
+      throw new IllegalArgumentException("the snapshot is empty");
     }
     List<JournalRecord> newest = new ArrayList<>();
     GovernorState state = GovernorState.EMPTY;
@@ -56,7 +57,7 @@ public record GovernorSnapshot(
           && known.event() instanceof GovernorEvent event) {
         state = state.after(event);
       } else {
-        throw new IllegalArgumentException("a snapshot of another version");
+        throw new IllegalArgumentException("the snapshot was written by another version of adn");
       }
     }
     return new GovernorSnapshot(LinkChain.CODEC.decode(values.getFirst()).orThrow(), newest, state);

@@ -12,21 +12,22 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * What a home remembers of its journal outside of it: the newest link of every stream, which
- * commits to all of the stream. It is never ahead of the journal, and behind it by the last events
- * before a crash at most.
+ * The newest link of every stream, stored outside the journal so that a rollback or rewrite can be
+ * detected. The anchor is never ahead of the journal. After a crash it may lack the last few
+ * events.
  *
- * @param journal the journal's name: the link of the first record in stream {@code node}; empty
- *     before that exists
- * @param newest the newest known position of every stream, by name
- * @param before the last positions of the journal that this one replaces, until it names them
+ * @param journal the journal's identity, which is the link of the first record in the stream {@code
+ *     node}; empty until that record exists
+ * @param newest the newest known position of every stream, sorted by name
+ * @param before the last positions of the previous journal, kept until the new journal has recorded
+ *     them
  */
 public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List<LinkChain> before)
     implements Canonical {
-  /** More streams than a journal ever has. */
+  /** An upper bound on the number of streams in a journal. */
   public static final int MAX_STREAMS = 32;
 
-  /** Room for that many positions, twice. Bytes. */
+  /** The maximum encoded size, which fits two lists of {@link #MAX_STREAMS} positions. */
   public static final int MAX_BYTES = 12 * 1024;
 
   public static final JournalAnchor EMPTY =
@@ -44,18 +45,19 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
           JournalAnchor::new);
 
   public JournalAnchor {
-    Ascending.require("an anchor names each stream once", newest, LinkChain::stream);
-    Ascending.require("an anchor names each earlier stream once", before, LinkChain::stream);
+    Ascending.require("an anchor must list each stream once, in order", newest, LinkChain::stream);
+    Ascending.require(
+        "an anchor must list each earlier stream once, in order", before, LinkChain::stream);
     newest = List.copyOf(newest);
     before = List.copyOf(before);
   }
 
-  /** The anchor of a journal that begins after another one, whose last links it has to name. */
+  /** Returns the anchor for a new journal that replaces one with these last positions. */
   public static JournalAnchor after(List<LinkChain> before) {
     return new JournalAnchor(Optional.empty(), List.of(), sorted(before));
   }
 
-  /** The anchor of a journal as it is. */
+  /** Returns the anchor for an existing journal with these positions. */
   public static JournalAnchor of(Optional<Hash> journal, List<LinkChain> newest) {
     return new JournalAnchor(journal, sorted(newest), List.of());
   }
@@ -65,11 +67,11 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
   }
 
   /**
-   * Compares a stream with its link in an anchor. Later records are normal: a crash came before
-   * their anchor.
+   * Compares a stream with its anchored position. Extra records are valid, because a crash may have
+   * prevented the anchor's update.
    *
-   * @param last the stream's last sequence number, 0 when it does not exist
-   * @param anchored the link of the record with the anchor's sequence number, if it exists
+   * @param last the stream's last sequence number, or 0 if the stream does not exist
+   * @param anchored the link of the record at the anchored sequence number, if that record exists
    */
   public static Optional<AnchorMismatch> judge(
       LinkChain known, long last, Optional<Hash> anchored) {
@@ -83,7 +85,7 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
                 new AnchorMismatch.Rewritten(known.stream(), known.sequence(), link, known.link()));
   }
 
-  /** This anchor after a stream has reached a position; unchanged when it was there already. */
+  /** Returns the anchor advanced to a position, or this anchor if it has already reached it. */
   public JournalAnchor with(LinkChain position) {
     if (of(position.stream())
         .filter(known -> known.sequence() >= position.sequence())

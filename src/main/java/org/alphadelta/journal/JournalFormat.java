@@ -1,14 +1,14 @@
 package org.alphadelta.journal;
 
 /**
- * Constants of our records in Akka Persistence's envelope: part of the journal's format, never
- * changed.
+ * The constants that identify a journal record in Akka Persistence's envelope. They are part of the
+ * journal format and must never change.
  */
 public final class JournalFormat {
-  /** The serializer that wrote the payload. */
+  /** The id of the serializer that writes journal records. */
   public static final int SERIALIZER = 7301;
 
-  /** The payload is a record in layout 1. */
+  /** The manifest for version 1 of the record layout. */
   public static final String MANIFEST = "r1";
 
   private JournalFormat() {}

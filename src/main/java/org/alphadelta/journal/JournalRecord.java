@@ -13,13 +13,14 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * One event as stored: its sequence number in its stream, the link of the previous record,
- * manifest, payload, the time it was persisted (milliseconds since 1970-01-01 UTC, informative
- * only) and the link over all of these. A record may have a wrong link, so that an inspector can
- * show it; {@link #expectedLink} is the right one.
+ * One stored event, chained by hash to the previous record of its stream. The constructor accepts a
+ * wrong link so that the inspector can report it; {@link #expectedLink} computes the correct one.
  *
- * @param correlation what it belongs to; records of earlier versions have none
- * @param cause the newest record of the same subject when this one was decided
+ * @param previous the link of the previous record
+ * @param timeMillis when the record was written, in Unix milliseconds; for information only
+ * @param link the hash over all other fields
+ * @param correlation the record's subject; absent in records of earlier versions
+ * @param cause the latest record with the same subject at the time of writing
  */
 public record JournalRecord(
     String stream,
@@ -32,10 +33,10 @@ public record JournalRecord(
     Optional<Correlation> correlation,
     Optional<EventId> cause)
     implements Canonical {
-  /** The predecessor of a stream's first record: 32 zero bytes. */
+  /** The previous link of a stream's first record: 32 zero bytes. */
   public static final Hash NOTHING_BEFORE = Hash.of(new byte[Hash.LENGTH]);
 
-  /** A larger payload is refused: 16 MiB. */
+  /** The maximum payload size in bytes (16 MiB). */
   public static final int MAX_PAYLOAD = 16 * 1024 * 1024;
 
   public static final Codec<JournalRecord> CODEC =
@@ -61,7 +62,8 @@ public record JournalRecord(
   public JournalRecord {
     if (!STREAM.matches(stream) || sequence < 1 || timeMillis < 0) {
       throw new IllegalArgumentException(
-          "a record has a stream, a sequence from 1 and a time, found '"
+          "a record needs a valid stream name, a positive sequence number and a "
+              + "non-negative time, found '"
               + stream
               + "', "
               + sequence
@@ -70,7 +72,7 @@ public record JournalRecord(
     }
     if (!MANIFEST.matches(manifest) || payload.length() > MAX_PAYLOAD) {
       throw new IllegalArgumentException(
-          "a record has a manifest 'name.version' and at most "
+          "a record needs a manifest of the form 'name.version' and at most "
               + MAX_PAYLOAD
               + " bytes, found '"
               + manifest
@@ -79,19 +81,22 @@ public record JournalRecord(
     }
   }
 
-  /** Its stream, and its number there. */
+  /** Returns the record's stream and sequence number. */
   public EventId id() {
     return new EventId(stream, sequence);
   }
 
-  /** Whether a stream may begin with this record: it is the first, or takes the place of others. */
+  /**
+   * Returns whether this record can start a stream, either as its first record or as the marker of
+   * pruned records.
+   */
   public boolean isBeginning() {
     return sequence == 1 ? previous.equals(NOTHING_BEFORE) : manifest.equals(StreamPruned.MANIFEST);
   }
 
   /**
-   * The link of the stream's record {@code number}, as far as this one knows it: its own, or that
-   * of the record before it, which an operator may have deleted.
+   * Returns the link at sequence {@code number} if this record knows it. It knows its own link and,
+   * if it starts a pruned stream, that of its deleted predecessor.
    */
   public Optional<Hash> linkAt(long number) {
     if (number == sequence) {
@@ -100,7 +105,7 @@ public record JournalRecord(
     return number == sequence - 1 && isBeginning() ? Optional.of(previous) : Optional.empty();
   }
 
-  /** This record with the link that follows from its contents. */
+  /** Returns this record with its link recomputed from its fields. */
   public JournalRecord linked() {
     return new JournalRecord(
         stream,
@@ -114,12 +119,17 @@ public record JournalRecord(
         cause);
   }
 
-  /** Whether a text is a valid manifest: lower-case words and dots, ended by a version. */
+  /**
+   * Returns whether a text is a valid manifest: lower-case words separated by dots, then a version.
+   */
   static boolean isManifest(String text) {
     return MANIFEST.matches(text);
   }
 
-  /** The link over these contents; correlation and cause are left out where there is neither. */
+  /**
+   * Computes the link from the record's fields. Correlation and cause are omitted from the hash if
+   * both are absent.
+   */
   public Hash expectedLink() {
     List<Bytes> parts = new ArrayList<>();
     parts.add(Bytes.utf8(stream));

@@ -10,8 +10,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Position of a stream: its last sequence number and link. Part of an event-sourced actor's state;
- * pure.
+ * The position of a stream: its last sequence number and link. Each event-sourced actor keeps this
+ * immutable value in its state.
  */
 public record LinkChain(String stream, long sequence, Hash link) implements Canonical {
   public static final Codec<LinkChain> CODEC =
@@ -23,22 +23,22 @@ public record LinkChain(String stream, long sequence, Hash link) implements Cano
           Field.of(3, "link", FieldType.HASH, LinkChain::link),
           LinkChain::new);
 
-  /** Before a stream's first record. */
+  /** Returns the position before a stream's first record. */
   public static LinkChain start(String stream) {
     return new LinkChain(stream, 0, JournalRecord.NOTHING_BEFORE);
   }
 
   /**
-   * Makes an event the next record of this stream. {@code timeMillis} comes with the command that
-   * led to it.
+   * Wraps an event as the next record of this stream. {@code timeMillis} is the time of the command
+   * that caused it.
    */
   public <E extends Canonical> Linked<E> next(E event, EventCodecs codecs, long timeMillis) {
     return next(event, codecs, timeMillis, subject -> Optional.empty());
   }
 
   /**
-   * As {@link #next(Canonical, EventCodecs, long)}; {@code causes} names the record that led to
-   * this one by what both belong to.
+   * Like {@link #next(Canonical, EventCodecs, long)}. {@code causes} maps the event's subject to
+   * the record that led to it.
    */
   public <E extends Canonical> Linked<E> next(
       E event, EventCodecs codecs, long timeMillis, Function<Hash, Optional<EventId>> causes) {
@@ -59,10 +59,10 @@ public record LinkChain(String stream, long sequence, Hash link) implements Cano
   }
 
   /**
-   * The position after one more record.
+   * Returns the position after one more record.
    *
-   * @throws IllegalStateException when the record does not follow: the journal must not be
-   *     continued
+   * @throws IllegalStateException if the record does not follow this position; the journal must
+   *     then not be continued
    */
   public LinkChain after(Linked<?> linked) {
     JournalRecord record = linked.record();
@@ -74,22 +74,23 @@ public record LinkChain(String stream, long sequence, Hash link) implements Cano
         || !follows
         || !record.link().equals(record.expectedLink())) {
       throw new IllegalStateException(
-          "journal broken: "
+          "the journal's hash chain is broken: stream "
               + stream
-              + " stands at "
+              + " is at record "
               + sequence
               + " with link "
               + link
-              + ", found "
+              + ", but the next record is "
               + record.stream()
               + " "
               + record.sequence()
-              + " after "
+              + " with previous link "
               + record.previous()
-              + " with link "
+              + " and link "
               + record.link()
-              + ", expected link "
-              + record.expectedLink());
+              + " (computed: "
+              + record.expectedLink()
+              + ")");
     }
     return new LinkChain(stream, record.sequence(), record.link());
   }

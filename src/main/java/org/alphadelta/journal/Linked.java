@@ -3,19 +3,19 @@ package org.alphadelta.journal;
 import org.alphadelta.core.codec.Canonical;
 
 /**
- * An event and its record; what an event-sourced actor persists. Made by {@link LinkChain#next} and
- * by reading a journal, so that both parts always agree.
+ * An event together with its record, as an event-sourced actor persists it. The constructor checks
+ * that the record's payload encodes the event.
  */
 public record Linked<E extends Canonical>(JournalRecord record, E event) {
   public Linked {
     if (!record.payload().equals(event.canonical())) {
       throw new IllegalArgumentException(
-          record.stream() + " " + record.sequence() + ": the payload is not the event " + event);
+          record.stream()
+              + " "
+              + record.sequence()
+              + ": the payload does not encode the event "
+              + event);
     }
-  }
-
-  public String stream() {
-    return record.stream();
   }
 
   public long sequence() {

@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * A pattern that remembers names that matched: a million records have a few dozen names, and
- * matching costs more than decoding a record. Any thread may use it.
+ * A thread-safe regular expression that caches matching names. A journal has only a few dozen
+ * distinct names, and matching costs more than decoding a record.
  */
 final class NamePattern {
   private static final int MOST_REMEMBERED = 256;

@@ -10,11 +10,11 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * How sentences name a validator: by its address, as everywhere else, where the network is known,
- * and by the first digits of its key where not.
+ * Formats validators in sentences: as an address if the network is known, otherwise as the first
+ * digits of the key.
  *
- * @param chains networks by the hash of Alpha's genesis: a journal goes on over an upgrade to
- *     another one
+ * @param chains the network of each Alpha genesis hash, because a journal can span an upgrade to
+ *     another network
  */
 record Names(Optional<NetworkId> network, Map<Hash, NetworkId> chains) {
   static final Names WITHOUT_NETWORK = new Names(Optional.empty(), Map.of());
@@ -27,7 +27,7 @@ record Names(Optional<NetworkId> network, Map<Hash, NetworkId> chains) {
     return Optional.ofNullable(chains.get(chain)).map(this::on).orElse(this);
   }
 
-  /** The first pair gives the network of events that name no chain. */
+  /** Adds a pair's network. The first pair sets the default for events that name no chain. */
   Names knowing(GenesisPairId pair) {
     Map<Hash, NetworkId> all = new HashMap<>(chains);
     all.put(pair.alpha(), pair.network());

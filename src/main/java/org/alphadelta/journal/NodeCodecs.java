@@ -20,8 +20,8 @@ final class NodeCodecs {
               JournalBegan.CODEC,
               e ->
                   e.before().isEmpty()
-                      ? "This journal began."
-                      : "This journal began after one whose last links it names: "
+                      ? "This journal was created."
+                      : "This journal replaces an earlier one, whose streams ended at: "
                           + String.join(", ", e.before().stream().map(NodeCodecs::told).toList())
                           + "."),
           new EventCodec<>(
@@ -35,7 +35,7 @@ final class NodeCodecs {
                       + e.build()
                       + ") with configuration "
                       + e.configuration().brief()
-                      + "; before that: "
+                      + ". Previous run: "
                       + e.lastEnd()
                       + String.join("", e.recovered().stream().map(line -> "; " + line).toList())
                       + "."),
@@ -59,9 +59,9 @@ final class NodeCodecs {
               SignStateRaised.class,
               SignStateRaised.CODEC,
               (e, names) ->
-                  "An operator forbade key "
+                  "The operator barred key "
                       + names.on(e.chain().network()).of(e.key())
-                      + " to sign on "
+                      + " from signing on "
                       + e.chain()
                       + " up to height "
                       + e.height()
@@ -73,7 +73,7 @@ final class NodeCodecs {
               (e, names) ->
                   "Key "
                       + names.on(e.chain().network()).of(e.key())
-                      + " never signs above height "
+                      + " will never sign above height "
                       + e.lastHeight()
                       + " of "
                       + e.chain()

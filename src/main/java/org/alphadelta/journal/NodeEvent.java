@@ -11,24 +11,31 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * What happens to a node as a process and to its sign-states, never a signature. Stream {@code
- * node}, whose first record names the journal.
+ * The events of the stream {@code node}: starts and stops of the process, changes of the seat, and
+ * the life cycle of signing states. Individual signatures are not recorded. The stream's first
+ * record identifies the journal.
  */
 public sealed interface NodeEvent extends Canonical {
-  /** Cap of a text; a longer one is cut. */
+  /** The maximum length of a text in characters. Longer texts are truncated. */
   int MAX_TEXT = 1_000;
 
-  /** More lines about what a crash left are not recorded. */
+  /** The maximum number of crash recovery messages in one event. */
   int MAX_LINES = 32;
 
-  /** Room for that many lines, or for the positions of all streams. Bytes. */
+  /**
+   * The maximum encoded size, which fits {@link #MAX_LINES} messages or the positions of all
+   * streams.
+   */
   int MAX_BYTES = 64 * Codec.SMALL_BYTES;
 
   private static String cut(String text) {
     return text.substring(0, Math.min(MAX_TEXT, text.length()));
   }
 
-  /** This journal began; {@code before}: the last readable links of the one that it replaces. */
+  /**
+   * The journal was created. {@code before} holds the last readable positions of the journal that
+   * it replaces, if any.
+   */
   record JournalBegan(List<LinkChain> before) implements NodeEvent {
     public static final Codec<JournalBegan> CODEC =
         Codec.of(
@@ -52,7 +59,7 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /** A process began to run this home. */
+  /** A node process started in this home. */
   record NodeStarted(
       String build, String version, Hash configuration, String lastEnd, List<String> recovered)
       implements NodeEvent {
@@ -78,7 +85,7 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /** The process is about to end, with this exit code: 10 is a safety stop. */
+  /** The process is about to exit with this code. Code 10 is a safety stop. */
   record NodeStopped(int exitCode, String reason) implements NodeEvent {
     public static final Codec<NodeStopped> CODEC =
         Codec.of(
@@ -98,7 +105,7 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /** This key may now sign on that chain. */
+  /** A signing state was created, so the key may sign on this chain. */
   record SignStateCreated(ChainId chain, PublicKey key) implements NodeEvent {
     public static final Codec<SignStateCreated> CODEC =
         Codec.of(
@@ -114,7 +121,7 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /** An operator forbade the key to sign up to this height. */
+  /** The operator barred the key from signing up to this height. */
   record SignStateRaised(ChainId chain, PublicKey key, long height) implements NodeEvent {
     public static final Codec<SignStateRaised> CODEC =
         Codec.of(
@@ -131,10 +138,7 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /**
-   * This machine signs for the validator from now on; {@code reason}: how the machine before it
-   * ended.
-   */
+  /** This machine now signs for the validator. {@code reason} says why the seat was free. */
   record SeatTaken(String machine, long epoch, String reason) implements NodeEvent {
     public static final Codec<SeatTaken> CODEC =
         Codec.of(
@@ -156,8 +160,8 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * This machine signs no more. In the validator's journal while it still may write there, and in
-   * its own when it goes on as a follower.
+   * This machine has stopped signing. It records this in the validator's journal if it can still
+   * write there, and in its own journal when it continues as a follower.
    */
   record SeatLost(String machine, long epoch, String reason) implements NodeEvent {
     public static final Codec<SeatLost> CODEC =
@@ -179,7 +183,7 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /** The key never signs above this height: it has left the chain. */
+  /** The key has left the chain and will never sign above this height. */
   record SignStateEnded(ChainId chain, PublicKey key, long lastHeight) implements NodeEvent {
     public static final Codec<SignStateEnded> CODEC =
         Codec.of(

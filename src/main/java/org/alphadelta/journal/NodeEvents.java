@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Codecs of the events that every build has. A build with more adds its own, see {@link
- * EventCodecs#and}.
+ * The codecs of the events that every build has. A build adds its own with {@link EventCodecs#and}.
  */
 public final class NodeEvents {
   private NodeEvents() {}

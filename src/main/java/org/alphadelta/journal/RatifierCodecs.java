@@ -11,14 +11,21 @@ import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.RatifierEvent.ProposalApproved;
 import org.alphadelta.governance.RatifierEvent.ProposalClosed;
 
-/** Codecs of stream {@code ratifier}. Layout 1 had no decision. */
+/**
+ * Codecs of stream {@code ratifier}. Version 1 of its events did not record the results of the
+ * rules.
+ */
 final class RatifierCodecs {
   private static final EventCodec<ProposalApproved> APPROVED =
       new EventCodec<>(
           "ratifier.proposal-approved.2",
           ProposalApproved.class,
           ProposalApproved.CODEC,
-          e -> told(e, "approved proposal ", "") + "; " + e.stayers().size() + " stay.");
+          e ->
+              told(e, "approved proposal ", "")
+                  + "; "
+                  + e.stayers().size()
+                  + " validators remain on the source chain.");
 
   private static final EventCodec<ProposalClosed> CLOSED =
       new EventCodec<>(
@@ -47,9 +54,9 @@ final class RatifierCodecs {
         + did
         + event.proposal().brief()
         + as
-        + " with governors "
+        + " with these votes: governors "
         + GovernorCodecs.count(event.governors())
-        + " and public validators "
+        + "; public validators "
         + GovernorCodecs.count(event.publics());
   }
 

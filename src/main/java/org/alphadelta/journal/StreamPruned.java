@@ -13,21 +13,21 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The first record of a stream whose earlier ones an operator deleted. It takes the place of what
- * it names: a transparency log of {@code size} records, see {@code inspect/Checkpoint}. The records
- * that still count follow it once more, with their times.
+ * The first record of a pruned stream. It commits to the deleted records through their Merkle tree,
+ * so that checkpoints remain verifiable. Copies of the records that are still needed follow it,
+ * with their original times.
  *
- * @param size how many records the stream had; the number of this one is the next
- * @param kept how many of them follow
- * @param first the link of the stream's very first record
- * @param subtrees the Merkle tree over the links of all deleted records, see {@link
+ * @param size the number of records that the stream had, so this record has number {@code size + 1}
+ * @param kept the number of copied records that follow
+ * @param first the link of the stream's original first record
+ * @param subtrees the Merkle tree over the links of the deleted records, see {@link
  *     MerkleTree.Growing#subtrees}
- * @param deletedAtMillis milliseconds since 1970-01-01 UTC, informative only
+ * @param deletedAtMillis the time of pruning in Unix milliseconds; for information only
  */
 public record StreamPruned(
     long size, long kept, Hash first, List<Hash> subtrees, long deletedAtMillis)
     implements Canonical {
-  /** Under which it stands in stream {@code governor}, the only one that is ever pruned. */
+  /** The manifest in the stream {@code governor}, the only stream that is ever pruned. */
   public static final String MANIFEST = "governor.stream-pruned.1";
 
   public static final Codec<StreamPruned> CODEC =
@@ -49,22 +49,22 @@ public record StreamPruned(
           e ->
               "On "
                   + Instant.ofEpochMilli(e.deletedAtMillis()).truncatedTo(ChronoUnit.SECONDS)
-                  + " an operator deleted the "
+                  + " the operator pruned the "
                   + e.size()
-                  + " records before this one, which a checkpoint commits to; the "
+                  + " earlier records, which a checkpoint covers. Copies of the "
                   + e.kept()
-                  + " that still count follow once more.");
+                  + " records that are still needed follow.");
 
   public StreamPruned {
     subtrees = List.copyOf(subtrees);
   }
 
-  /** Whether it can stand here, after so many records. */
+  /** Returns whether this event is valid after that number of records. */
   public boolean follows(long records) {
     return size == records && kept <= size && subtrees.size() == Long.bitCount(size);
   }
 
-  /** What a record says of deleted ones before it; empty for any other record. */
+  /** Returns the event in a valid pruning record, or empty for any other record. */
   public static Optional<StreamPruned> of(JournalRecord record) {
     return record.manifest().equals(MANIFEST)
         ? CODEC
@@ -74,7 +74,7 @@ public record StreamPruned(
         : Optional.empty();
   }
 
-  /** The tree over the deleted records, to which later ones are added. */
+  /** Returns the Merkle tree over the deleted records, ready for appending later ones. */
   public MerkleTree.Growing tree() {
     return MerkleTree.Growing.of(size, subtrees);
   }

@@ -10,12 +10,12 @@ public final class Streams {
   public static final String RATIFIER = "ratifier";
   public static final String GENESIS = "genesis";
 
-  /** The journal's beginning, starts and stops of the node, and its sign-states. */
+  /** The stream for the journal's creation, the node's starts and stops, and its signing states. */
   public static final String NODE = "node";
 
   private Streams() {}
 
-  /** Evidence of double signatures on one chain. */
+  /** Returns the stream for evidence of double signing on one chain. */
   public static String evidence(ChainKind kind) {
     return "evidence-" + kind.label();
   }

@@ -1,10 +1,10 @@
 /**
- * The journal's format: records linked by hash, one chain of links per stream, and the codecs
- * between an event and its bytes.
+ * The format of the journal, the node's tamper-evident record of events. Each stream is a chain of
+ * records linked by hashes, and codecs convert between events and bytes.
  *
- * <p>Must not know: where records are stored, actors, whether an event was justified. Read first:
+ * <p>This package does not store records or check whether an event was justified. Read first:
  * {@link org.alphadelta.journal.JournalRecord}, {@link org.alphadelta.journal.LinkChain}, {@link
- * org.alphadelta.journal.EventCodecs}, and {@code docs/journal-format.md}.
+ * org.alphadelta.journal.EventCodecs} and {@code docs/journal-format.md}.
  */
 @NullMarked
 package org.alphadelta.journal;

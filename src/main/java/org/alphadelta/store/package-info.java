@@ -1,12 +1,11 @@
 /**
- * A node's data on its own disk: blocks and state in LevelDB, the write-ahead log of agreement, the
- * sign-state, the chain pointer, and caches whose entries are verified on every read.
+ * A node's data on its local disk. {@code disk} has the durable file primitives, {@code leveldb}
+ * opens and verifies LevelDB, {@code chain} stores blocks and state, {@code signing} stores the
+ * files that prevent double signing, and {@code genesis} stores genesis and parameter files.
  *
- * <p>All files but LevelDB's go through the port {@link org.alphadelta.store.disk.Disk}, so that
- * tests can tear, fill and fail it at every write. Must not know: sockets, actors, what a block
- * means, when to sign. Read first: {@link org.alphadelta.store.disk.HomeLayout}, {@link
- * org.alphadelta.store.disk.Disk}, {@link org.alphadelta.store.signing.FileSignState}, {@link
- * org.alphadelta.store.chain.LevelBlockStore}.
+ * <p>All files except LevelDB's are accessed through {@link org.alphadelta.store.disk.Disk}, so
+ * that tests can inject a fault at every write. These packages use no sockets or actors, and do not
+ * decide what to sign. Read first: {@link org.alphadelta.store.disk.HomeLayout}.
  */
 @NullMarked
 package org.alphadelta.store;

@@ -23,6 +23,7 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.harness.VictimHome;
+import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
@@ -120,7 +121,9 @@ class SecondVerifierIT {
   void theSecondVerifierReadsEveryKindOfEvent() {
     EventCodecs codecs = NodeEvents.codecs().and(Upgrades.codecs());
     StringBuilder records = new StringBuilder();
-    for (Class<?> type : codecs.types()) {
+    List<Class<?>> types =
+        codecs.all().stream().filter(EventCodec::current).<Class<?>>map(EventCodec::type).toList();
+    for (Class<?> type : types) {
       for (int seed = 0; seed < SAMPLES; seed++) {
         Canonical event = (Canonical) new Samples(seed).of(type);
         JournalRecord record = LinkChain.start("sample").next(event, codecs, seed).record();
@@ -135,7 +138,7 @@ class SecondVerifierIT {
             print(verify_journal.link_of(record) == record["link"])
         """;
     assertThat(SecondVerifier.lines(program, records.toString()))
-        .hasSize(SAMPLES * codecs.types().size())
+        .hasSize(SAMPLES * types.size())
         .containsOnly("True");
   }
 

@@ -36,7 +36,8 @@ class NodeEventsTest {
 
   @Test
   void thereIsACodecForEveryKindOfEvent() {
-    assertThat(CODECS.types()).containsExactlyInAnyOrderElementsOf(kinds().toList());
+    assertThat(CODECS.all().stream().filter(EventCodec::current).<Class<?>>map(EventCodec::type))
+        .containsExactlyInAnyOrderElementsOf(kinds().toList());
   }
 
   @ParameterizedTest

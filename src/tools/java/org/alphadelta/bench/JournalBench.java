@@ -17,6 +17,8 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.iq80.leveldb.DB;
+import org.iq80.leveldb.DBIterator;
+import org.iq80.leveldb.ReadOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -135,9 +137,11 @@ final class JournalBench implements Callable<Integer> {
 
   /** Seconds in which LevelDB gives all entries, with their checksums verified. */
   private double read(HomeLayout home) throws IOException {
-    try (DB journal = LevelEngine.current().openExisting(home.journal())) {
+    try (DB journal = LevelEngine.current().open(home.journal());
+        DBIterator entries = journal.iterator(new ReadOptions().verifyChecksums(true))) {
       long begin = clock.nanos();
-      LevelEngine.walk(journal, home.journal(), new byte[0], (key, value) -> true);
+      entries.seekToFirst();
+      entries.forEachRemaining(entry -> {});
       return seconds(begin);
     }
   }

@@ -97,7 +97,7 @@ public final class HomeAudit {
     Path copy = scratch.resolve(member.name() + "-" + kind.label());
     copy(new HomeLayout(member.home()).blocks(pair, kind), copy);
     List<Hash> hashes = new ArrayList<>();
-    try (LevelBlockStore store = LevelBlockStore.openReadOnly(copy)) {
+    try (LevelBlockStore store = LevelBlockStore.open(copy)) {
       Hash previous = pair.hash(kind);
       for (long height = 1; height <= store.height(); height++) {
         Optional<CertifiedBlock> block = store.block(height);

@@ -29,17 +29,19 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.journal.Linked;
 
 /**
- * Carries out upgrades, one journaled step at a time: {@link SwapWork} does the file work, {@link
- * ChainSwapState} decides, the decision is persisted, and only then the node is told. File work
- * blocks, so the actor needs a dispatcher for that. Where it must not go on (a lost sign-state, a
- * failed sync, contradicting certificates), it fails with an exception.
+ * The actor that carries out upgrades, one journaled step at a time. {@link SwapWork} does the file
+ * work and {@link ChainSwapState} decides. The node is notified only after the decision is
+ * persisted.
  *
- * <p>It sends itself {@link Retry} for the next step, and as long as anything is unfinished again
- * and again: what was blocked is tried, what was prepared is checked, and every order whose effect
- * was not seen is repeated. An operator can send it too.
+ * <p>The actor sends itself {@link Retry} to take the next step, and keeps doing so while an
+ * upgrade is unfinished. A retry attempts blocked steps, repeats preflights, and resends orders
+ * that have not taken effect. The operator can also trigger one.
+ *
+ * <p>File work blocks, so the actor needs a blocking dispatcher. It fails with an exception on a
+ * lost signing state, a failed sync or contradicting certificates.
  */
 public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, ChainSwapState> {
-  /** Stream and persistence id. */
+  /** The name of the journal stream, which is also the persistence id. */
   public static final String STREAM = "succession";
 
   private final ActorContext<Command> context;
@@ -49,7 +51,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   private final TimerScheduler<Command> timers;
   private final RetryBackoff pause = new RetryBackoff();
 
-  /** The state before the first event. */
+  /** Returns the state before the first event. */
   public static Journaled<ChainSwapEvent, ChainSwapState> start() {
     return Journaled.start(STREAM, ChainSwapState.EMPTY, ChainSwapState::after);
   }
@@ -128,7 +130,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
     goOn(state, events);
   }
 
-  /** Nothing new follows from a command: whoever may have missed an answer hears it again. */
+  /** Handles a command that produced no events by resending responses that may have been missed. */
   private void repeat(ChainSwapState state, Command command) {
     switch (command) {
       case Retry retry -> {

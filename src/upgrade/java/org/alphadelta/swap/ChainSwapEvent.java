@@ -11,11 +11,17 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.PairStarted;
 
-/** Events on the way from a source chain to its successor. Stream {@code succession}. */
+/**
+ * The events of an upgrade from a source chain to its target chain, stored in the stream {@code
+ * succession}.
+ */
 public sealed interface ChainSwapEvent extends Canonical {
   Hash proposal();
 
-  /** Both genesis blocks were rebuilt and are as expected; the disk has room for the upgrade. */
+  /**
+   * The preflight passed: both genesis blocks were rebuilt and match the proposal, and the disk has
+   * enough space.
+   */
   record Preflighted(
       Hash proposal, GenesisPairId source, GenesisPairId target, long activationHeight)
       implements ChainSwapEvent {
@@ -36,8 +42,8 @@ public sealed interface ChainSwapEvent extends Canonical {
   }
 
   /**
-   * Alpha of {@code source} approved the proposal in {@code block} at {@code height}, proven by the
-   * certificate.
+   * The source's Alpha chain approved the proposal in {@code block} at {@code height}, as the
+   * certificate proves.
    */
   record Activated(
       Hash proposal, GenesisPairId source, long height, Hash block, UpgradeCertificate certificate)
@@ -63,7 +69,7 @@ public sealed interface ChainSwapEvent extends Canonical {
     }
   }
 
-  /** Alpha's genesis, rebuilt after activation, is as expected, and so is Delta's. */
+  /** After activation, both genesis blocks were rebuilt and match the proposal. */
   record AlphaGenesisVerified(Hash proposal, Hash alpha) implements ChainSwapEvent {
     public static final Codec<AlphaGenesisVerified> CODEC =
         Codec.of(
@@ -80,8 +86,8 @@ public sealed interface ChainSwapEvent extends Canonical {
   }
 
   /**
-   * Sign-state, attestation, chain directory and pointer of the new pair are durable; its Alpha
-   * runs.
+   * The target's signing states, attestation, directory and pointer are durable, and its Alpha
+   * chain starts.
    */
   record AlphaStarted(Hash proposal, GenesisPairId target) implements ChainSwapEvent, PairStarted {
     public static final Codec<AlphaStarted> CODEC =
@@ -98,7 +104,7 @@ public sealed interface ChainSwapEvent extends Canonical {
     }
   }
 
-  /** The new Alpha has finalized as many blocks as Delta's genesis requires. */
+  /** The target's Alpha chain has finalized as many blocks as Delta's genesis requires. */
   record AlphaStable(Hash proposal, long height, Hash head) implements ChainSwapEvent {
     public static final Codec<AlphaStable> CODEC =
         Codec.of(
@@ -115,7 +121,7 @@ public sealed interface ChainSwapEvent extends Canonical {
     }
   }
 
-  /** Delta's stored genesis is as expected and names the running Alpha. */
+  /** Delta's stored genesis matches the proposal and refers to the running Alpha chain. */
   record DeltaGenesisVerified(Hash proposal, Hash delta) implements ChainSwapEvent {
     public static final Codec<DeltaGenesisVerified> CODEC =
         Codec.of(
@@ -146,7 +152,7 @@ public sealed interface ChainSwapEvent extends Canonical {
     }
   }
 
-  /** The new Delta has executed a block. */
+  /** The target's Delta chain has executed its first block. */
   record Completed(Hash proposal, long height, Hash block) implements ChainSwapEvent {
     public static final Codec<Completed> CODEC =
         Codec.of(
@@ -164,8 +170,8 @@ public sealed interface ChainSwapEvent extends Canonical {
   }
 
   /**
-   * The source's closing Delta block is final on this machine; this validator has no more duty on
-   * the source.
+   * The closing block of the source's Delta chain is final here, so this validator has no more
+   * duties on the source.
    */
   record SourceClosed(Hash proposal, long height, Hash block) implements ChainSwapEvent {
     public static final Codec<SourceClosed> CODEC =
@@ -183,9 +189,7 @@ public sealed interface ChainSwapEvent extends Canonical {
     }
   }
 
-  /**
-   * The upgrade cannot go on. The next successful step lifts this, and {@link Resumed} records it.
-   */
+  /** The upgrade cannot continue. When a retry succeeds, {@link Resumed} is recorded. */
   record Blocked(
       Hash proposal,
       GenesisPairId source,
@@ -193,7 +197,7 @@ public sealed interface ChainSwapEvent extends Canonical {
       long activationHeight,
       Obstacle obstacle)
       implements ChainSwapEvent {
-    /** Room for the three texts of an obstacle. */
+    /** The maximum encoded size, which fits the three texts of an obstacle. */
     public static final int MAX_BYTES = 8 * Codec.SMALL_BYTES;
 
     public static final Codec<Blocked> CODEC =
@@ -213,7 +217,7 @@ public sealed interface ChainSwapEvent extends Canonical {
     }
   }
 
-  /** What blocked the upgrade is gone: the step that follows succeeded when it was tried again. */
+  /** A blocked step succeeded on a retry. The event of that step follows. */
   record Resumed(Hash proposal, Obstacle obstacle, Occasion occasion) implements ChainSwapEvent {
     public static final Codec<Resumed> CODEC =
         Codec.of(
@@ -230,7 +234,7 @@ public sealed interface ChainSwapEvent extends Canonical {
     }
   }
 
-  /** The chain can never approve the proposal: nothing is prepared for it any more. */
+  /** The chain can no longer approve the proposal, so its preparation is abandoned. */
   record Dropped(Hash proposal) implements ChainSwapEvent {
     public static final Codec<Dropped> CODEC =
         Codec.of(
@@ -245,7 +249,7 @@ public sealed interface ChainSwapEvent extends Canonical {
     }
   }
 
-  /** Another build runs the target, and everything it needs is in this home. */
+  /** The home has all files that the mainnet build needs to run the target. */
   record HandedOver(Hash proposal, GenesisPairId target) implements ChainSwapEvent {
     public static final Codec<HandedOver> CODEC =
         Codec.of(

@@ -28,8 +28,24 @@ import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 
 /**
- * State of every upgrade that this validator prepared or carried out; pure. A source has at most
- * one successor, so the activated upgrades form a line. {@link UpgradeStep} has the transitions.
+ * The immutable state of every upgrade that this validator has prepared or carried out. A source
+ * has at most one successor, so the activated upgrades form a sequence. Each upgrade moves through
+ * these {@link UpgradeStep}s:
+ *
+ * <pre>
+ * (none)                 -> ANNOUNCED (the preflight failed), PREFLIGHTED or ACTIVATED
+ * ANNOUNCED              -> PREFLIGHTED, ACTIVATED or (none)
+ * PREFLIGHTED            -> ACTIVATED or (none)
+ * ACTIVATED              -> ALPHA_GENESIS_VERIFIED
+ * ALPHA_GENESIS_VERIFIED -> ALPHA_STARTED, or HANDED_OVER (to mainnet, once the source is closed)
+ * ALPHA_STARTED          -> ALPHA_STABLE
+ * ALPHA_STABLE           -> DELTA_GENESIS_VERIFIED
+ * DELTA_GENESIS_VERIFIED -> DELTA_STARTED
+ * DELTA_STARTED          -> COMPLETED
+ * </pre>
+ *
+ * <p>Dropped removes an upgrade that is not activated. Blocked and Resumed keep the step and occur
+ * only before ALPHA_STARTED. SourceClosed keeps the step and occurs once, after activation.
  */
 public final class ChainSwapState {
   public static final ChainSwapState EMPTY =
@@ -50,7 +66,10 @@ public final class ChainSwapState {
     return Optional.ofNullable(upgrades.get(proposal));
   }
 
-  /** The upgrade to show: one that is blocked and still needed, else the one that advanced last. */
+  /**
+   * Returns the upgrade to show in the status: a blocked one if there is any, otherwise the one
+   * that advanced last.
+   */
   public Optional<Upgrade> shown() {
     return known().stream()
         .filter(u -> u.obstacle().isPresent())
@@ -60,7 +79,7 @@ public final class ChainSwapState {
         .or(() -> line().reversed().stream().findFirst());
   }
 
-  /** The activated upgrades, and those that may still be. */
+  /** Returns the activated upgrades, followed by those that may still be activated. */
   public List<Upgrade> known() {
     return Stream.concat(line().stream(), pending()).toList();
   }
@@ -69,12 +88,12 @@ public final class ChainSwapState {
     return prepared().stream().filter(u -> leaving(u.source()).isEmpty());
   }
 
-  /** The activated upgrades, in the order of activation. */
+  /** Returns the activated upgrades in order of activation. */
   public List<Upgrade> line() {
     return line.stream().map(this::known).toList();
   }
 
-  /** The first activated upgrade whose next step depends on this validator alone. */
+  /** Returns the first activated upgrade whose next step needs no outside input. */
   public Optional<Upgrade> due() {
     return line().stream()
         .filter(
@@ -93,17 +112,20 @@ public final class ChainSwapState {
         .findFirst();
   }
 
-  /** The newest upgrade whose pair this build runs. */
+  /** Returns the latest upgrade whose target pair this build runs. */
   public Optional<Upgrade> running() {
     return line().stream().filter(u -> u.step().isStarted()).reduce((earlier, later) -> later);
   }
 
-  /** The upgrade by which this validator left a source. */
+  /** Returns the upgrade through which this validator left a source. */
   public Optional<Upgrade> leaving(GenesisPairId source) {
     return line().stream().filter(u -> u.source().equals(source)).findFirst();
   }
 
-  /** Whether this activation is already decided, whoever signed this copy of the certificate. */
+  /**
+   * Returns whether this activation is already recorded, regardless of who signed this copy of the
+   * certificate.
+   */
   public boolean isActivatedBy(GenesisPairId source, UpgradeCertificate certificate) {
     return leaving(source)
         .map(Upgrade::proof)
@@ -114,29 +136,29 @@ public final class ChainSwapState {
         .isPresent();
   }
 
-  /** Whether another build has taken over. */
+  /** Returns whether the home has been handed over to another build. */
   public boolean isHandedOver() {
     return line().stream().anyMatch(u -> u.step() == UpgradeStep.HANDED_OVER);
   }
 
-  /** Upgrades for which anything is left to do, in whatever step. */
+  /** Returns the upgrades that still have work left. */
   public List<Upgrade> unfinished() {
     return upgrades.values().stream().filter(Upgrade::isUnfinished).toList();
   }
 
-  /** Upgrades that are prepared or could not be, and that this validator has not activated. */
+  /** Returns the upgrades that have had a preflight, successful or not, and are not activated. */
   public List<Upgrade> prepared() {
     return upgrades.values().stream().filter(u -> !u.step().isActivated()).toList();
   }
 
-  /** What follows from a command; nothing when it was done before. */
+  /** Decides a command. A repeated command produces no events. */
   public SwapDecision decide(SwapCommand command) {
     return new SwapRules(this).decide(command);
   }
 
   /**
-   * Like {@link #decide(SwapCommand)}, and records the end of an obstacle that was overcome on this
-   * occasion.
+   * Like {@link #decide(SwapCommand)}, and adds a {@link Resumed} event if the command overcame an
+   * obstacle.
    */
   public SwapDecision decide(SwapCommand command, Occasion occasion) {
     SwapRules rules = new SwapRules(this);
@@ -228,7 +250,9 @@ public final class ChainSwapState {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "the journal names proposal " + proposal + " before it began"));
+                    "the journal has a step for proposal "
+                        + proposal
+                        + ", but no event that starts its upgrade"));
   }
 
   @Override

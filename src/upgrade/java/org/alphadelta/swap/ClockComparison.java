@@ -6,13 +6,13 @@ import java.util.Optional;
 import org.alphadelta.ledger.BlockExecutor;
 
 /**
- * This machine's clock against those of the proposers of the newest blocks. Used by one thread.
+ * Compares this machine's clock with the timestamps of recent blocks. It is not thread-safe.
  *
- * <p>A block is decided some time after it was made, so that small differences are the exact ones.
- * It takes the least but those of a third of the proposers, who may lie.
+ * <p>A block is decided some time after its timestamp, so the smallest differences are the most
+ * accurate. The smallest third is ignored, because up to a third of the proposers may lie.
  */
 final class ClockComparison {
-  /** Differences that must be known, and those that are kept. */
+  /** The number of samples needed for a result. */
   static final int LEAST = 5;
 
   private static final int MOST = 9;
@@ -26,7 +26,10 @@ final class ClockComparison {
     aheadMillis.addLast(ahead);
   }
 
-  /** Whether other validators would refuse blocks of this machine for their time, or it theirs. */
+  /**
+   * Returns an obstacle if the clock is so far off that this machine and the others would reject
+   * each other's blocks.
+   */
   Optional<Obstacle> obstacle() {
     if (aheadMillis.size() < LEAST) {
       return Optional.empty();
@@ -35,7 +38,7 @@ final class ClockComparison {
     if (Math.abs(ahead) <= BlockExecutor.MAX_DRIFT_MILLIS) {
       return Optional.empty();
     }
-    // Without the size of the difference, which would make an event of every look.
+    // The text omits the exact difference, or every check would journal a new obstacle.
     return Optional.of(
         Obstacle.of(
             Obstacle.Kind.CLOCK_WRONG,

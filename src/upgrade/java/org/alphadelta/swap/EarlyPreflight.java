@@ -15,9 +15,10 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.Proposal;
 
 /**
- * Preflight of proposals before this validator's vote, because a Yes is final. Its findings are
- * warnings and no events: any member can propose what blocks, and must not make others unready by
- * that. All proposals together take the share of time that one does.
+ * Runs the preflight of open proposals before this validator votes, because a Yes is final.
+ *
+ * <p>Its findings are warnings, not journal events. Any member can submit a proposal that fails the
+ * preflight, and that must not make other validators unready. All proposals share one time budget.
  */
 final class EarlyPreflight {
   private static final class Watched {
@@ -46,8 +47,9 @@ final class EarlyPreflight {
   }
 
   /**
-   * Checks one proposal if that is due, but none beside one with a Yes, whose activation must not
-   * wait for it. Returns the findings of the source if they have changed.
+   * Checks one proposal if a check is due. It checks none while this validator has voted Yes on an
+   * open proposal, so that activation is not delayed. Returns the source's findings if they have
+   * changed.
    */
   Optional<Foreseen> look(Supported now) {
     Foreseen before = findings(now.source());
@@ -89,9 +91,9 @@ final class EarlyPreflight {
   }
 
   private static String sentence(Proposal proposal, Obstacle obstacle) {
-    return "a Yes to proposal "
+    return "if you vote Yes on proposal "
         + proposal.id().brief()
-        + " would be blocked here: "
+        + ", the upgrade will be blocked on this machine: "
         + obstacle.sentence();
   }
 }

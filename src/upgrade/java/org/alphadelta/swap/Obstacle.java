@@ -22,16 +22,16 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.swap.ChainSwapEvent.Blocked;
 
 /**
- * Why an upgrade waits for its operator, with the first differing field where bytes differ.
+ * The reason why an upgrade is blocked until the operator acts.
  *
- * @param subject the field, file or operation, like {@code alpha state_root}
+ * @param subject the affected field, file or operation, such as {@code alpha state_root}
  */
 public record Obstacle(Kind kind, String subject, String found, String expected)
     implements Canonical, Rejection {
-  /** Most characters of a text; {@link #of} truncates texts from outside. */
+  /** The maximum length of each text. {@link #of} truncates longer ones. */
   private static final int MOST_CHARACTERS = 500;
 
-  /** Kinds of obstacles. Numbers are part of the journal's format. */
+  /** The kinds of obstacle. Their numbers are part of the journal format. */
   public enum Kind implements Numbered {
     PARAMETERS_MISSING(1, "parameters-missing"),
     PARAMETERS_DAMAGED(2, "parameters-damaged"),
@@ -44,7 +44,7 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     HEAP_TOO_SMALL(9, "heap-too-small"),
     CLOCK_WRONG(10, "clock-wrong");
 
-    /** As a field of a value. */
+    /** The field type for codecs. */
     public static final FieldType<Kind> TYPE = Numbered.type("obstacle", Kind.class);
 
     private final int number;
@@ -79,7 +79,7 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     for (String text : List.of(subject, found, expected)) {
       if (text.length() > MOST_CHARACTERS) {
         throw new IllegalArgumentException(
-            "a text of an obstacle has at most "
+            "an obstacle's text can have at most "
                 + MOST_CHARACTERS
                 + " characters, found "
                 + text.length());
@@ -87,7 +87,7 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     }
   }
 
-  /** An obstacle with its texts truncated to the limit. */
+  /** Creates an obstacle and truncates its texts to the limit. */
   static Obstacle of(Kind kind, String subject, String found, String expected) {
     return new Obstacle(kind, cut(subject), cut(found), cut(expected));
   }
@@ -96,10 +96,16 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     return of(Kind.PARAMETERS_MISSING, chain + " parameters", "no file", cid.toString());
   }
 
-  /** The accounts that a parameter file names; they are fetched with it. */
+  /**
+   * Reports that the accounts of a parameter file are incomplete. They are fetched along with the
+   * file.
+   */
   static Obstacle missing(ChainKind chain, Cid cid, AccountsRoot accounts) {
     return of(
-        Kind.PARAMETERS_MISSING, chain + " parameters", "not all of " + accounts, cid.toString());
+        Kind.PARAMETERS_MISSING,
+        chain + " parameters",
+        "an incomplete copy of " + accounts,
+        cid.toString());
   }
 
   static Obstacle damaged(ChainKind chain, Cid cid, String reason) {
@@ -130,10 +136,13 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
         Kind.DISK_FAILED,
         failure.operation() + " " + failure.file(),
         String.valueOf(failure.getMessage()),
-        "a disk that takes it");
+        "a writable disk with free space");
   }
 
-  /** Without the free space, which would make it another obstacle at every look. */
+  /**
+   * Reports too little disk space. The text omits the free space, or every check would journal a
+   * new obstacle.
+   */
   static Obstacle room(long neededMib) {
     return of(
         Kind.DISK_FAILED,
@@ -147,10 +156,12 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
         Kind.HEAP_TOO_SMALL,
         "java heap",
         shortage.found() + " bytes",
-        shortage.needed() + " bytes for the old and the new pair");
+        shortage.needed() + " bytes to hold the source and target genesis");
   }
 
-  /** The parameter file that is missing here, if that is the obstacle: peers may have it. */
+  /**
+   * Returns the parameter file to fetch from peers, if the obstacle is a missing or damaged one.
+   */
   Optional<Cid> missingFile() {
     return switch (kind) {
       case PARAMETERS_MISSING, PARAMETERS_DAMAGED -> Optional.of(Cid.parse(expected));
@@ -166,7 +177,7 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     };
   }
 
-  /** Whether this build cannot run the target, and no other one takes over by itself. */
+  /** Returns an obstacle if this build cannot run the target and there is no automatic handover. */
   static Optional<Obstacle> ofBuild(Predicate<NetworkId> runs, GenesisPairId target) {
     return runs.test(target.network()) || Upgrade.isHandover(target)
         ? Optional.empty()
@@ -174,11 +185,14 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
             of(
                 Kind.OTHER_BUILD,
                 "build",
-                "this one",
-                "one that runs " + target.network() + ", started on this home"));
+                "a build that cannot run the target",
+                "a build for " + target.network() + " to be started on this home"));
   }
 
-  /** Like {@link #ofBuild}, and whether the build that has to take over is not installed. */
+  /**
+   * Like {@link #ofBuild}, and also returns an obstacle if the mainnet build is needed but not
+   * installed.
+   */
   static Optional<Obstacle> ofBuilds(
       Predicate<NetworkId> runs, Optional<Launcher> launcher, GenesisPairId target) {
     return Upgrade.isHandover(target)

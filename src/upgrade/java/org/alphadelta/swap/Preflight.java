@@ -22,10 +22,10 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.Limits;
 
 /**
- * Whether this machine could carry out an upgrade now. It leaves nothing behind.
+ * Checks whether this machine could carry out an upgrade now. It leaves no files behind.
  *
- * @param freeSpaceMib mebibytes that the operator wants free
- * @param heapBytes most that the heap of the running node may take
+ * @param freeSpaceMib the free disk space that the operator requires, in MiB
+ * @param heapBytes the maximum heap size of the running node, or empty if it is stopped
  */
 public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong heapBytes) {
   private static final long MIB = 1024 * 1024;
@@ -72,7 +72,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
     }
   }
 
-  /** Whether this build can run the target, or the one that takes over is installed. */
+  /** Checks that this build can run the target, or that the build which takes over is installed. */
   public static Check build(
       Predicate<NetworkId> runs, Optional<Launcher> launcher, ProposalTerms terms) {
     NetworkId target = terms.targetNetwork();
@@ -82,13 +82,20 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
         .orElseGet(() -> new Check("build", Answer.OK, good));
   }
 
-  /** Parameter files first, because a genesis cannot be rebuilt without them. */
+  /**
+   * Checks the parameter files and, if both are present, rebuilds the genesis and checks heap and
+   * disk space.
+   */
   public List<Check> genesisChecks(GenesisPairId source, ProposalTerms terms) throws IOException {
     List<Check> checks = new ArrayList<>();
     checks.add(pinned("alpha parameters", terms.alphaParams()));
     checks.add(pinned("delta parameters", terms.deltaParams()));
     if (checks.stream().anyMatch(c -> c.answer() != Answer.OK)) {
-      checks.add(new Check("genesis", Answer.NOT_YET, "not rebuilt without both parameter files"));
+      checks.add(
+          new Check(
+              "genesis",
+              Answer.NOT_YET,
+              "cannot be rebuilt until both parameter files are present"));
       return checks;
     }
     SwapFiles files = new SwapFiles(environment);
@@ -112,7 +119,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
 
   private Check heap(SwapFiles files, GenesisPairId source, GenesisPair target) {
     if (heapBytes.isEmpty()) {
-      return new Check("heap", Answer.NOT_YET, "found a stopped node, expected a running one");
+      return new Check("heap", Answer.NOT_YET, "cannot be checked while the node is stopped");
     }
     return files
         .heapShortage(source, target, heapBytes.getAsLong())
@@ -122,7 +129,8 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
                 new Check(
                     "heap",
                     Answer.OK,
-                    heapBytes.getAsLong() / MIB + " MiB hold the old and the new pair"));
+                    heapBytes.getAsLong() / MIB
+                        + " MiB are enough for the source and target genesis"));
   }
 
   private Check pinned(String name, Cid cid) throws IOException {

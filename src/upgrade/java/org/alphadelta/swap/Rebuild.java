@@ -15,9 +15,8 @@ import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.genesis.ParameterStore;
 
 /**
- * Rebuilds both genesis blocks of a proposal from the parameter files in this home and compares
- * every expected field. It writes nothing, except that reading quarantines a damaged parameter
- * file.
+ * Rebuilds both genesis blocks of a proposal from the parameter files in this home, and compares
+ * them with the proposal field by field. Its only write is to quarantine a damaged parameter file.
  */
 final class Rebuild {
   private final ParameterStore store;

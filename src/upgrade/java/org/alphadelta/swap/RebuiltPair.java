@@ -2,9 +2,9 @@ package org.alphadelta.swap;
 
 import org.alphadelta.genesis.GenesisPair;
 
-/** Result of rebuilding both genesis blocks from their parameters. */
+/** The result of rebuilding both genesis blocks from their parameter files. */
 public sealed interface RebuiltPair {
-  /** Both are as expected. */
+  /** Both genesis blocks match the proposal. */
   record Ready(GenesisPair pair) implements RebuiltPair {}
 
   record Obstructed(Obstacle obstacle) implements RebuiltPair {}

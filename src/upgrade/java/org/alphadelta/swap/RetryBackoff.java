@@ -3,24 +3,24 @@ package org.alphadelta.swap;
 import java.time.Duration;
 
 /**
- * The pause before unfinished upgrades are looked at again. It doubles each time up to a limit, and
- * is always long compared to the work of a look, which grows with the genesis.
+ * The delay between retries of unfinished upgrades. It doubles up to a limit. It is also always
+ * much longer than the last check took, because that time grows with the genesis.
  */
 final class RetryBackoff {
   static final Duration FIRST = Duration.ofSeconds(1);
   static final Duration LONGEST = Duration.ofMinutes(1);
 
-  /** Looking takes at most one part in so many of the time. */
+  /** The delay is at least this many times the duration of the last check. */
   private static final int SHARE = 50;
 
   private Duration next = FIRST;
 
-  /** Something has changed: the next look follows soon. */
+  /** Returns to the shortest delay after progress. */
   void reset() {
     next = FIRST;
   }
 
-  /** The pause from now on; {@code took}: how long the last look took. */
+  /** Returns the next delay, given how long the last check took. */
   Duration next(Duration took) {
     Duration pause = next;
     next = shorter(next.multipliedBy(2), LONGEST);
@@ -28,7 +28,7 @@ final class RetryBackoff {
     return pause.compareTo(least) < 0 ? least : pause;
   }
 
-  /** The shortest pause after a look that took so long. */
+  /** Returns the shortest allowed delay after a check that took this long. */
   static Duration least(Duration took) {
     return took.multipliedBy(SHARE);
   }

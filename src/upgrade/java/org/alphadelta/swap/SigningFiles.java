@@ -18,10 +18,13 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.FileSignState;
 
-/** What a validator's key has on disk for a pair: sign-states, and a governor's attestation. */
+/**
+ * Manages a validator's signing states for the target pair and, for a governor, its attestation.
+ */
 record SigningFiles(NodeEnvironment environment) {
   /**
-   * A governor of N attests the pair once; a mainnet pair is attested by the build that runs it.
+   * Attests the pair once if the key is a governor of the target committee. A mainnet pair is
+   * attested later, by the mainnet build.
    */
   Optional<Obstacle> attest(Upgrade upgrade, GenesisPair pair, Signer key) {
     boolean governor =
@@ -51,7 +54,7 @@ record SigningFiles(NodeEnvironment environment) {
     for (ChainKind kind : ChainKind.values()) {
       signState(upgrade.target().chain(kind), key, FileSignState::ensure);
     }
-    // After a crash between a rename and the sync of its directory, only that sync is missing.
+    // A crash may have come between a rename and the sync of its directory, so always sync.
     environment.disk().syncDirectory(environment.home().signing());
   }
 
@@ -59,7 +62,11 @@ record SigningFiles(NodeEnvironment environment) {
     for (ChainKind kind : ChainKind.values()) {
       Path path = environment.home().signState(upgrade.target().chain(kind), key.publicKey());
       if (!environment.disk().exists(path)) {
-        throw new StoreDamage(path, 0, "no sign-state, expected one beside " + upgrade.target());
+        throw new StoreDamage(
+            path,
+            0,
+            "the signing state is missing, although this home has the chains of "
+                + upgrade.target());
       }
     }
   }
@@ -89,8 +96,8 @@ record SigningFiles(NodeEnvironment environment) {
   }
 
   /**
-   * The key that signs for the new pair; empty for an observer, which a Yes voter outside N becomes
-   * too.
+   * Returns the key that signs on the target pair. It is empty for an observer, including a Yes
+   * voter that is not in the target committee.
    */
   Optional<Signer> signer(Upgrade upgrade) {
     return environment
@@ -98,7 +105,7 @@ record SigningFiles(NodeEnvironment environment) {
         .filter(key -> upgrade.terms().successor().contains(key.publicKey()));
   }
 
-  /** This validator's attestation of the new pair, if it made one. */
+  /** Returns this validator's attestation of the target pair, if it made one. */
   Optional<SignedAttestation> attestation(Upgrade upgrade) {
     return signer(upgrade).flatMap(key -> slot(upgrade.target(), key).read());
   }

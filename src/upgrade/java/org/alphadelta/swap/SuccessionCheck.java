@@ -45,10 +45,12 @@ import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 
 /**
- * Checks stream {@code succession}: each step after the previous one ({@link UpgradeStep}), one
- * activation per source, agreeing with what stream {@code ratifier} (which precedes it by name)
- * recorded, Delta only after enough Alpha blocks. The certificate of an activation is verified as a
- * stranger would, trusting the governors of the accepted genesis alone, and held against the votes.
+ * Checks the stream {@code succession}. Steps must follow the order of {@link UpgradeStep}, and
+ * Delta may start only after enough Alpha blocks. A source may be activated only once, and only as
+ * approved in the stream {@code ratifier}.
+ *
+ * <p>Each activation's certificate is verified as an outsider would verify it, and is compared with
+ * the recorded votes.
  */
 public final class SuccessionCheck implements SemanticCheck {
   private final Map<Hash, RatifierEvent> decisions = new TreeMap<>();
@@ -90,7 +92,10 @@ public final class SuccessionCheck implements SemanticCheck {
     }
   }
 
-  /** The pointer moves before AlphaStarted is journaled. */
+  /**
+   * Includes the target from activation on, because the pointer moves before AlphaStarted is
+   * journaled.
+   */
   @Override
   public Set<GenesisPairId> running() {
     return running;
@@ -144,7 +149,7 @@ public final class SuccessionCheck implements SemanticCheck {
           event.getClass().getSimpleName()
               + " of proposal "
               + event.proposal()
-              + " after "
+              + " is not allowed after "
               + before.map(UpgradeStep::label).orElse("nothing"));
     }
     steps.put(event.proposal(), next(event, before));
@@ -168,7 +173,7 @@ public final class SuccessionCheck implements SemanticCheck {
     };
   }
 
-  /** The steps at which an event is possible. */
+  /** Returns the steps in which an event is allowed. */
   static Set<UpgradeStep> before(ChainSwapEvent event) {
     return switch (event) {
       case Preflighted e -> Set.of(UpgradeStep.ANNOUNCED, UpgradeStep.PREFLIGHTED);
@@ -250,15 +255,18 @@ public final class SuccessionCheck implements SemanticCheck {
               .ifPresent(
                   least ->
                       wrong.accept(
-                          "stable at alpha height " + e.height() + ", expected at least " + least));
+                          "Alpha was recorded as stable at height "
+                              + e.height()
+                              + ", expected at least "
+                              + least));
       case SourceClosed e -> {
         if (!closed.add(e.proposal())) {
-          wrong.accept("a source closed twice by proposal " + e.proposal());
+          wrong.accept("the source chain is recorded as closed twice for proposal " + e.proposal());
         }
       }
       case HandedOver e -> {
         if (!closed.contains(e.proposal())) {
-          wrong.accept("handed over before the old delta was closed");
+          wrong.accept("the handover came before the source's Delta chain had closed");
         }
       }
       case Preflighted e -> {}
@@ -268,7 +276,9 @@ public final class SuccessionCheck implements SemanticCheck {
       case Blocked e -> blocked.put(e.proposal(), e.obstacle());
       case Resumed e -> {
         if (!e.obstacle().equals(blocked.remove(e.proposal()))) {
-          wrong.accept("went on after an obstacle that was not there: " + e.obstacle().sentence());
+          wrong.accept(
+              "the upgrade resumed after an obstacle that was never recorded: "
+                  + e.obstacle().sentence());
         }
       }
       case Dropped e -> {}
@@ -282,7 +292,7 @@ public final class SuccessionCheck implements SemanticCheck {
     certified(e, wrong);
     accepted.add(successor);
     if (!sources.add(e.source().alpha())) {
-      wrong.accept("a second activation on " + e.source());
+      wrong.accept("a second activation is recorded for " + e.source());
     }
     same("certificate of proposal", e.certificate().proposal(), e.proposal(), wrong);
     same("certified block", e.certificate().activation().hash(), e.block(), wrong);
@@ -299,16 +309,17 @@ public final class SuccessionCheck implements SemanticCheck {
     UpgradeCertificate certificate = e.certificate();
     SortedSet<PublicKey> keys = certificate.committee().keys(Role.GOVERNOR);
     if (keys.isEmpty()) {
-      wrong.accept("a certificate of a committee without governors");
+      wrong.accept("the certificate's committee has no governors");
       return;
     }
     Pins governors = new Pins(e.source().network(), e.source().generation(), keys);
     if (!accepted.contains(e.source())) {
-      wrong.accept("activated on " + e.source() + ", which this journal never accepted");
+      wrong.accept(
+          "the upgrade was activated on " + e.source() + ", which this journal never accepted");
     }
     if (UpgradeCertificates.verify(certificate, governors, Optional.of(e.source()), verifier)
         instanceof UpgradeVerdict.Refused(Rejection why)) {
-      wrong.accept("a certificate that proves nothing: " + why.sentence());
+      wrong.accept("the upgrade certificate is invalid: " + why.sentence());
     }
   }
 

@@ -30,9 +30,9 @@ public final class SwapCodecs {
                   e ->
                       "Both genesis blocks of proposal "
                           + e.proposal().brief()
-                          + " were rebuilt here and are the expected ones: "
+                          + " were rebuilt and match. The upgrade to "
                           + e.target()
-                          + ", due at height "
+                          + " is due at height "
                           + e.activationHeight()
                           + "."),
               new EventCodec<>(
@@ -56,11 +56,11 @@ public final class SwapCodecs {
                   AlphaGenesisVerified.class,
                   AlphaGenesisVerified.CODEC,
                   e ->
-                      "Alpha's new genesis "
+                      "The new Alpha genesis "
                           + e.alpha().brief()
-                          + " was rebuilt and is what proposal "
+                          + " was rebuilt and matches proposal "
                           + e.proposal().brief()
-                          + " expects."),
+                          + "."),
               new EventCodec<>(
                   "succession.alpha-started.1",
                   AlphaStarted.class,
@@ -68,7 +68,7 @@ public final class SwapCodecs {
                   e ->
                       "Alpha of "
                           + e.target()
-                          + " runs here; the old chain's files stay as they are."),
+                          + " started on this node. The source chain's files are kept."),
               new EventCodec<>(
                   "succession.alpha-stable.1",
                   AlphaStable.class,
@@ -78,20 +78,20 @@ public final class SwapCodecs {
                           + e.height()
                           + ", block "
                           + e.head().brief()
-                          + ": enough for Delta."),
+                          + ", which is enough to start Delta."),
               new EventCodec<>(
                   "succession.delta-genesis-verified.1",
                   DeltaGenesisVerified.class,
                   DeltaGenesisVerified.CODEC,
                   e ->
-                      "Delta's new genesis "
+                      "The new Delta genesis "
                           + e.delta().brief()
-                          + " is the expected one and names the running Alpha."),
+                          + " matches the proposal and refers to the running Alpha."),
               new EventCodec<>(
                   "succession.delta-started.1",
                   DeltaStarted.class,
                   DeltaStarted.CODEC,
-                  e -> "Delta of " + e.target() + " runs here."),
+                  e -> "Delta of " + e.target() + " started on this node."),
               new EventCodec<>(
                   "succession.completed.1",
                   Completed.class,
@@ -101,9 +101,9 @@ public final class SwapCodecs {
                           + e.height()
                           + ", block "
                           + e.block().brief()
-                          + ": proposal "
+                          + ". The upgrade of proposal "
                           + e.proposal().brief()
-                          + " is carried out."),
+                          + " is complete."),
               new EventCodec<>(
                   "succession.source-closed.1",
                   SourceClosed.class,
@@ -119,7 +119,7 @@ public final class SwapCodecs {
                   Blocked.class,
                   Blocked.CODEC,
                   e ->
-                      "The upgrade by proposal "
+                      "The upgrade of proposal "
                           + e.proposal().brief()
                           + " is blocked: "
                           + e.obstacle().sentence()
@@ -129,11 +129,11 @@ public final class SwapCodecs {
                   Resumed.class,
                   Resumed.CODEC,
                   e ->
-                      "The upgrade by proposal "
+                      "The upgrade of proposal "
                           + e.proposal().brief()
-                          + " goes on "
+                          + " resumed "
                           + UpgradeStatusText.of(e.occasion())
-                          + "; gone is "
+                          + ". It had been blocked by "
                           + e.obstacle().sentence()
                           + "."),
               new EventCodec<>(
@@ -141,14 +141,17 @@ public final class SwapCodecs {
                   Dropped.class,
                   Dropped.CODEC,
                   e ->
-                      "The chain has not approved proposal "
+                      "Proposal "
                           + e.proposal().brief()
-                          + " and never will; nothing is prepared for it any more."),
+                          + " can no longer be approved, so this node stopped preparing for it."),
               new EventCodec<>(
                   "succession.handed-over.1",
                   HandedOver.class,
                   HandedOver.CODEC,
-                  e -> "All that " + e.target() + " needs lies here; its own build goes on.")));
+                  e ->
+                      "This home has all files for "
+                          + e.target()
+                          + " and was handed over to the build for that network.")));
 
   private SwapCodecs() {}
 }

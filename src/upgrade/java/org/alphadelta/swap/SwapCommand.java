@@ -10,13 +10,16 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.ProposalTerms;
 
-/** Commands of {@link ChainSwapState}, with the results of file and signature checks. */
+/**
+ * The commands of {@link ChainSwapState}. They carry the results of file and signature checks, so
+ * that deciding needs no I/O.
+ */
 public sealed interface SwapCommand {
   /** A proposal on which this validator voted Yes, and the result of its preflight. */
   record Prepare(GenesisPairId source, Hash proposal, ProposalTerms terms, RebuiltPair check)
       implements SwapCommand {}
 
-  /** The proposals of a source that may still be approved and have this validator's Yes. */
+  /** Lists the proposals of a source that have this validator's Yes and can still be approved. */
   record KeepSupported(GenesisPairId source, List<Hash> proposals) implements SwapCommand {
     public KeepSupported {
       proposals = List.copyOf(proposals);
@@ -24,8 +27,10 @@ public sealed interface SwapCommand {
   }
 
   /**
-   * {@code verdict} counts the source's own governors; {@code self} is this validator, if there is
-   * one.
+   * Activates an upgrade.
+   *
+   * @param verdict the result of verifying the certificate against the source's governors
+   * @param self this node's validator key, if it has one
    */
   record Activate(
       GenesisPairId source,
@@ -37,7 +42,7 @@ public sealed interface SwapCommand {
   /** Both genesis blocks were rebuilt after activation. */
   record CheckGenesis(Hash proposal, RebuiltPair check) implements SwapCommand {}
 
-  /** The new pair's files were written, or an obstacle was found. */
+  /** The target pair's files were written, unless there is an obstacle. */
   record Place(Hash proposal, Optional<Obstacle> obstacle) implements SwapCommand {}
 
   record Advance(GenesisPairId pair, ChainKind kind, long height, Hash head)

@@ -5,9 +5,9 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.genesis.UpgradeCertificate;
 
-/** Result of a command. */
+/** The result of a {@link SwapCommand}. */
 public sealed interface SwapDecision {
-  /** Events to persist; empty when nothing changes. */
+  /** The events to persist. The list is empty if nothing changes. */
   record Decided(List<ChainSwapEvent> events) implements SwapDecision {
     public Decided {
       events = List.copyOf(events);
@@ -17,7 +17,7 @@ public sealed interface SwapDecision {
   /** The activation is refused. */
   record Refused(Rejection rejection) implements SwapDecision {}
 
-  /** Two valid certificates of one chain: stop, and keep both. */
+  /** One chain has two contradicting valid certificates. The node must keep both and stop. */
   record Contradicted(UpgradeCertificate first, UpgradeCertificate second)
       implements SwapDecision, Rejection {
     @Override
@@ -32,17 +32,26 @@ public sealed interface SwapDecision {
 
     @Override
     public String expected() {
-      return first.proposal() + " in block " + first.activation().hash() + ", accepted before";
+      return first.proposal()
+          + " in block "
+          + first.activation().hash()
+          + ", which was accepted earlier";
     }
   }
 
-  /** Only validators whose own Yes the certificate proves leave the source. */
+  /**
+   * Refuses an activation whose certificate lacks this validator's Yes. Only Yes voters leave the
+   * source.
+   */
   static SwapDecision noOwnYes(String self, Hash proposal) {
     return new Refused(
         Rejection.of(
             "no-own-yes",
-            "a certificate of proposal " + proposal + " without a YES of " + self,
-            "this validator's own YES in it"));
+            "the certificate of proposal "
+                + proposal
+                + " has no YES from "
+                + self
+                + ", so this node stays on the source chain"));
   }
 
   static SwapDecision of(ChainSwapEvent event) {

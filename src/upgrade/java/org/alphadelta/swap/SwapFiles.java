@@ -28,20 +28,22 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
- * File operations of an upgrade. Each can be repeated after a crash at any point; none touches a
- * file of the old chain or deletes anything that must be kept.
+ * The file operations of an upgrade. Each can be repeated after a crash at any point, and none
+ * changes the source chain's data.
  *
- * <p>Order of the new pair's files: attestation, sign-states, chain directory, pointer, each
- * durable before the next, so that a chain directory without its sign-state always means a lost
- * file: a safety stop.
+ * <p>The target's files are written in this order, each durable before the next: attestation,
+ * signing states, chain directory, pointer. A chain directory without a signing state therefore
+ * always means that a file was lost, which causes a safety stop.
  */
 public final class SwapFiles {
   private static final int INFO_LIMIT = 64 * 1024;
 
-  /** Room for everything besides the genesis: sign-states, slot, certificate, journal. */
+  /**
+   * The space needed besides the genesis, for signing states, attestation, certificate and journal.
+   */
   private static final long SPARE_BYTES = 256 * 1024;
 
-  /** An account takes about 110 bytes of a chain's store, and as much again in a compaction. */
+  /** An account takes about 110 bytes in a chain's store, and twice that during a compaction. */
   private static final long ACCOUNTS_PER_MIB = 4_096;
 
   private final NodeEnvironment environment;
@@ -66,10 +68,10 @@ public final class SwapFiles {
   }
 
   /**
-   * Like {@link #rebuild}; also checks the heap, and writes in every folder that the upgrade will
-   * write. Nothing of that stays.
+   * Like {@link #rebuild}, and also checks the heap and writes a temporary file to every directory
+   * that the upgrade needs.
    *
-   * @param heapBytes most that this process may use
+   * @param heapBytes the maximum heap size of this process
    */
   public RebuiltPair preflight(GenesisPairId source, ProposalTerms terms, long heapBytes) {
     try {
@@ -91,7 +93,9 @@ public final class SwapFiles {
     }
   }
 
-  /** Accounts that travel beside a genesis are too many to be written on trial. */
+  /**
+   * Estimates whether the disk can hold the genesis accounts, which are too many for a trial write.
+   */
   Optional<Obstacle> roomShortage(GenesisPair target) {
     long stores =
         Stream.of(target.alpha(), target.delta())
@@ -106,12 +110,18 @@ public final class SwapFiles {
     return free < needed ? Optional.of(Obstacle.room(needed)) : Optional.empty();
   }
 
-  /** Both pairs are in memory until the old Delta has closed. */
+  /**
+   * Checks that the heap can hold both genesis pairs, which stay in memory until the source's Delta
+   * has closed.
+   */
   Optional<HeapShortage> heapShortage(GenesisPairId source, GenesisPair target, long heapBytes) {
     return HeapShortage.of(genesisBytes(source) + target.canonical().length(), heapBytes);
   }
 
-  /** Too little heap by the sizes of the parameter files, found without the heap of a rebuild. */
+  /**
+   * Estimates from the sizes of the parameter files whether the heap is too small, without
+   * rebuilding anything.
+   */
   Optional<Obstacle> obstacleToRebuild(GenesisPairId source, ProposalTerms terms, long heapBytes) {
     long files =
         Stream.of(terms.alphaParams(), terms.deltaParams())
@@ -128,12 +138,12 @@ public final class SwapFiles {
     return directory(pair).genesis().map(found -> found.canonical().length()).orElse(0);
   }
 
-  /** Deletes what a preflight left when its process was killed. */
+  /** Deletes the temporary files of a preflight whose process was killed. */
   void clearProbes() {
     probe.clear();
   }
 
-  /** Verifies a certificate against the source's governors in this node's genesis of the source. */
+  /** Verifies a certificate against the governors in this node's genesis of the source. */
   public UpgradeVerdict verify(GenesisPairId source, UpgradeCertificate certificate) {
     Pins trusted =
         directory(source)
@@ -147,13 +157,13 @@ public final class SwapFiles {
         certificate, trusted, Optional.of(source), environment.verifier());
   }
 
-  /** Durable on return. */
+  /** Stores a certificate durably. */
   public void keep(UpgradeCertificate certificate) {
     certificates.keep(certificate);
     environment.disk().syncDirectory(environment.home().certificates());
   }
 
-  /** After activation: keeps the certificate, then rebuilds both genesis blocks. */
+  /** Stores the certificate of an activated upgrade, then rebuilds both genesis blocks. */
   public RebuiltPair check(Upgrade upgrade) {
     try {
       keep(upgrade.proof());
@@ -163,7 +173,9 @@ public final class SwapFiles {
     }
   }
 
-  /** Writes the files that the new pair needs before it runs; returns the obstacle, if any. */
+  /**
+   * Writes the files that the target pair needs before it can run. Returns the obstacle, if any.
+   */
   public Optional<Obstacle> place(Upgrade upgrade) {
     try {
       return switch (rebuild(upgrade.source(), upgrade.terms())) {
@@ -176,9 +188,10 @@ public final class SwapFiles {
   }
 
   /**
-   * Restores the files of an upgrade that has started. A missing sign-state is never created again.
+   * Restores the files of an upgrade that has started. A missing signing state is never recreated.
    *
-   * @throws StoreDamage when a sign-state is missing: a restored disk, or another machine's
+   * @throws StoreDamage if a signing state is missing, as on a restored disk or another machine's
+   *     disk
    */
   public void ensure(Upgrade upgrade) {
     keep(upgrade.proof());
@@ -187,12 +200,18 @@ public final class SwapFiles {
         .ifPresent(
             obstacle -> {
               throw new IllegalStateException(
-                  "the genesis of " + upgrade.target() + " is gone, " + obstacle.sentence());
+                  "the genesis of "
+                      + upgrade.target()
+                      + " is missing and cannot be rebuilt: "
+                      + obstacle.sentence());
             });
     pointAt(upgrade.target());
   }
 
-  /** Another machine of this validator may have placed it, in a home of its own. */
+  /**
+   * Rebuilds a missing target genesis. Another machine of a clustered validator may have done the
+   * upgrade in its own home.
+   */
   private Optional<Obstacle> restoreGenesis(Upgrade upgrade) {
     if (directory(upgrade.target()).exists()) {
       return Optional.empty();
@@ -207,8 +226,8 @@ public final class SwapFiles {
   }
 
   /**
-   * Makes the terminal mark of the old Alpha durable. Only while no chain runs: later the chain's
-   * own signer does it.
+   * Durably bars signing on the source's Alpha above the activation height. Call this only while no
+   * chain is running; otherwise the chain's signer does it.
    */
   void leave(Upgrade upgrade) {
     environment
@@ -225,13 +244,15 @@ public final class SwapFiles {
                     }));
   }
 
-  /** The genesis of a placed pair, read and verified again. */
+  /** Reads and verifies the stored genesis of a pair. */
   public GenesisPair stored(GenesisPairId pair) {
     GenesisPair genesis =
         directory(pair)
             .genesis()
             .orElseThrow(
-                () -> new IllegalStateException("no genesis of " + pair + " in its directory"));
+                () ->
+                    new IllegalStateException(
+                        "the genesis of " + pair + " is missing from its directory"));
     Optional<Rejection> broken = GenesisGenerator.check(genesis);
     if (broken.isPresent()) {
       throw new StoreDamage(environment.home().genesis(pair), 0, broken.get().sentence());
@@ -240,22 +261,22 @@ public final class SwapFiles {
   }
 
   /**
-   * The hash of Delta's stored genesis.
+   * Returns the hash of Delta's stored genesis.
    *
-   * @throws StoreDamage when it does not name Alpha's
+   * @throws StoreDamage if it does not refer to Alpha's genesis
    */
   public Hash delta(Upgrade upgrade) {
     return stored(upgrade.target()).delta().hash();
   }
 
-  /** This validator's attestation of the new pair, if it made one. */
+  /** Returns this validator's attestation of the target pair, if it made one. */
   public Optional<SignedAttestation> attestation(Upgrade upgrade) {
     return signing.attestation(upgrade);
   }
 
   /**
-   * Writes what the other build needs to go on: pointer and {@code upgrade-info.json}, durable on
-   * return; or returns the obstacle.
+   * Durably writes the pointer and {@code upgrade-info.json}, which the next build needs. Returns
+   * the obstacle, if any.
    */
   public Optional<Obstacle> handOver(Upgrade upgrade) {
     try {
@@ -269,7 +290,8 @@ public final class SwapFiles {
       if (info.read(INFO_LIMIT).filter(content::equals).isEmpty()) {
         info.replace(content);
       }
-      // Last: without the file beside it this build would refuse a pointer to what it cannot run.
+      // Move the pointer last. Without upgrade-info.json, this build would refuse a pointer to a
+      // network that it cannot run.
       pointAt(upgrade.target());
       return Optional.empty();
     } catch (DiskFailure failure) {
@@ -285,12 +307,14 @@ public final class SwapFiles {
         return obstacle;
       }
     }
-    // Also for a key outside N: without them the next start would take the disk for an older copy.
+    // Keys outside the target committee need signing states too, or the next start would mistake
+    // the disk for an older copy.
     environment.validator().ifPresent(key -> signing.makeSignStates(upgrade, key));
     directory(upgrade.target()).ensure(pair);
     environment.disk().syncDirectory(environment.home().pair(upgrade.target()));
     if (upgrade.isHandover()) {
-      // Its last files follow its last event, after which the journal takes no obstacle.
+      // Test the disk now. The last files are written after HandedOver, when an obstacle can no
+      // longer be journaled.
       probe.run(1);
     } else {
       pointAt(upgrade.target());
@@ -299,7 +323,7 @@ public final class SwapFiles {
   }
 
   private void pointAt(GenesisPairId pair) {
-    // Certificates may have led the node further.
+    // Never move the pointer back. Certificates may already have led the node to a later pair.
     pointer.pointAtUnless(to -> to.equals(pair) || to.isLaterThan(pair), pair);
     environment.disk().syncDirectory(environment.home().chains());
   }
@@ -309,8 +333,8 @@ public final class SwapFiles {
   }
 
   /**
-   * A full or forbidden disk is an obstacle; after a failed sync the durable content is unknown, so
-   * the node stops.
+   * Turns a full or unwritable disk into an obstacle. A failed sync stops the node instead, because
+   * the content on disk is unknown.
    */
   private static Obstacle obstacle(DiskFailure failure) {
     if (failure.isOfSync()) {

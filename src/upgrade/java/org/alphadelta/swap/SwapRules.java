@@ -27,7 +27,7 @@ import org.alphadelta.swap.ChainSwapEvent.Preflighted;
 import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 
-/** What may happen next to the upgrades of a validator; {@link UpgradeStep} has the order. */
+/** Decides which events a command produces. {@link ChainSwapState} lists the legal transitions. */
 record SwapRules(ChainSwapState state) {
   SwapDecision decide(SwapCommand command) {
     return switch (command) {
@@ -83,8 +83,7 @@ record SwapRules(ChainSwapState state) {
   }
 
   /**
-   * These events, after the end of the obstacle that they overcame, if there was one. Only an event
-   * for which the step was tried again overcomes it.
+   * Prepends a {@link Resumed} event if the first event is the successful retry of a blocked step.
    */
   List<ChainSwapEvent> withResumption(List<ChainSwapEvent> events, Occasion occasion) {
     Optional<ChainSwapEvent> resumed =
@@ -193,7 +192,7 @@ record SwapRules(ChainSwapState state) {
         : SwapDecision.nothing();
   }
 
-  /** The same obstacle again makes no event. */
+  /** Blocks an upgrade, unless the same obstacle is already recorded. */
   private static SwapDecision block(Upgrade u, Obstacle obstacle) {
     return u.obstacle().filter(obstacle::equals).isPresent()
         ? SwapDecision.nothing()

@@ -52,8 +52,8 @@ import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 
 /**
- * The work around a decision: file work that a command needs before it is decided, and the
- * notifications that follow from events. Used by one thread.
+ * The side effects of {@link ChainSwap}: the file work before a decision, and the notifications
+ * after it. It is not thread-safe.
  */
 final class SwapWork {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
@@ -61,16 +61,16 @@ final class SwapWork {
   private final NodeEnvironment environment;
   private final SwapFiles files;
 
-  /** The networks of this build. */
+  /** Selects the networks that this build can run. */
   private final Predicate<NetworkId> runs;
 
   /**
-   * What the node asked to prepare since the process began; it asks again and again. Each has an
-   * upgrade in the journaled state too.
+   * The proposals that the node has asked this process to prepare. The node repeats its requests,
+   * so they need not survive a restart.
    */
   private final Map<Hash, Prepare> prepared = new TreeMap<>();
 
-  /** Those of them that were checked since the last retry. */
+  /** The prepared proposals that were checked since the last retry. */
   private final Set<Hash> checked = new TreeSet<>();
 
   private final ClockComparison clocks = new ClockComparison();
@@ -78,7 +78,7 @@ final class SwapWork {
   private Duration lastPreflight = Duration.ZERO;
   private Occasion occasion = Occasion.TIME;
 
-  /** What keeps the files of a journaled handover from being written. */
+  /** The obstacle that prevents writing the files of an already journaled handover. */
   private Optional<Obstacle> notHandedOver = Optional.empty();
 
   SwapWork(NodeEnvironment environment, Predicate<NetworkId> runs) {
@@ -88,8 +88,8 @@ final class SwapWork {
   }
 
   /**
-   * Repairs the disk, then tells the node which pair this machine runs; the node starts no chain
-   * before that.
+   * Repairs the upgrade's files and returns the notifications that tell the node which pair to run.
+   * The node starts no chain before it receives them.
    */
   List<Notification> afterRecovery(ChainSwapState state) {
     Optional<Upgrade> running = state.running();
@@ -116,7 +116,10 @@ final class SwapWork {
     return orders;
   }
 
-  /** Every order whose effect has not been seen, and what is lacking, to be said again. */
+  /**
+   * Returns the orders that have not taken effect yet and the requests for missing files, for
+   * resending.
+   */
   List<Notification> unanswered(ChainSwapState state) {
     List<Notification> orders = new ArrayList<>();
     for (Upgrade upgrade : state.line()) {
@@ -136,12 +139,12 @@ final class SwapWork {
     return orders;
   }
 
-  /** The answer to an activation that was decided before. */
+  /** Returns the response to an activation that was already decided. */
   static Optional<Notification> answer(ChainSwapState state, Activate repeated) {
     return state.leaving(repeated.source()).map(SwapWork::retire);
   }
 
-  /** What the node shows. */
+  /** Returns the upgrade status for the node to display. */
   Notification shown(ChainSwapState state) {
     List<Progress> all =
         state.known().stream().map(upgrade -> progress(upgrade, List.of())).toList();
@@ -151,7 +154,7 @@ final class SwapWork {
         .orElseGet(NoUpgrade::new);
   }
 
-  /** Everything that was prepared and may still be needed, to be checked again. */
+  /** Returns the preparations that are still needed, and marks them as due for another check. */
   List<Prepare> preparations(ChainSwapState state) {
     checked.clear();
     return pending(state);
@@ -161,17 +164,20 @@ final class SwapWork {
     return prepared.values().stream().filter(p -> state.leaving(p.source()).isEmpty()).toList();
   }
 
-  /** Why blocked upgrades were tried again last. */
+  /** Returns the trigger of the latest retry. */
   Occasion occasion() {
     return occasion;
   }
 
-  /** How long the last preflight took; zero when the next look has none. */
+  /** Returns how long the last preflight took, or zero if the next retry runs none. */
   Duration lastPreflight(ChainSwapState state) {
     return pending(state).isEmpty() ? Duration.ZERO : lastPreflight;
   }
 
-  /** The command to decide, after its file work; empty when it is already done. */
+  /**
+   * Does a command's file work and returns the command to decide, or empty if there is nothing to
+   * decide.
+   */
   Optional<SwapCommand> toDecide(ChainSwapState state, Command command) {
     return switch (command) {
       case Prepare c -> prepare(state, c);
@@ -206,7 +212,7 @@ final class SwapWork {
     };
   }
 
-  /** Notifications to the node after these events, the last of which led to {@code state}. */
+  /** Returns the notifications for these events, which led to {@code state}. */
   List<Notification> after(ChainSwapState state, List<ChainSwapEvent> events) {
     List<Notification> orders = new ArrayList<>();
     for (ChainSwapEvent event : events) {
@@ -235,17 +241,20 @@ final class SwapWork {
     return orders;
   }
 
-  /** Whether the next step needs no other input and was not just found to be blocked. */
+  /** Returns whether the next step can be taken immediately. */
   static boolean goesOn(ChainSwapState state, List<ChainSwapEvent> events) {
     return state.due().isPresent() && events.stream().noneMatch(e -> e instanceof Blocked);
   }
 
-  /** Keeps both certificates of a forked chain as proof. */
+  /** Stores the second certificate of a forked chain as evidence. */
   void keep(SwapDecision.Contradicted contradicted) {
     files.keep(contradicted.second());
   }
 
-  /** Once per process and retry: parameters do not change, but files are lost and disks fill. */
+  /**
+   * Runs the preflight once per retry. The parameters never change, but files can be lost and disks
+   * can fill up.
+   */
   private Optional<SwapCommand> prepare(ChainSwapState state, Prepare c) {
     Hash proposal = c.proposal().id();
     prepared.put(proposal, c);
@@ -258,7 +267,10 @@ final class SwapWork {
     return Optional.of(new SwapCommand.Prepare(c.source(), proposal, c.proposal().terms(), check));
   }
 
-  /** Preflight of what anybody may have proposed, which must not be what exhausts the heap. */
+  /**
+   * Runs the preflight of an untrusted proposal. It checks the file sizes first, so that the
+   * proposal cannot exhaust the heap.
+   */
   RebuiltPair foresee(GenesisPairId source, Proposal proposal) {
     return files
         .obstacleToRebuild(source, proposal.terms(), HEAP_BYTES)
@@ -281,7 +293,7 @@ final class SwapWork {
       case ALPHA_STABLE -> new SwapCommand.VerifyDelta(due.proposal(), files.delta(due));
       case DELTA_GENESIS_VERIFIED -> new SwapCommand.StartDelta(due.proposal());
       case ANNOUNCED, PREFLIGHTED, ALPHA_STARTED, DELTA_STARTED, COMPLETED, HANDED_OVER ->
-          throw new IllegalStateException("nothing is due at " + due.step());
+          throw new IllegalStateException("no action is due in step " + due.step());
     };
   }
 

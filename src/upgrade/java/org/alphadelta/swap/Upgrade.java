@@ -8,7 +8,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.ProposalTerms;
 
-/** One upgrade and its step. {@code certificate} is present from ACTIVATED on. */
+/** One upgrade and its current step. {@code certificate} is present from ACTIVATED on. */
 public record Upgrade(
     Hash proposal,
     GenesisPairId source,
@@ -21,14 +21,14 @@ public record Upgrade(
   public Upgrade {
     if (step.isActivated() != certificate.isPresent()) {
       throw new IllegalArgumentException(
-          "an upgrade has a certificate from activation on, found " + step);
+          "an upgrade must have a certificate exactly when it is activated; its step is " + step);
     }
     if (obstacle.isPresent() && step.compareTo(UpgradeStep.ALPHA_STARTED) >= 0) {
-      throw new IllegalArgumentException("nothing blocks an upgrade that started, found " + step);
+      throw new IllegalArgumentException("an upgrade cannot be blocked in step " + step);
     }
   }
 
-  /** An upgrade that this validator has not activated. */
+  /** Creates an upgrade that is not activated yet. */
   static Upgrade expected(
       Hash proposal,
       GenesisPairId source,
@@ -46,18 +46,20 @@ public record Upgrade(
         false);
   }
 
-  /** The approved terms; from ACTIVATED on. */
+  /** Returns the approved terms. The upgrade must be activated. */
   public ProposalTerms terms() {
     return proof().terms();
   }
 
-  /** The certificate of an activated upgrade. */
+  /** Returns the certificate. The upgrade must be activated. */
   public UpgradeCertificate proof() {
     return certificate.orElseThrow(
-        () -> new IllegalStateException("not activated: proposal " + proposal + " at " + step));
+        () ->
+            new IllegalStateException(
+                "the upgrade of proposal " + proposal + " is not activated; its step is " + step));
   }
 
-  /** Whether another build runs the target. */
+  /** Returns whether the target is mainnet, which another build runs. */
   public boolean isHandover() {
     return isHandover(target);
   }
@@ -66,14 +68,14 @@ public record Upgrade(
     return target.network() == NetworkId.MAINNET;
   }
 
-  /** The step for status: the newest event's name. */
+  /** Returns the label for status output: "blocked" or the name of the step. */
   public String label() {
     return obstacle.isPresent() ? "blocked" : step.label();
   }
 
   /**
-   * Whether anything is left to be done or to be seen: the next step, the first blocks of the new
-   * pair, the end of the old one, or the end of this process after a handover.
+   * Returns true until the target is running and the source has closed. A handover stays unfinished
+   * until this process exits.
    */
   boolean isUnfinished() {
     return step != UpgradeStep.COMPLETED || !sourceClosed;
@@ -88,7 +90,7 @@ public record Upgrade(
         proposal, source, target, activationHeight, next, blocked, certificate, sourceClosed);
   }
 
-  /** What blocked it is gone; the next step is still to be done. */
+  /** Returns this upgrade in the same step without its obstacle. */
   Upgrade resumed() {
     return at(step);
   }

@@ -6,8 +6,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * {@code upgrade-info.json}: tells people and supervisors which build goes on, and with what. No
- * node trusts it.
+ * The file {@code upgrade-info.json}, which tells operators and process supervisors which build
+ * must continue and with which genesis. The node does not trust its content.
  */
 final class UpgradeInfo {
   private static final JsonMapper JSON = new JsonMapper();

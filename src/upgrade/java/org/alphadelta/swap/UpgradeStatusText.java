@@ -3,15 +3,15 @@ package org.alphadelta.swap;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeProtocol.Occasion;
 
-/** The state of an upgrade and its next step, for people. */
+/** Describes the state of an upgrade and its next step for users. */
 public final class UpgradeStatusText {
   private UpgradeStatusText() {}
 
-  /** Completes "goes on ...". */
+  /** Returns the end of the sentence "The upgrade resumed ...". */
   static String of(Occasion occasion) {
     return switch (occasion) {
-      case TIME -> "after it was tried again by itself";
-      case OPERATOR -> "after the operator had it tried again";
+      case TIME -> "after an automatic retry";
+      case OPERATOR -> "after the operator requested a retry";
       case PARAMETERS -> "after a parameter file was fetched";
     };
   }
@@ -25,35 +25,35 @@ public final class UpgradeStatusText {
     }
     String target = upgrade.target().toString();
     return switch (upgrade.step()) {
-      case ANNOUNCED -> "Known, not yet checked.";
+      case ANNOUNCED -> "The proposal is known but has not been checked yet.";
       case PREFLIGHTED ->
-          "Both genesis blocks are rebuilt and right; "
+          "Both genesis blocks match the proposal; "
               + target
               + " is due at height "
               + upgrade.activationHeight()
               + " if the chain approves.";
       case ACTIVATED ->
-          "The chain approved at height "
+          "The chain approved the upgrade at height "
               + upgrade.activationHeight()
               + "; rebuilding the genesis of "
               + target
               + ".";
       case ALPHA_GENESIS_VERIFIED ->
           upgrade.isHandover() && !upgrade.sourceClosed()
-              ? "The genesis of " + target + " is right; waiting for the old Delta to close."
-              : "The genesis of " + target + " is right; preparing its directory.";
+              ? "The genesis of " + target + " is verified; waiting for the old Delta to close."
+              : "The genesis of " + target + " is verified; preparing its directory.";
       case ALPHA_STARTED ->
           "Alpha of "
               + target
-              + " runs; Delta follows after height "
+              + " is running; Delta starts after Alpha height "
               + upgrade.terms().deltaMinAlphaBlocks()
               + ".";
       case ALPHA_STABLE -> "Alpha of " + target + " is stable; checking Delta's genesis.";
-      case DELTA_GENESIS_VERIFIED -> "Delta's genesis is right; starting it.";
-      case DELTA_STARTED -> "Delta of " + target + " runs; waiting for its first block.";
+      case DELTA_GENESIS_VERIFIED -> "Delta's genesis is verified; starting Delta.";
+      case DELTA_STARTED -> "Delta of " + target + " is running; waiting for its first block.";
       case COMPLETED ->
           target
-              + " runs"
+              + " is running"
               + (upgrade.sourceClosed()
                   ? "; the old chains are closed."
                   : "; the old Delta is still closing.");

@@ -9,13 +9,16 @@ import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Writes a file in every folder that an upgrade will write, and deletes it again: only that shows
- * that the upgrade may write there, and that the disk has room for the new genesis.
+ * Writes and deletes a file in every directory that an upgrade needs. Only a real write proves that
+ * the permissions and the disk space are sufficient.
  *
- * @param name of the files; no reader of these folders looks at one that ends with .new
+ * @param name the file name; it ends in {@code .new}, so that readers of these directories ignore
+ *     it
  */
 record WriteProbe(Disk disk, HomeLayout home, String name) {
-  /** Of a running node, and of the command, which may run beside it. */
+  /**
+   * The node and the preflight command use different names, because they may run at the same time.
+   */
   static final String OF_NODE = "preflight.new";
 
   static final String OF_COMMAND = "preflight-command.new";
@@ -23,9 +26,10 @@ record WriteProbe(Disk disk, HomeLayout home, String name) {
   private static final int PART_BYTES = 256 * 1024;
 
   /**
-   * Throws a {@link DiskFailure} that names the folder.
+   * Writes and deletes the files.
    *
-   * @param genesisBytes size of the new genesis
+   * @param genesisBytes the size of the target genesis
+   * @throws DiskFailure if a write fails
    */
   void run(long genesisBytes) {
     for (Path folder : folders()) {
@@ -35,7 +39,7 @@ record WriteProbe(Disk disk, HomeLayout home, String name) {
     }
   }
 
-  /** Deletes what a preflight left that did not come to its end. */
+  /** Deletes the files that an interrupted probe left behind. */
   void clear() {
     folders().forEach(folder -> disk.delete(folder.resolve(name)));
   }

@@ -1,10 +1,11 @@
 /**
- * The upgrade: from an approved proposal to the new pair of chains, step by step. Each step is one
- * journal event, every action is idempotent, and the old chains stay as they are.
+ * The chain swap, which carries out an approved upgrade by moving a validator from the source chain
+ * pair to the target pair. Each step is one journal event, every action is idempotent, and the
+ * source chains' data is kept.
  *
- * <p>Must not know: how blocks are agreed on, how validators voted, sockets, HTTP. Read first:
- * {@link org.alphadelta.actor.UpgradeStep}, {@link org.alphadelta.swap.ChainSwapState}, {@link
- * org.alphadelta.swap.SwapFiles}, then {@link org.alphadelta.swap.ChainSwap}.
+ * <p>This package does not run consensus, count votes or use the network. Read first: {@link
+ * org.alphadelta.swap.ChainSwapState}, {@link org.alphadelta.swap.SwapFiles}, then {@link
+ * org.alphadelta.swap.ChainSwap}.
  */
 @NullMarked
 package org.alphadelta.swap;

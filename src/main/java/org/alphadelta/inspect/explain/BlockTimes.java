@@ -11,13 +11,16 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 
-/** When the block of a decision was made. A journal says only when the node heard of it. */
+/**
+ * Looks up the timestamp of the block that decided a proposal. The journal itself only records when
+ * the node learned of the decision.
+ */
 public interface BlockTimes {
   BlockTimes UNKNOWN = decision -> Optional.empty();
 
   Optional<Long> millis(RatifierEvent decision);
 
-  /** From the blocks of a home, as far as they can be read. */
+  /** Returns a lookup in the block stores of a home. Unreadable blocks have no time. */
   static BlockTimes of(HomeLayout home) {
     return decision -> {
       try {

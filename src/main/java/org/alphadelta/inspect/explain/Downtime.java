@@ -9,14 +9,17 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 
-/** The sentences of a story about the times in which the node did not run. */
+/** Adds sentences to a story about the periods in which the node was not running. */
 final class Downtime {
   private final Story.Draft draft;
   private final BlockTimes times;
   private Optional<EventId> lastOfProcess = Optional.empty();
   private Optional<JournalRecord> lastStart = Optional.empty();
 
-  /** The newest start since the story's last event. Starts after its end are no part of it. */
+  /**
+   * The latest node start since the story's last event. It is held back because starts after the
+   * story's end are not reported.
+   */
   private Optional<Story.Sentence> untold = Optional.empty();
 
   private long untoldStarts;
@@ -32,9 +35,9 @@ final class Downtime {
       if (draft.last().isPresent()) {
         untoldStarts++;
         String text =
-            "The node was not running for a while before "
+            "The node was down before it started at "
                 + Timeline.time(record.timeMillis())
-                + (untoldStarts > 1 ? ", the last of " + untoldStarts + " starts: " : ": ")
+                + (untoldStarts > 1 ? " (started " + untoldStarts + " times): " : ": ")
                 + started.lastEnd()
                 + ".";
         untold =
@@ -46,7 +49,7 @@ final class Downtime {
     lastOfProcess = Optional.of(record.id());
   }
 
-  /** Tells the starts since the story's last event; returns whether there were any. */
+  /** Adds the node starts since the story's last event. Returns whether there were any. */
   boolean tell() {
     boolean any = untold.isPresent();
     untold.ifPresent(sentence -> draft.say(sentence.text(), sentence.events()));
@@ -55,7 +58,11 @@ final class Downtime {
     return any;
   }
 
-  /** {@code followsStart}: nothing else of the proposal was recorded since the last start. */
+  /**
+   * Adds a sentence if the node was, or may have been, down when the proposal was decided.
+   *
+   * @param followsStart whether this is the proposal's first record since the last start
+   */
   void tellDecision(JournalRecord record, RatifierEvent decision, boolean followsStart) {
     if (lastStart.isEmpty()) {
       return;
@@ -67,9 +74,9 @@ final class Downtime {
       draft.say(
           "Height "
               + decision.height()
-              + " was decided while the node was down or catching up: its block is of "
+              + " was decided while the node was down or catching up. The block is dated "
               + Timeline.time(made.get())
-              + ", and the node learned of it after the start at "
+              + ", and the node received it after starting at "
               + Timeline.time(started)
               + ".",
           events);
@@ -77,9 +84,9 @@ final class Downtime {
       draft.say(
           "The node recorded the decision "
               + (record.timeMillis() - started) / 1_000
-              + " s after that start; whether it was down at height "
+              + " s after that start. It may have been down at height "
               + decision.height()
-              + " only that block's time can tell, which is not here.",
+              + ", but the block that would show this is not available.",
           events);
     }
   }

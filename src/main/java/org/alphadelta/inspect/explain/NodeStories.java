@@ -16,7 +16,7 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 
-/** Tells how a node joined its network, why it stopped, and what happened at a height. */
+/** Explains how a node joined its network, why it stopped, and what happened at a given height. */
 public final class NodeStories {
   private NodeStories() {}
 
@@ -38,7 +38,11 @@ public final class NodeStories {
         });
   }
 
-  /** On whose word a genesis was accepted; {@code alpha}: the hash of Alpha's, or any. */
+  /**
+   * Explains which governors' attestations led the node to accept a genesis.
+   *
+   * @param alpha the Alpha genesis hash, or empty for every genesis
+   */
   public static Story join(Optional<Hash> alpha, RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
     read(
@@ -69,8 +73,8 @@ public final class NodeStories {
   }
 
   /**
-   * Why a process ended: the end that {@code event} records, or the newest one. A process that was
-   * killed recorded none, so the start after it tells.
+   * Explains the stop that {@code event} records, or the latest stop if it is empty. A killed
+   * process records no stop, so the following start is used instead.
    */
   public static Story stop(Optional<EventId> event, RecordSource source, EventCodecs codecs) {
     Ends ends = new Ends(event, codecs);
@@ -100,7 +104,7 @@ public final class NodeStories {
         before.ifPresent(
             last ->
                 draft.say(
-                    "The last event before the end was at "
+                    "The last event before the node stopped was at "
                         + Timeline.time(last.timeMillis())
                         + ": "
                         + codecs.sentence(last),
@@ -113,7 +117,7 @@ public final class NodeStories {
     }
   }
 
-  /** Every event that names a height of any chain. */
+  /** Lists every event that mentions this height, on any chain. */
   public static Story height(long height, RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
     String wanted = Long.toString(height);

@@ -27,11 +27,11 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 
 /**
- * Tells of one proposal and the upgrade that it became: who voted what, what was decided by which
- * rule, what this node did about it, and whether it was running.
+ * Explains one proposal and the resulting upgrade: the votes, the decision and its rules, the steps
+ * that this node took, and any downtime.
  */
 public final class ProposalStory {
-  /** The rules of {@link Approval} in words. */
+  /** Readable names for the rules of {@link Approval}. */
   private static final Map<String, String> RULES =
       Map.of(
           "governors_yes", "governors that voted yes",
@@ -50,10 +50,10 @@ public final class ProposalStory {
   private Optional<RatifierEvent> decision = Optional.empty();
   private Optional<EventId> decidedAt = Optional.empty();
 
-  /** The newest approval of another proposal, which makes this one lapse. */
+  /** The latest approval of another proposal, which makes this proposal lapse. */
   private Optional<JournalRecord> other = Optional.empty();
 
-  /** What keeps the upgrade from going on. */
+  /** The event that currently blocks the upgrade. */
   private Optional<EventId> blocked = Optional.empty();
 
   private boolean upgraded;
@@ -74,14 +74,14 @@ public final class ProposalStory {
     return story.draft.story();
   }
 
-  /** The proposal to which anything happened last. */
+  /** Returns the proposal with the most recent event. */
   public static Optional<Hash> newest(RecordSource source, EventCodecs codecs) {
     return last(
         source,
         record -> codecs.subject(record).filter(of -> of.subject() != Correlation.Subject.JOIN));
   }
 
-  /** The last proposal that was approved, or that this node prepared for. */
+  /** Returns the latest proposal that was approved or that this node prepared for. */
   public static Optional<Hash> newestUpgrade(RecordSource source, EventCodecs codecs) {
     return last(
         source,
@@ -111,7 +111,7 @@ public final class ProposalStory {
     return last.stream().findFirst();
   }
 
-  /** By name, because a build without upgrades reads their records too. */
+  /** Compares by name, because builds without upgrade support also read upgrade records. */
   private static boolean is(JournalRecord record, String kind) {
     return EventCodecs.kind(record.manifest()).equals(kind);
   }
@@ -132,10 +132,13 @@ public final class ProposalStory {
     }
   }
 
-  /** An event that this class does not know says its own sentence, so that none is left out. */
+  /**
+   * Adds a record to the story. An event of an unknown type is added with its own sentence, so that
+   * nothing is omitted.
+   */
   private void tell(JournalRecord record, Correlation.Subject subject) {
     EventReading reading = codecs.read(record);
-    // The decision brings its status with it.
+    // A status record accompanies the decision, so it does not count as separate activity.
     boolean followsStart = !is(record, "status-recorded") && downtime.tell();
     if (reading instanceof EventReading.Known known
         && known.event() instanceof GovernorEvent event) {
@@ -171,7 +174,7 @@ public final class ProposalStory {
     }
   }
 
-  /** Only readiness that differs is worth a sentence. */
+  /** Reports a readiness attestation only if it differs from the expected genesis. */
   private void attested(JournalRecord record, GovernorEvent.ReadinessRecorded event) {
     if (proposal
         .filter(p -> !Approval.matches(p.proposal().terms(), event.readiness()))
@@ -179,7 +182,7 @@ public final class ProposalStory {
       draft.say(record);
       draft.say(
           codecs.name(event.chain(), event.voter())
-              + " computed another genesis than the proposal expects.",
+              + " computed a genesis that differs from the one in the proposal.",
           record.id());
     }
   }
@@ -207,7 +210,7 @@ public final class ProposalStory {
       case WITHDRAWN -> draft.say("Its proposer withdrew it.", record.id());
       case LAPSED ->
           draft.say(
-              "A chain approves one upgrade only, and another one came first.",
+              "Another proposal was approved first, and a chain can approve only one upgrade.",
               other
                   .map(approved -> List.of(approved.id(), record.id()))
                   .orElse(List.of(record.id())));
@@ -261,11 +264,11 @@ public final class ProposalStory {
       proposal.ifPresent(
           open ->
               draft.say(
-                  "No decision is recorded: votes count up to height "
+                  "No decision is recorded yet. Voting ends at height "
                       + open.proposal().votingEndsHeight()
-                      + ", and height "
+                      + ", and the proposal is decided at height "
                       + open.proposal().terms().activationHeight()
-                      + " decides.",
+                      + ".",
                   draft.last().orElseThrow()));
     } else if (decision.get() instanceof RatifierEvent.ProposalApproved
         && (!upgraded || blocked.isPresent())) {
@@ -283,7 +286,7 @@ public final class ProposalStory {
           Stream.of(own.map(Vote::at), blocked, decidedAt).flatMap(Optional::stream).toList());
     } else {
       draft.say(
-          "This node stays on its chain: "
+          "This node stays on the source chain because "
               + own.map(vote -> "it voted " + vote.ballot()).orElse("it cast no vote")
               + ".",
           own.map(vote -> List.of(vote.at(), decided)).orElse(List.of(decided)));

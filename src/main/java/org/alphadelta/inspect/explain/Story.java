@@ -13,15 +13,15 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.PairStarted;
 import org.alphadelta.journal.Streams;
 
-/** What happened, in sentences; empty when the journal knows nothing of it. */
+/** An explanation in sentences. It is empty if the journal has no matching events. */
 public record Story(List<Sentence> sentences) {
-  /** A sentence and the events that it rests on. */
+  /** A sentence and the events that it is based on. */
   public record Sentence(String text, List<EventId> events) {
     public Sentence {
       events = List.copyOf(events);
     }
 
-    /** For people: the events follow in brackets. */
+    /** Returns the sentence followed by its event ids in brackets. */
     @Override
     public String toString() {
       return text + " [" + String.join(", ", events.stream().map(EventId::toString).toList()) + "]";
@@ -32,7 +32,10 @@ public record Story(List<Sentence> sentences) {
     sentences = List.copyOf(sentences);
   }
 
-  /** Codecs whose sentences name validators as on the networks of a journal. */
+  /**
+   * Returns codecs that print validator addresses with the prefixes of the networks in this
+   * journal.
+   */
   public static EventCodecs named(EventCodecs codecs, RecordSource source) {
     EventCodecs[] named = {codecs};
     List<String> without = List.of(Streams.GOVERNOR, Streams.RATIFIER, Streams.NODE);
@@ -70,7 +73,7 @@ public record Story(List<Sentence> sentences) {
       say(text, List.of(event));
     }
 
-    /** Says what the event says of itself. */
+    /** Adds the event's own sentence. */
     void say(JournalRecord record) {
       say(codecs.sentence(record), record.id());
     }

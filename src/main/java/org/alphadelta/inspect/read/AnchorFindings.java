@@ -12,11 +12,11 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
-/** Compares records with the journal's anchor. */
+/** Compares a journal with its {@link JournalAnchor} to detect a rollback or a rewrite. */
 public final class AnchorFindings {
   private AnchorFindings() {}
 
-  /** An anchor that was read, or what is wrong with it. */
+  /** A pending comparison. If the anchor could not be read, it reports that instead. */
   public sealed interface Comparison {
     List<Finding> with(RecordSource source);
   }
@@ -35,7 +35,10 @@ public final class AnchorFindings {
     }
   }
 
-  /** Reads the anchor; of a running node this must be done before its records are read. */
+  /**
+   * Reads the anchor. For a running node, call this before reading the records, so that the anchor
+   * is not newer than they are.
+   */
   public static Comparison begin(HomeLayout home) {
     try {
       return StoredAnchor.read(home)
@@ -47,10 +50,14 @@ public final class AnchorFindings {
                           Finding.Kind.UNKNOWN,
                           home.journalAnchor(),
                           0,
-                          "no such file, so nobody can tell whether the journal was rewritten")));
+                          "the file is missing, so a rewritten journal cannot be detected")));
     } catch (StoreDamage damage) {
       return new Nothing(
-          Finding.of(Finding.Kind.DAMAGED, damage.file(), damage.offset(), "no valid anchor"));
+          Finding.of(
+              Finding.Kind.DAMAGED,
+              damage.file(),
+              damage.offset(),
+              "the file holds no valid anchor"));
     } catch (DiskFailure failure) {
       return new Nothing(
           Finding.of(Finding.Kind.DAMAGED, failure.file(), 0, StoreDamage.of(failure).what()));
@@ -67,7 +74,7 @@ public final class AnchorFindings {
     return findings;
   }
 
-  /** The link of the record that the anchor names. */
+  /** Returns the journal's link at the anchored sequence number. */
   private static Optional<Hash> link(RecordSource source, LinkChain known) {
     List<StoredEntry> found = new ArrayList<>();
     source.read(known.stream(), known.sequence(), entry -> !found.add(entry));

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.TreeSet;
 
 /**
- * The one JSON text of a value: names in ascending order, no white space, the shortest escapes (RFC
- * 8785). Numbers are whole and small; larger ones are written as texts before they come here.
+ * Writes canonical JSON (RFC 8785): sorted names, no white space and the shortest escapes. Only
+ * small integers are supported, so callers must pass larger numbers as strings.
  */
 public final class CanonicalJson {
   private CanonicalJson() {}
@@ -47,7 +47,7 @@ public final class CanonicalJson {
       case NUMBER -> out.append(json.longValue());
       case BOOLEAN, NULL -> out.append(json.asText());
       case BINARY, MISSING, POJO ->
-          throw new IllegalArgumentException("no JSON value: " + json.getNodeType());
+          throw new IllegalArgumentException("unsupported JSON node type: " + json.getNodeType());
     }
   }
 

@@ -9,10 +9,10 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Which records somebody wants to see. Both times are inclusive; an empty list means all.
+ * Selects journal records. Both times are inclusive, and an empty list matches everything.
  *
- * @param subject the id of a proposal, of an upgrade, or of the genesis of a joined chain
- * @param kinds kinds of events, see {@link EventCodecs#kind}
+ * @param subject a proposal id, or the Alpha genesis hash of a joined chain
+ * @param kinds event kinds, see {@link EventCodecs#kind}
  */
 public record EventFilter(
     Optional<Instant> since,
@@ -28,7 +28,7 @@ public record EventFilter(
     kinds = List.copyOf(kinds);
   }
 
-  /** The streams of a journal in which anything may match. */
+  /** Returns the streams of {@code source} that can contain a match. */
   public List<String> streams(RecordSource source) {
     return source.streams().stream()
         .filter(stream -> streams.isEmpty() || streams.contains(stream))

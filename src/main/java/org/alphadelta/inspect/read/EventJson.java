@@ -18,14 +18,14 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 
 /**
- * Renders any event as a JSON tree by its record components: bytes, hashes, keys and signatures in
- * hexadecimal, 64-bit numbers as text, enums by their label, members of sealed families with their
- * {@code type}. For people and tools; never hashed.
+ * Renders an event as a JSON tree of its record components, for users and tools. Bytes, hashes,
+ * keys and signatures are hexadecimal, 64-bit numbers are strings, and enums use their label. A
+ * member of a sealed family also gets a {@code type} field.
  */
 public final class EventJson {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-  /** Reflection is asked once for each type, not for each of a million events. */
+  /** Caches the reflection results by type, because a journal can have millions of events. */
   private static final Map<Class<?>, Map<String, RecordComponent>> COMPONENTS =
       new ConcurrentHashMap<>();
 
@@ -80,7 +80,7 @@ public final class EventJson {
     try {
       return component.getAccessor().invoke(value);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("an event's components are public: " + component, e);
+      throw new IllegalStateException("cannot read the event component " + component, e);
     }
   }
 

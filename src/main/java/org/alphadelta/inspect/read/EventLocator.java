@@ -8,25 +8,26 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
- * Which records hold a byte of a stopped node's journal: those of a write in a log, or of a block
- * in a table. In damaged bytes there is none, but one before them and one after.
+ * Finds the journal records that are stored at a given byte of a LevelDB file, meaning the records
+ * of that write batch or table block. For a damaged byte it finds the records before and after the
+ * damage.
  */
 public final class EventLocator implements LevelFiles.Entries {
   private final Path file;
   private final long place;
 
-  /** Where the write or block begins that holds the byte, as far as the file was read. */
+  /** The offset of the last batch or block seen so far that starts at or before the byte. */
   private long begin = -1;
 
   private List<EventId> at = new ArrayList<>();
   private List<EventId> before = List.of();
 
-  /** Where the next write or block with records begins. */
+  /** The offset of the first batch or block with records after the byte. */
   private long next = -1;
 
   private final List<EventId> after = new ArrayList<>();
 
-  /** {@code at}: the records that hold the byte; {@code damage}: what is wrong there. */
+  /** The records at, before and after the byte, and the damage at the byte, if any. */
   public record Answer(
       List<EventId> at,
       Optional<LevelFiles.Damage> damage,
@@ -44,7 +45,7 @@ public final class EventLocator implements LevelFiles.Entries {
     this.place = place;
   }
 
-  /** {@code offset}: in bytes from the beginning of a file of the journal. */
+  /** Locates the byte at {@code offset} in the named file of a stopped node's journal. */
   public static Answer of(Path journal, String file, long offset) {
     EventLocator places = new EventLocator(journal.resolve(file), offset);
     LevelFiles.Report report = LevelFiles.look(journal, places);

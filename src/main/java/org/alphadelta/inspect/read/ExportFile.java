@@ -18,26 +18,26 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * An exported journal: a file with one record a line, as {@link RecordJson#exported} writes them. A
- * line is in memory at a time.
+ * Reads an exported journal, which has one record per line as written by {@link
+ * RecordJson#exported}. Only one line is in memory at a time.
  */
 public final class ExportFile implements RecordSource {
-  /** The bytes of the largest record in hexadecimal, and its other fields. */
+  /** Fits the largest payload in hexadecimal plus the record's other fields. */
   private static final int MAX_LINE = 2 * JournalRecord.MAX_PAYLOAD + Codec.SMALL_BYTES;
 
   private static final int PIECE = 64 * 1024;
   private static final JsonMapper JSON = new JsonMapper();
 
-  /** Takes a line and where it begins, in bytes; returns whether to go on. */
+  /** Receives a line and its byte offset. Returns false to stop reading. */
   private interface Lines {
     boolean take(long offset, byte[] line);
   }
 
-  /** Where the lines of a stream are, so that a page is read without all those before it. */
+  /** A sparse index of a stream's lines, so that a page can be read without the lines before it. */
   private static final class Index {
     private static final int LINES_APART = 500;
 
-    /** No line before an offset has a sequence number above its key. */
+    /** Maps the highest sequence number seen before an offset to that offset. */
     private final NavigableMap<Long, Long> offsets = new TreeMap<>();
 
     private long lines;
@@ -65,7 +65,7 @@ public final class ExportFile implements RecordSource {
     this.file = file;
   }
 
-  /** Reads the file once, to find its streams and the lines that are no records. */
+  /** Scans the file once to index its streams and to find invalid lines. */
   public static ExportFile open(Path file) throws IOException {
     ExportFile export = new ExportFile(file);
     export.lines(
@@ -78,7 +78,7 @@ public final class ExportFile implements RecordSource {
                 .computeIfAbsent(record.stream(), name -> new Index())
                 .add(record.sequence(), offset);
           } catch (IllegalArgumentException e) {
-            export.add(offset, "no journal record: " + e.getMessage());
+            export.add(offset, "the line is not a journal record: " + e.getMessage());
           }
           return true;
         });
@@ -91,7 +91,7 @@ public final class ExportFile implements RecordSource {
     }
   }
 
-  /** The lines that are no records. */
+  /** Returns a finding for each line that is not a valid record. */
   public List<Finding> findings() {
     return List.copyOf(findings);
   }
@@ -121,7 +121,7 @@ public final class ExportFile implements RecordSource {
     try {
       record = record(line);
     } catch (IllegalArgumentException e) {
-      return true; // a finding already
+      return true; // already reported by open()
     }
     return !record.stream().equals(stream)
         || record.sequence() < from
@@ -132,9 +132,9 @@ public final class ExportFile implements RecordSource {
     try {
       return RecordJson.read(JSON.readTree(line));
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("found text that is no JSON", e);
+      throw new IllegalArgumentException("invalid JSON", e);
     } catch (IOException e) {
-      throw new IllegalStateException("reading from memory does not fail", e);
+      throw new IllegalStateException("unexpected I/O error while parsing a byte array", e);
     }
   }
 

@@ -6,30 +6,30 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
- * One result of verifying a journal, with its event or its place in a file.
+ * One problem found while verifying a journal, located by an event or by a file and byte offset.
  *
- * @param what for people: a sentence without its place
+ * @param what the description for users, without the location
  */
 public record Finding(
     Kind kind, Optional<EventId> event, Optional<Path> file, long offset, String what) {
-  /** What a finding means for the journal. */
+  /** The category of a finding, which determines the verdict. */
   public enum Kind {
-    /** A record that was changed, or that states something impossible. */
+    /** A record was changed or states something impossible. */
     WRONG("wrong", VerificationReport.Verdict.WRONG),
 
-    /** A byte that differs from what was written, or a file that is missing. */
+    /** A file is missing, or its bytes differ from those that were written. */
     DAMAGED("damaged", VerificationReport.Verdict.WRONG),
 
-    /** The journal ends before the link in its anchor, or is not there. */
+    /** The journal is missing or ends before the position in its anchor. */
     ROLLED_BACK("rolled-back", VerificationReport.Verdict.WRONG),
 
-    /** The journal has another link than its anchor. */
+    /** A link in the journal differs from the link in its anchor. */
     REWRITTEN("rewritten", VerificationReport.Verdict.WRONG),
 
-    /** The last write was cut off by a crash; its writer was never told that it is stored. */
+    /** A crash interrupted the last write. The write was never acknowledged, so no data is lost. */
     TORN("torn", VerificationReport.Verdict.OK),
 
-    /** Links hold, but this build, or what is at hand, cannot judge the event. */
+    /** The links are valid, but this build cannot read the event or lacks the data to check it. */
     UNKNOWN("unknown", VerificationReport.Verdict.UNKNOWN);
 
     private final String label;
@@ -57,16 +57,16 @@ public record Finding(
     return new Finding(kind, Optional.empty(), Optional.of(file), offset, what);
   }
 
-  /** The end of a log that a crash left unfinished. */
+  /** Returns the finding for a write that a crash left incomplete. */
   public static Finding of(LevelFiles.Torn torn) {
     return of(
         Kind.TORN,
         torn.file(),
         torn.offset(),
-        "the last write was cut off, nothing that was stored is lost");
+        "a crash interrupted the last write; no acknowledged data is lost");
   }
 
-  /** One line for people. */
+  /** Returns the finding as one line for users. */
   public String sentence() {
     String place =
         event

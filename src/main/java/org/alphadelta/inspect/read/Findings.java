@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Findings in the order in which they were made, each once, and of each kind the first ones alone:
- * a journal of another build, or a forged one, may have one for every event.
+ * Collects distinct findings in order. It keeps a limited number of each kind, because a forged
+ * journal or one from another build can produce a finding for every event.
  */
 public final class Findings {
   static final int MOST_OF_A_KIND = 200;

@@ -12,11 +12,11 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEntries;
 
 /**
- * The streams of an Akka Persistence journal, read from its files one entry at a time. LevelDB
- * itself is not asked: it changes a database by opening it, and stops at the first damage.
+ * Reads the streams of an Akka Persistence journal directly from its files, one entry at a time. It
+ * bypasses LevelDB, which modifies a database on opening and stops at the first damage.
  *
- * @param numbers what Akka calls the streams
- * @param counters the highest sequence number that the store remembers of a stream
+ * @param numbers Akka's number for each stream name
+ * @param counters the highest sequence number stored for each stream
  */
 public record JournalFiles(
     Path directory, SortedMap<String, Integer> numbers, Map<String, Long> counters)
@@ -48,8 +48,8 @@ public record JournalFiles(
             new LevelEntries.Range(AkkaKey.record(number, from), AkkaKey.record(number + 1, 0)),
             records);
       } catch (DiskFailure failure) {
-        // The check of the files names it, and the records end here. Without permission this
-        // throws.
+        // The stream ends here, and the file check reports the damage. This call only rethrows a
+        // permission error.
         StoreDamage.of(failure);
       }
       records.end();
@@ -57,8 +57,8 @@ public record JournalFiles(
   }
 
   /**
-   * Passes on one entry for each sequence number. Nothing is ever written twice or deleted, so a
-   * second entry of a record is not its writer's.
+   * Passes on one entry per sequence number. The node never overwrites or deletes a record, so a
+   * second entry means that something else changed it.
    */
   private static final class OneForEach implements LevelEntries.Visitor {
     private final Visitor visitor;
@@ -76,7 +76,7 @@ public record JournalFiles(
       }
       long sequence = next.get().sequence();
       if (last.filter(entry -> entry.sequence() == sequence).isPresent()) {
-        last = Optional.of(new StoredEntry.Unreadable(sequence, "a record that was changed later"));
+        last = Optional.of(new StoredEntry.Unreadable(sequence, "the record was overwritten"));
         return true;
       }
       boolean more = last.isEmpty() || visitor.take(last.get());
@@ -90,13 +90,13 @@ public record JournalFiles(
 
     private static Optional<StoredEntry> entry(LevelEntries.Entry found) {
       if (found.key().length != AkkaKey.BYTES) {
-        return Optional.empty(); // not Akka's: a damage
+        return Optional.empty(); // not an Akka key; reported as damage elsewhere
       }
       AkkaKey key = AkkaKey.of(found.key());
       return Optional.of(
           key.kind() == AkkaKey.Kind.RECORD && found.value().isPresent()
               ? StoredEntry.of(key.sequence(), found.value().get())
-              : new StoredEntry.Unreadable(key.sequence(), "a deletion mark"));
+              : new StoredEntry.Unreadable(key.sequence(), "the record is marked as deleted"));
     }
   }
 }

@@ -18,9 +18,9 @@ import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
- * One pass over the entries of a journal's files, in whatever order they lie there, that keeps a
- * few numbers a stream: enough to say whether each is whole, linked, and the one that the anchor
- * names. The events themselves are judged by {@link JournalVerifier}.
+ * Checks in one pass that each stream of a journal is complete, correctly linked and consistent
+ * with the anchor. Entries may arrive in any order, and memory use per stream is constant. {@code
+ * JournalVerifier} checks the events themselves.
  */
 public final class JournalScan implements LevelFiles.Entries {
   private final JournalAnchor anchor;
@@ -38,7 +38,10 @@ public final class JournalScan implements LevelFiles.Entries {
     AkkaKey key = AkkaKey.of(name);
     if (value.isEmpty() || key.kind() == AkkaKey.Kind.DELETION) {
       damages.add(
-          new LevelFiles.Damage(file, offset, "a deletion, though nothing is ever deleted"));
+          new LevelFiles.Damage(
+              file,
+              offset,
+              "an entry is marked as deleted, but the node never deletes journal entries"));
       return;
     }
     byte[] content = value.get();
@@ -60,7 +63,7 @@ public final class JournalScan implements LevelFiles.Entries {
     }
   }
 
-  /** A pass that is enough for {@link #source}, and several times as fast: it decodes no record. */
+  /** Returns a faster scan that decodes no records. It collects only what {@link #source} needs. */
   LevelFiles.Entries withoutRecords() {
     return (file, offset, change, name, value) -> {
       AkkaKey key = AkkaKey.of(name);
@@ -74,19 +77,20 @@ public final class JournalScan implements LevelFiles.Entries {
 
   private static long counter(Bytes content) {
     if (content.length() != Long.BYTES) {
-      throw new IllegalArgumentException("a counter of " + content.length() + " bytes");
+      throw new IllegalArgumentException(
+          "a sequence counter has " + content.length() + " bytes instead of 8");
     }
     return ByteBuffer.wrap(content.toArray()).getLong();
   }
 
-  /** The streams, to be read in order from the same files; to be asked after the pass. */
+  /** Returns a reader for the scanned streams. Call this after the scan. */
   public JournalFiles source(Path journal) {
     SortedMap<String, Integer> numbers = new TreeMap<>();
     Map<String, Long> highest = new TreeMap<>();
     counters.forEach(
         (number, counter) -> {
           String name = names.getOrDefault(number, "");
-          // A second stream of one name would hide the first.
+          // Keep the names unique, or a second stream with the same name would hide the first.
           String unique = name.isEmpty() || numbers.containsKey(name) ? "unnamed-" + number : name;
           numbers.put(unique, number);
           if (counter > 0) {
@@ -96,14 +100,18 @@ public final class JournalScan implements LevelFiles.Entries {
     return new JournalFiles(journal, numbers, highest);
   }
 
-  /** What is wrong with the streams, each with its place; to be asked after the pass. */
+  /** Returns the problems of the streams with their file positions. Call this after the scan. */
   public List<LevelFiles.Damage> damages(Path journal) {
     List<LevelFiles.Damage> found = new ArrayList<>(damages);
     streams.forEach(
         (number, stream) -> {
           String expected = names.getOrDefault(number, "");
           if (!stream.name.equals(expected) || !stream.isWhole()) {
-            found.add(stream.damage("the records of stream '" + expected + "' do not follow"));
+            found.add(
+                stream.damage(
+                    "the records of stream '"
+                        + expected
+                        + "' are incomplete or their hash links are broken"));
           }
         });
     LevelFiles.Torn end = LevelFiles.end(journal);
@@ -129,12 +137,14 @@ public final class JournalScan implements LevelFiles.Entries {
     return streams.values().stream().filter(s -> s.name.equals(known.stream())).findFirst();
   }
 
-  /** The newest link of every stream. */
+  /** Returns the last position of every stream. */
   public List<LinkChain> newest() {
     return newest(List.of());
   }
 
-  /** As {@link #newest()}; {@code others} count where this journal ends before them. */
+  /**
+   * Like {@link #newest()}, but uses a position from {@code others} if the stream ends before it.
+   */
   public List<LinkChain> newest(List<LinkChain> others) {
     SortedMap<String, LinkChain> newest = new TreeMap<>();
     Stream.concat(
@@ -149,7 +159,7 @@ public final class JournalScan implements LevelFiles.Entries {
     return List.copyOf(newest.values());
   }
 
-  /** What is known of one stream. */
+  /** The scan state of one stream. */
   private final class Links {
     private final String name;
     private final long known;
@@ -163,8 +173,8 @@ public final class JournalScan implements LevelFiles.Entries {
     private boolean sound = true;
 
     /**
-     * The sum over all links, less that over all predecessors. In a whole stream each link but the
-     * last is a predecessor, so only the last remains, in whatever order the records come.
+     * The sum of all links minus the sum of all predecessor links. In a complete stream the terms
+     * cancel out except at both ends, whatever the order of the records.
      */
     private long links;
 

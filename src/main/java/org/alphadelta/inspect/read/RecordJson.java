@@ -15,13 +15,16 @@ import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Converts a record to JSON and back. The JSON has the payload's bytes, so its receiver can verify
- * links without a codec; the event beside it is for people.
+ * Converts a journal record to JSON and back. The JSON includes the raw payload, so that a client
+ * can verify links without any event codec.
  */
 public final class RecordJson {
   private RecordJson() {}
 
-  /** A record for people: with its time, its sentence and its event, if this build can read it. */
+  /**
+   * Returns the exported fields plus a readable time and, if this build can decode the event, its
+   * sentence and contents.
+   */
   public static ObjectNode write(JournalRecord record, EventCodecs codecs) {
     ObjectNode json = exported(record);
     json.put("time", Instant.ofEpochMilli(record.timeMillis()).toString());
@@ -36,7 +39,7 @@ public final class RecordJson {
     return json;
   }
 
-  /** A record and nothing else, so that every build writes the same. */
+  /** Returns only the record's stored fields, so that every build exports the same JSON. */
   public static ObjectNode exported(JournalRecord record) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("stream", record.stream());
@@ -52,9 +55,9 @@ public final class RecordJson {
   }
 
   /**
-   * Parses the JSON of a record, ignoring the fields for people.
+   * Parses the JSON of a record. Fields that {@link #write} adds for users are ignored.
    *
-   * @throws IllegalArgumentException when a field is missing or malformed
+   * @throws IllegalArgumentException if a field is missing or malformed
    */
   public static JournalRecord read(JsonNode json) {
     return new JournalRecord(
@@ -81,7 +84,7 @@ public final class RecordJson {
   private static String text(JsonNode json, String field) {
     JsonNode value = json.get(field);
     if (value == null || !value.isTextual()) {
-      throw new IllegalArgumentException("a record in JSON has a text in field " + field);
+      throw new IllegalArgumentException("the record has no string field named " + field);
     }
     return value.asText();
   }

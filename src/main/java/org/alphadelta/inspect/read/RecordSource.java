@@ -7,30 +7,34 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.journal.JournalRecord;
 
-/** Source of records to inspect. A journal may be larger than the memory. */
+/**
+ * Supplies journal records for inspection. Records are streamed, because a journal may not fit in
+ * memory.
+ */
 public interface RecordSource {
-  /** Takes an entry; returns whether to go on. */
+  /** Receives an entry. Returns false to stop reading. */
   interface Visitor {
     boolean take(StoredEntry entry);
   }
 
-  /** The names of the streams, sorted. */
+  /** Returns the stream names, sorted. */
   List<String> streams();
 
   /**
-   * Visits a stream's entries from a sequence number on, in their order; none of an unknown one.
+   * Visits a stream's entries in order, starting at sequence number {@code from}. An unknown stream
+   * has no entries.
    */
   void read(String stream, long from, Visitor visitor);
 
   /**
-   * The highest sequence number that the store remembers of a stream beside its records, whether or
-   * not that record still exists.
+   * Returns the stream's highest sequence number, if the store tracks it separately. That record
+   * itself may be missing.
    */
   default OptionalLong highest(String stream) {
     return OptionalLong.empty();
   }
 
-  /** A sequence number that a stream has reached, at most a thousand below its last one. */
+  /** Returns a sequence number that is at most 1,000 below the stream's last one. */
   default long nearEnd(String stream) {
     OptionalLong remembered = highest(stream);
     if (remembered.isPresent()) {
@@ -54,14 +58,14 @@ public interface RecordSource {
     return !first.isEmpty();
   }
 
-  /** All entries of a stream that is known to be short. */
+  /** Returns all entries of a stream. Use this only for short streams. */
   default List<StoredEntry> entries(String stream) {
     List<StoredEntry> entries = new ArrayList<>();
     read(stream, 1, entries::add);
     return List.copyOf(entries);
   }
 
-  /** Records in memory: streams in any order, records in the order of their stream. */
+  /** Returns an in-memory source. The records of each stream must be in order. */
   static RecordSource of(List<JournalRecord> records) {
     SortedMap<String, List<StoredEntry>> streams = new TreeMap<>();
     for (JournalRecord record : records) {
@@ -72,7 +76,7 @@ public interface RecordSource {
     return new Listed(streams);
   }
 
-  /** Entries in memory. */
+  /** An in-memory source. */
   record Listed(SortedMap<String, List<StoredEntry>> all) implements RecordSource {
     @Override
     public List<String> streams() {

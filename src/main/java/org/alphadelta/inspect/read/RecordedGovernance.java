@@ -34,17 +34,17 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * What a journal says about each proposal: its terms, the last vote of every voter, and the
- * approval. Held against the approval's own rules, and against an upgrade certificate, whose votes
- * are signed and whose authors a forger would need.
+ * Collects a journal's view of each proposal: its terms, the last vote of every voter, and the
+ * approval. This can be checked against the approval rules, and against an upgrade certificate,
+ * whose signed votes cannot be forged.
  */
 public final class RecordedGovernance {
   private final Map<Hash, Story> stories = new TreeMap<>();
 
-  /** An event and its place. */
+  /** An event and its position in the journal. */
   public record Told<E>(EventId at, E event) {}
 
-  /** Something that contradicts an event. */
+  /** A reason why an event cannot be true. */
   public record Objection(EventId event, String what) {}
 
   private static final class Story {
@@ -62,7 +62,10 @@ public final class RecordedGovernance {
     }
   }
 
-  /** Takes the next event of any stream; those of governor and ratifier count. */
+  /**
+   * Processes the next event. Only events of the streams {@code governor} and {@code ratifier} are
+   * used.
+   */
   public void see(JournalRecord record, Canonical event) {
     EventId at = record.id();
     if (event instanceof GovernorEvent recorded) {
@@ -82,11 +85,11 @@ public final class RecordedGovernance {
         if (e.status() == ProposalStatus.APPROVED) {
           story(e.proposal()).status = Optional.of(new Told<>(at, e));
         } else {
-          stories.remove(e.proposal()); // nothing follows from it
+          stories.remove(e.proposal()); // only approved proposals are checked
         }
       }
-      case TallyRecorded e -> {} // counted again from the votes
-      case GovernorEvent.Own e -> {} // counts once the chain has it
+      case TallyRecorded e -> {} // recounted from the votes
+      case GovernorEvent.Own e -> {} // counts only once it is on the chain
     }
   }
 
@@ -97,7 +100,7 @@ public final class RecordedGovernance {
     }
   }
 
-  /** The last vote of every voter, by the Alpha chain it was cast on. */
+  /** Returns the last vote of every voter, grouped by Alpha genesis hash. */
   public Map<Hash, List<Told<VoteRecorded>>> votes() {
     return stories.values().stream()
         .flatMap(story -> story.votes.values().stream())
@@ -109,14 +112,14 @@ public final class RecordedGovernance {
     return stories.values().stream().flatMap(story -> story.approved.stream()).toList();
   }
 
-  /** Whether everything about an approved proposal is recorded: its status comes last. */
+  /** Returns whether an approved proposal is fully recorded. Its status is the last record. */
   public boolean isComplete(Hash proposal) {
     return story(proposal).proposal.isPresent() && story(proposal).status.isPresent();
   }
 
   /**
-   * Holds an approval against the recorded votes. The committee is those who stay and those who
-   * voted Yes, so thresholds count everybody, whether or not they answered.
+   * Checks an approval against the recorded votes. The committee is rebuilt from the remaining
+   * validators and the Yes voters, so the thresholds include members that did not vote.
    */
   public List<Objection> against(Told<ProposalApproved> approval) {
     ProposalApproved approved = approval.event();
@@ -128,14 +131,19 @@ public final class RecordedGovernance {
       boolean yes = cast.cast().ballot() == Ballot.YES;
       boolean stays = approved.stayers().contains(cast.voter());
       if (yes && stays) {
-        objections.add(new Objection(vote.at(), "a yes of " + cast.voter() + ", which stays"));
+        objections.add(
+            new Objection(
+                vote.at(),
+                "validator "
+                    + cast.voter()
+                    + " voted Yes but is listed among the remaining validators"));
       } else if (yes) {
         members.add(new Member(cast.voter(), cast.role()));
       } else if (!approved.stayers().role(cast.voter()).equals(Optional.of(cast.role()))) {
         objections.add(
             new Objection(
                 vote.at(),
-                "a vote of " + cast.voter() + ", no " + cast.role() + " of the committee"));
+                "voter " + cast.voter() + " is not a " + cast.role() + " member of the committee"));
       }
     }
     if (objections.isEmpty() && story.proposal.isPresent()) {
@@ -160,7 +168,7 @@ public final class RecordedGovernance {
                 objections.add(
                     new Objection(
                         approval.at(),
-                        "an approval with "
+                        "the proposal was approved although rule "
                             + rule.name()
                             + " "
                             + rule.have()
@@ -170,7 +178,7 @@ public final class RecordedGovernance {
       objections.add(
           new Objection(
               approval.at(),
-              "an approval at height "
+              "the proposal was approved at height "
                   + approval.event().height()
                   + ", expected "
                   + proposal.terms().activationHeight()));
@@ -181,10 +189,16 @@ public final class RecordedGovernance {
         .filter(said -> !said.equals(Decision.of(counted, committee)))
         .ifPresent(
             said ->
-                objections.add(new Objection(approval.at(), "rules that the votes do not give")));
+                objections.add(
+                    new Objection(
+                        approval.at(),
+                        "the rule results in the decision do not match the recorded votes")));
   }
 
-  /** Validators that voted Yes, are of the new committee and, where the terms ask for it, ready. */
+  /**
+   * Returns the Yes voters that are in the target committee and, if the terms require it, have
+   * attested readiness.
+   */
   private static SortedSet<PublicKey> committed(Story story, ProposalTerms terms) {
     SortedSet<PublicKey> committed = new TreeSet<>(story.yes());
     committed.retainAll(terms.successor().keys());
@@ -198,7 +212,9 @@ public final class RecordedGovernance {
     return committed;
   }
 
-  /** Holds the record of a proposal against its certificate, which must be verified. */
+  /**
+   * Checks the records of a proposal against its certificate, which the caller must have verified.
+   */
   public List<Objection> against(UpgradeCertificate certificate) {
     Story story = story(certificate.proposal());
     List<Objection> objections = new ArrayList<>();
@@ -206,7 +222,11 @@ public final class RecordedGovernance {
         .proposal
         .filter(told -> !told.event().terms().equals(certificate.terms()))
         .ifPresent(
-            told -> objections.add(new Objection(told.at(), "terms that are not certified")));
+            told ->
+                objections.add(
+                    new Objection(
+                        told.at(),
+                        "the proposal's terms differ from those in the upgrade certificate")));
     story
         .approved
         .filter(
@@ -215,12 +235,16 @@ public final class RecordedGovernance {
                     || !told.event().stayers().equals(certificate.stayers()))
         .ifPresent(
             told ->
-                objections.add(new Objection(told.at(), "another block or split than certified")));
+                objections.add(
+                    new Objection(
+                        told.at(),
+                        "the block or the remaining validators differ from those in the upgrade "
+                            + "certificate")));
     votes(story, certificate, isComplete(certificate.proposal()), objections);
     return objections;
   }
 
-  /** Each recorded vote against the committee and the signatures that a certificate carries. */
+  /** Checks each recorded vote against the committee and the signed votes in the certificate. */
   private static void votes(
       Story story, UpgradeCertificate certificate, boolean complete, List<Objection> objections) {
     Map<PublicKey, Hash> signed = new TreeMap<>();
@@ -233,23 +257,27 @@ public final class RecordedGovernance {
         objections.add(
             new Objection(
                 vote.at(),
-                "a vote of " + cast.voter() + ", no " + cast.role() + " of the committee"));
+                "voter " + cast.voter() + " is not a " + cast.role() + " member of the committee"));
       } else if (yes
           ? !certified.equals(Optional.of(cast.cast().transaction()))
           : certified.isPresent()) {
         objections.add(
             new Objection(
                 vote.at(),
-                "a vote "
+                "the recorded vote "
                     + cast.cast().ballot()
                     + " of "
                     + cast.voter()
-                    + ", which its signature in the certificate contradicts"));
+                    + " contradicts the signed votes in the upgrade certificate"));
       }
     }
     if (complete && !signed.isEmpty()) {
       EventId at = story.status.orElseThrow().at();
-      objections.add(new Objection(at, "closed without the certified yes of " + signed.keySet()));
+      objections.add(
+          new Objection(
+              at,
+              "the journal lacks Yes votes that the upgrade certificate contains, from "
+                  + signed.keySet()));
     }
   }
 

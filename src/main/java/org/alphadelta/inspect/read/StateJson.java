@@ -20,16 +20,19 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.LinkChain;
 
 /**
- * Writes the state of an event-sourced actor as JSON, by its fields; what has canonical bytes as
- * {@link EventJson} does. Two processes of one version that saw the same events write the same
- * text. It is never in memory as a whole.
+ * Streams the state of an event-sourced actor as JSON, field by field. Values with canonical bytes
+ * are rendered by {@link EventJson}. Two processes of the same version write the same text after
+ * the same events.
  */
 public final class StateJson {
   private static final JsonMapper JSON = new JsonMapper();
 
   private StateJson() {}
 
-  /** Commits to the state after the event at a position; comparable within one version. */
+  /**
+   * Returns a hash of the state at a stream position. Hashes are comparable only within one version
+   * of adn.
+   */
   public static Hash hash(LinkChain position, Object state) {
     Pieces pieces = new Pieces();
     try (JsonGenerator out = JSON.getFactory().createGenerator(pieces)) {
@@ -40,7 +43,7 @@ public final class StateJson {
     return Sha256.tagged("adn/journal-state", position.canonical(), pieces.end().bytes());
   }
 
-  /** Writes a state, or a part of it, where the generator is. */
+  /** Writes a state, or a part of it, to the generator. */
   public static void write(Object value, JsonGenerator out) throws IOException {
     switch (value) {
       case Canonical canonical -> out.writeTree(EventJson.of(canonical));
@@ -69,7 +72,7 @@ public final class StateJson {
     }
   }
 
-  /** Keys are short. */
+  /** Renders a map key as a field name. Keys are short enough to buffer. */
   private static String name(Object key) throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try (JsonGenerator out = JSON.getFactory().createGenerator(text)) {
@@ -79,7 +82,7 @@ public final class StateJson {
     return node.isValueNode() ? node.asText() : CanonicalJson.of(node);
   }
 
-  /** The one field of a value stands for it. */
+  /** Writes an object's fields. An object with a single field is written as that field's value. */
   private static void fields(Object value, JsonGenerator out) throws IOException {
     List<Field> fields =
         Arrays.stream(value.getClass().getDeclaredFields())
@@ -102,11 +105,11 @@ public final class StateJson {
       field.setAccessible(true);
       return field.get(value);
     } catch (IllegalAccessException e) {
-      throw new IllegalStateException("our own fields are accessible: " + field, e);
+      throw new IllegalStateException("cannot read the field " + field, e);
     }
   }
 
-  /** Hashes bytes piece by piece, each with the hash of those before it. */
+  /** Hashes a byte stream in pieces, chaining each piece to the hash of the previous ones. */
   private static final class Pieces extends OutputStream {
     private static final int PIECE = 64 * 1024;
 

@@ -13,17 +13,18 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
- * The journal of a stopped node, read from its files, of which none is opened for writing; a home
- * in use is refused. {@code files} reports on its bytes; of a damaged journal {@code source} holds
- * what can still be read.
+ * The journal of a stopped node, read from its files without changing them.
+ *
+ * @param source the records that are still readable
+ * @param files the damage and incomplete writes found in the files
  */
 public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
-  /** Result of reading a home's journal. */
+  /** The result of reading a home's journal. */
   public sealed interface Outcome {}
 
   public record Read(StoppedJournal journal) implements Outcome {}
 
-  /** A process runs on this home and must be asked instead. */
+  /** A node is running in this home, so the journal must be read through its API. */
   public record InUse(HomeLock.InUse holder) implements Outcome {}
 
   /** The home has no journal. */
@@ -35,12 +36,12 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
 
     @Override
     public String found() {
-      return "no journal in " + directory;
+      return "there is no journal in " + directory + "; has a node run in this home?";
     }
 
     @Override
     public String expected() {
-      return "the journal of a node that ran";
+      return "";
     }
   }
 
@@ -54,7 +55,7 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
       return new Missing(home.journal());
     }
     StoppedJournal journal = of(directory);
-    // A node may have been started meanwhile; then what was read is of no use.
+    // If a node has started in the meantime, the files may have changed during the read.
     holder = HomeLock.heldBy(home);
     return holder.isPresent() ? new InUse(holder.get()) : new Read(journal);
   }
@@ -69,7 +70,7 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
         : home.replacedJournal();
   }
 
-  /** What is wrong with the files, and with the anchor that lies outside of them. */
+  /** Returns the problems of the journal's files and any mismatch with the anchor. */
   public List<Finding> findings(HomeLayout home) {
     List<Finding> findings = new ArrayList<>();
     files
@@ -81,7 +82,7 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
     return findings;
   }
 
-  /** The journal in a directory that nobody writes to. */
+  /** Reads the journal in a directory. No process may be writing to it. */
   public static StoppedJournal of(Path directory) {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.Report files = LevelFiles.look(directory, scan.withoutRecords());

@@ -6,16 +6,16 @@ import org.alphadelta.journal.JournalRecord;
 
 /** One entry of a stream in the store. */
 public sealed interface StoredEntry {
-  /** The store's sequence number, from 1. */
+  /** Returns the sequence number under which the entry is stored, starting at 1. */
   long sequence();
 
-  /** A record, not verified yet. */
+  /** A decoded record that has not been verified yet. */
   record Recorded(long sequence, JournalRecord record) implements StoredEntry {}
 
-  /** Bytes that are not a record of ours. */
+  /** An entry that cannot be decoded as a journal record. */
   record Unreadable(long sequence, String why) implements StoredEntry {}
 
-  /** Reads Akka's envelope of one event. */
+  /** Decodes Akka's envelope of one event. */
   static StoredEntry of(long sequence, byte[] envelope) {
     AkkaEnvelope read;
     try {
@@ -26,7 +26,7 @@ public sealed interface StoredEntry {
     if (!read.holdsRecord()) {
       return new Unreadable(
           sequence,
-          "an event of serializer "
+          "found an event of serializer "
               + read.serializer()
               + " with manifest '"
               + read.manifest().utf8()
@@ -34,15 +34,16 @@ public sealed interface StoredEntry {
     }
     if (read.sequence() != sequence) {
       return new Unreadable(
-          sequence, "an envelope with sequence " + read.sequence() + ", expected " + sequence);
+          sequence,
+          "found an envelope with sequence number " + read.sequence() + ", expected " + sequence);
     }
     return switch (JournalRecord.CODEC.decode(read.payload())) {
       case Decoded.Ok<JournalRecord> ok when !ok.value().stream().equals(read.persistenceId()) ->
           new Unreadable(
               sequence,
-              "a record of "
+              "a record of stream "
                   + ok.value().stream()
-                  + " with the persistence id '"
+                  + " is stored under the persistence id '"
                   + read.persistenceId()
                   + "'");
       case Decoded.Ok<JournalRecord> ok -> new Recorded(sequence, ok.value());

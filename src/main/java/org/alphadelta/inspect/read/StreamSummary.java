@@ -9,11 +9,11 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Summary of a stream: its range of records and the last link, which commits to all of them.
+ * The summary of a stream: its range of records and its last link, which commits to all of them.
  *
- * @param firstTimeMillis time of the first readable record; 0 if there is none
- * @param payloadBytes of all readable records together
- * @param manifests how many records have each manifest
+ * @param firstTimeMillis the time of the first readable record, or 0 if there is none
+ * @param payloadBytes the total payload size of the readable records
+ * @param manifests the number of records for each manifest
  */
 public record StreamSummary(
     String stream,

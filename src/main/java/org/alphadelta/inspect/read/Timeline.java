@@ -18,8 +18,9 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * The records of all streams in the order in which they were written: by time, and none before the
- * record that caused it, because a clock may be set back. A page of each stream is in memory.
+ * Merges all streams in the order in which their records were written. Records are sorted by time,
+ * but never placed before their cause, because the clock may have been set back. One page of each
+ * stream is in memory.
  */
 public final class Timeline {
   private static final DateTimeFormatter TIME =
@@ -29,12 +30,12 @@ public final class Timeline {
   private static final int PAGE = 4_000;
   private static final long PAGE_BYTES = 1024 * 1024;
 
-  /** A record, or records that should be there. */
+  /** A record, or a range of missing or unreadable records. */
   public sealed interface Item {
-    /** The first record that this is about. */
+    /** Returns the id of the item's first record. */
     EventId at();
 
-    /** The sequence number of the last one. */
+    /** Returns the sequence number of the item's last record. */
     long last();
   }
 
@@ -50,15 +51,15 @@ public final class Timeline {
     }
   }
 
-  /** Records that cannot be read, up to {@code last}; the stream goes on after them. */
+  /** A range of unreadable records, from {@code at} to {@code last} inclusive. */
   public record Skipped(EventId at, long last, String why) implements Item {
-    /** For people. */
+
     public String sentence() {
       return at + (last > at.sequence() ? " to " + last : "") + " cannot be read: " + why;
     }
   }
 
-  /** Takes an item; returns whether to go on. */
+  /** Receives an item. Returns false to stop reading. */
   public interface Visitor {
     boolean take(Item item);
   }
@@ -70,12 +71,12 @@ public final class Timeline {
     this.source = source;
   }
 
-  /** A record's time as people read it: to the millisecond, in UTC. */
+  /** Formats a record's time in UTC, with milliseconds. */
   public static String time(long millis) {
     return TIME.format(Instant.ofEpochMilli(millis));
   }
 
-  /** Visits every record that can be read. */
+  /** Visits every readable record. */
   public static void records(RecordSource source, Consumer<JournalRecord> visitor) {
     read(
         source,
@@ -88,14 +89,14 @@ public final class Timeline {
         });
   }
 
-  /** Visits whole streams. */
+  /** Visits the given streams from their beginning. */
   public static void read(RecordSource source, List<String> streams, Visitor visitor) {
     SortedMap<String, Long> from = new TreeMap<>();
     streams.forEach(stream -> from.put(stream, 1L));
     read(source, from, visitor);
   }
 
-  /** Visits streams, each from a sequence number on. */
+  /** Visits each given stream from the given sequence number. */
   public static void read(RecordSource source, Map<String, Long> from, Visitor visitor) {
     Timeline timeline = new Timeline(source);
     from.forEach((stream, first) -> timeline.add(timeline.new Cursor(stream, first)));
@@ -120,7 +121,8 @@ public final class Timeline {
         open.stream()
             .min(Comparator.comparingLong(Cursor::time).thenComparing(cursor -> cursor.stream))
             .orElseThrow();
-    // At most once for each stream: the causes of a forged journal may form a circle.
+    // Follow at most one cause per stream, because the causes in a forged journal may form a
+    // cycle.
     for (int i = 0; i < open.size(); i++) {
       Optional<Cursor> cause = next.cause().flatMap(this::waiting);
       if (cause.isEmpty()) {
@@ -131,7 +133,7 @@ public final class Timeline {
     return next;
   }
 
-  /** The stream whose next record is not after this one. */
+  /** Returns the cursor that has not yet delivered the record {@code cause}, if any. */
   private Optional<Cursor> waiting(EventId cause) {
     return open.stream()
         .filter(cursor -> cursor.stream.equals(cause.stream()))
@@ -139,7 +141,7 @@ public final class Timeline {
         .findFirst();
   }
 
-  /** One stream, of which some records were read ahead. */
+  /** The read position in one stream, with a page of buffered items. */
   private final class Cursor {
     private final String stream;
     private final Deque<Item> items = new ArrayDeque<>();
@@ -152,7 +154,7 @@ public final class Timeline {
       this.next = first;
     }
 
-    /** Reads a page if none is left; returns whether the stream goes on. */
+    /** Reads the next page if the buffer is empty. Returns whether there are more items. */
     private boolean fill() {
       if (items.isEmpty() && !ended) {
         long[] bytes = {0};
@@ -167,7 +169,7 @@ public final class Timeline {
             });
         long highest = source.highest(stream).orElse(0);
         if (ended && highest >= next) {
-          skip(highest, "the end of the stream is lost");
+          skip(highest, "the end of the stream is missing");
         }
       }
       return !items.isEmpty();
@@ -175,7 +177,7 @@ public final class Timeline {
 
     private long take(StoredEntry entry) {
       if (entry.sequence() > next && !isBeginning(entry)) {
-        skip(entry.sequence() - 1, "not there");
+        skip(entry.sequence() - 1, "missing from the journal");
       }
       switch (entry) {
         case StoredEntry.Recorded(long sequence, JournalRecord record) -> {
@@ -190,7 +192,7 @@ public final class Timeline {
       }
     }
 
-    /** An operator deleted what is missing before it. */
+    /** Returns whether the entry starts a stream. A gap before it was left by pruning. */
     private static boolean isBeginning(StoredEntry entry) {
       return entry instanceof StoredEntry.Recorded recorded && recorded.record().isBeginning();
     }
@@ -200,7 +202,9 @@ public final class Timeline {
       next = last + 1;
     }
 
-    /** What cannot be read has the time of the record before it. */
+    /**
+     * Returns the time of the next item. An unreadable item gets the time of the previous record.
+     */
     private long time() {
       if (items.element() instanceof Told told) {
         time = told.record().timeMillis();

@@ -3,9 +3,9 @@ package org.alphadelta.inspect.read;
 import java.util.Comparator;
 import java.util.List;
 
-/** Result of a verification, with its findings. */
+/** The result of verifying a journal: the numbers of streams and events, and the findings. */
 public record VerificationReport(long streams, long events, List<Finding> findings) {
-  /** In ascending severity. */
+  /** The overall result, in ascending order of severity. */
   public enum Verdict {
     OK(0, "ok"),
     UNKNOWN(4, "unknown"),

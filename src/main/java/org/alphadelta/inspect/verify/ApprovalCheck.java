@@ -6,7 +6,10 @@ import org.alphadelta.governance.RatifierEvent.ProposalApproved;
 import org.alphadelta.inspect.read.RecordedGovernance;
 import org.alphadelta.journal.JournalRecord;
 
-/** Checks that the votes in stream {@code governor} give what stream {@code ratifier} approved. */
+/**
+ * Checks that the votes in the stream {@code governor} justify each approval in the stream {@code
+ * ratifier}.
+ */
 final class ApprovalCheck implements SemanticCheck {
   private final RecordedGovernance governance = new RecordedGovernance();
 
@@ -22,7 +25,9 @@ final class ApprovalCheck implements SemanticCheck {
         governance.against(approval).forEach(o -> objections.wrong(o.event(), o.what()));
       } else {
         objections.unknown(
-            approval.at(), "an approval whose proposal and end the governor has not recorded");
+            approval.at(),
+            "the approval cannot be checked, because stream governor lacks the proposal "
+                + "or its final status");
       }
     }
   }

@@ -5,8 +5,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.journal.EventId;
 
 /**
- * An event says that a chain has this block.
+ * A journal event's claim that a chain has a certain block at a certain height.
  *
- * @param alpha genesis hash of the pair's Alpha
+ * @param alpha the Alpha genesis hash that identifies the chain pair
  */
 public record BlockClaim(EventId at, Hash alpha, ChainKind kind, long height, Hash block) {}

@@ -21,11 +21,11 @@ import org.alphadelta.journal.StreamPruned;
 import org.alphadelta.journal.Streams;
 
 /**
- * What a journal says happened on one chain, compared with the state that the chain keeps for ever:
- * every proposal, the last vote and the readiness of each validator, and each end of a proposal.
+ * Compares a journal's governance events with the permanent state of one chain: every proposal,
+ * each validator's last vote and readiness, and each proposal's outcome.
  */
 final class ChainFacts {
-  /** Something that became so at a height; equal facts have equal values. */
+  /** A value and the height at which the chain recorded it. */
   private record Fact(long height, Object value) {}
 
   private record Told(EventId at, Fact fact) {}
@@ -35,13 +35,15 @@ final class ChainFacts {
   private final Map<Hash, Set<Ballot>> cast = new TreeMap<>();
   private EventId last = new EventId(Streams.GOVERNOR, 1);
 
-  /** An observation records everything up to its height, so nothing below it may be missing. */
+  /**
+   * The highest height that the journal mentions. The journal must be complete up to this height.
+   */
   private long observed;
 
-  /** The last record that was written once more when earlier ones were deleted. */
+  /** The sequence number of the last record that pruning copied. */
   private long repeated;
 
-  /** Proposals of which the votes were deleted. */
+  /** Proposals whose votes were pruned. */
   private final Set<Hash> pruned = new TreeSet<>();
 
   ChainFacts(Hash chain) {
@@ -82,19 +84,24 @@ final class ChainFacts {
     observed = Math.max(observed, fact.height());
   }
 
-  /** {@code height}: of the chain's newest block here, to which {@code state} belongs. */
+  /**
+   * Compares the journal with {@code state}, the chain's state after its newest block at {@code
+   * height}.
+   */
   void compare(GovernanceState state, long height, SemanticCheck.Objections objections) {
     Map<String, Fact> facts = facts(state);
     facts.forEach((name, fact) -> compare(name, fact, objections));
     told.forEach(
         (name, said) -> {
           if (!facts.containsKey(name) && said.fact().height() <= height) {
-            objections.wrong(said.at(), "a " + name + " that the chain does not know");
+            objections.wrong(
+                said.at(),
+                "the chain does not contain the " + name + " that the chain does not know");
           }
         });
   }
 
-  /** Each vote of this validator on the chain was decided here first. */
+  /** Checks that the journal recorded each of this validator's on-chain votes as cast. */
   void compareOwn(GovernanceState state, PublicKey own, SemanticCheck.Objections objections) {
     state
         .votes()
@@ -105,11 +112,11 @@ final class ChainFacts {
                   && !cast.getOrDefault(key.proposal(), Set.of()).contains(counted.ballot())) {
                 objections.wrong(
                     last,
-                    "the chain holds an own vote "
+                    "the chain holds this validator's vote "
                         + counted.ballot()
                         + " on "
                         + key.proposal()
-                        + " that was never cast here");
+                        + ", but the journal has no record of casting it");
               }
             });
   }
@@ -118,12 +125,12 @@ final class ChainFacts {
     Told said = told.get(name);
     boolean recorded = fact.height() <= observed;
     if (said == null && recorded) {
-      objections.wrong(last, "this journal lacks a " + name + " at height " + fact.height());
+      objections.wrong(last, "the journal lacks the " + name + " at height " + fact.height());
     } else if (said == null) {
       objections.unknown(
-          last, "nothing after it records a " + name + " at height " + fact.height());
+          last, "the journal ends before recording the " + name + " at height " + fact.height());
     } else if (recorded && !said.fact().equals(fact)) {
-      objections.wrong(said.at(), "a " + name + " that is another one on the chain");
+      objections.wrong(said.at(), "the " + name + " differs between the journal and the chain");
     }
   }
 
@@ -152,7 +159,9 @@ final class ChainFacts {
     return facts;
   }
 
-  /** As it was submitted: later changes are facts of their own. */
+  /**
+   * Returns the proposal as it was submitted. Later votes and status changes are separate facts.
+   */
   private static Fact fact(Proposal proposal) {
     return new Fact(
         proposal.createdAtHeight(),

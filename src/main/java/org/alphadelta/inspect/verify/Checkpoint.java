@@ -16,19 +16,19 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.StreamPruned;
 
 /**
- * The first records of a stream as a transparency log (https://c2sp.org/tlog-checkpoint): its
- * leaves are the records' links. Each stream is a log of its own, because only a stream grows at
- * its end alone.
+ * A checkpoint (https://c2sp.org/tlog-checkpoint) over the first records of a stream, whose links
+ * are the leaves of a transparency log. Each stream is a separate log, because only individual
+ * streams are append-only.
  *
- * @param origin names the log: {@code adn/STREAM/} and the link of its first record
- * @param size number of records
- * @param root of the Merkle tree over their links (RFC 6962)
+ * @param origin the name of the log: {@code adn/STREAM/} followed by the link of its first record
+ * @param size the number of records
+ * @param root the root of the Merkle tree over their links (RFC 6962)
  */
 public record Checkpoint(String origin, long size, Hash root) {
   private static final String PREFIX = "adn/";
   private static final int LINES = 3;
 
-  /** The checkpoints of all streams as they are now. */
+  /** Returns the current checkpoint of every stream. */
   public static List<Checkpoint> of(RecordSource source) {
     List<Checkpoint> all = new ArrayList<>();
     for (String stream : source.streams()) {
@@ -37,7 +37,7 @@ public record Checkpoint(String origin, long size, Hash root) {
     return all;
   }
 
-  /** Of a stream's first records, at most so many; empty when there is none. */
+  /** Returns the checkpoint over at most {@code most} records, or empty if the stream has none. */
   private static Optional<Checkpoint> of(RecordSource source, String stream, long most) {
     Leaves leaves = leaves(source, stream, most);
     return leaves.first.map(
@@ -45,7 +45,7 @@ public record Checkpoint(String origin, long size, Hash root) {
             new Checkpoint(PREFIX + stream + "/" + link, leaves.tree.size(), leaves.tree.root()));
   }
 
-  /** What takes the place of a stream's records when they are deleted. */
+  /** Returns the event that replaces a stream's records when they are pruned. */
   public static StreamPruned deleted(
       RecordSource source, String stream, long kept, long nowMillis) {
     Leaves leaves = leaves(source, stream, Long.MAX_VALUE);
@@ -59,7 +59,7 @@ public record Checkpoint(String origin, long size, Hash root) {
     return leaves;
   }
 
-  /** Takes a stream's records as long as none is missing. */
+  /** Adds a stream's records to a Merkle tree, up to the first gap. */
   private static final class Leaves implements RecordSource.Visitor {
     private final long most;
     private MerkleTree.Growing tree = new MerkleTree.Growing();
@@ -88,14 +88,14 @@ public record Checkpoint(String origin, long size, Hash root) {
   }
 
   /**
-   * Parses the text of a note.
+   * Parses the text of a signed note.
    *
-   * @throws IllegalArgumentException when it is no checkpoint of a journal
+   * @throws IllegalArgumentException if the text is not a journal checkpoint
    */
   public static Checkpoint parse(String text) {
     List<String> lines = text.lines().toList();
     if (lines.size() != LINES || !lines.get(0).matches(PREFIX + "[^/ +]+/[0-9a-f]{64}")) {
-      throw new IllegalArgumentException("found no checkpoint of a journal's stream");
+      throw new IllegalArgumentException("the text is not a checkpoint of a journal stream");
     }
     return new Checkpoint(
         lines.get(0),
@@ -116,7 +116,7 @@ public record Checkpoint(String origin, long size, Hash root) {
     return origin.split("/", -1)[1];
   }
 
-  /** What is wrong when a journal no longer begins with the records of this checkpoint. */
+  /** Returns a finding if the journal no longer starts with the records of this checkpoint. */
   public Optional<Finding> missingIn(RecordSource source) {
     Optional<Checkpoint> now = of(source, stream(), size);
     EventId last = new EventId(stream(), size);
@@ -125,26 +125,31 @@ public record Checkpoint(String origin, long size, Hash root) {
           Finding.of(
               now.isEmpty() ? Finding.Kind.ROLLED_BACK : Finding.Kind.REWRITTEN,
               last,
-              "the checkpoint is of a stream that this journal does not have"));
+              "the checkpoint belongs to a stream that this journal does not have"));
     }
     if (now.get().size() > size) {
       return Optional.of(
           Finding.of(
               Finding.Kind.UNKNOWN,
               last,
-              "an operator deleted the records of this checkpoint and later ones"));
+              "the checkpoint cannot be checked, because its records and later ones were pruned"));
     }
     if (now.get().size() < size) {
       return Optional.of(
           Finding.of(
               Finding.Kind.ROLLED_BACK,
               last,
-              "the checkpoint holds " + size + " records, found " + now.get().size()));
+              "the checkpoint covers "
+                  + size
+                  + " records, but the stream has only "
+                  + now.get().size()));
     }
     return now.filter(found -> !found.equals(this))
         .map(
             found ->
                 Finding.of(
-                    Finding.Kind.REWRITTEN, last, "the checkpoint holds other records up to here"));
+                    Finding.Kind.REWRITTEN,
+                    last,
+                    "the records up to here differ from those that the checkpoint covers"));
   }
 }

@@ -31,9 +31,9 @@ import org.alphadelta.journal.PairStarted;
 import org.alphadelta.journal.StreamPruned;
 
 /**
- * What a journal says that the network decided: accepted genesis pairs, proposals, counted votes,
- * attested readiness, decisions, steps of upgrades, offences. When and in which order a node heard
- * of them is no part of it, nor what it alone decided.
+ * Extracts the network's decisions from a journal, so that two nodes can be compared. These are the
+ * accepted genesis pairs, proposals, votes, readiness, outcomes, upgrade steps and offences. Local
+ * decisions, and the time and order in which a node learned of a fact, are ignored.
  */
 public final class DecidedFacts {
   private static final int MOST_DETAILED = 200;
@@ -41,25 +41,25 @@ public final class DecidedFacts {
   private final EventCodecs codecs;
   private final Map<String, Fact> facts = new LinkedHashMap<>();
 
-  /** Proposals whose votes stay facts of their own, however they end. */
+  /** Proposals whose votes are always kept as individual facts. */
   private final Set<Hash> detailed;
 
-  /** The fact that stands for all votes on a proposal that ended without approval. */
+  /** For each proposal that ended without approval, one hash over all its votes. */
   private final Map<Hash, Hash> summed = new LinkedHashMap<>();
 
-  /** The votes and readiness on proposals that have not ended, by what they are about. */
+  /** For each open proposal, the keys of its vote and readiness facts. */
   private final Map<Hash, SortedSet<String>> open = new HashMap<>();
 
   /**
-   * One fact.
+   * One decision of the network.
    *
-   * @param content equal where two journals agree
-   * @param event the newest event that tells it
-   * @param height of a vote; 0 for other facts
-   * @param isFinal false for a vote that its voter may have changed after this journal ends
+   * @param content a digest that is equal if two journals agree
+   * @param event the latest event that states the fact
+   * @param height the height of a vote, or 0 for other facts
+   * @param isFinal false for a vote that the voter may have changed after this journal ends
    */
   public record Fact(Hash content, EventId event, String sentence, long height, boolean isFinal) {
-    /** Whether both may be true, the other one later. */
+    /** Returns whether {@code other} can be a later vote that replaced this one. */
     public boolean isReplacedBy(Fact other) {
       return !isFinal && height < other.height;
     }
@@ -73,7 +73,7 @@ public final class DecidedFacts {
     }
   }
 
-  /** The facts of two journals by what they are about, in the order in which they were heard. */
+  /** The facts of two journals, keyed by subject and in journal order. */
   public record Both(Map<String, Fact> first, Map<String, Fact> second) {}
 
   private DecidedFacts(EventCodecs codecs, Set<Hash> detailed) {
@@ -81,7 +81,10 @@ public final class DecidedFacts {
     this.detailed = detailed;
   }
 
-  /** Reads both journals, and once more where votes have to be compared one by one. */
+  /**
+   * Reads both journals. If the votes on a proposal differ, it reads them again to compare those
+   * votes individually.
+   */
   public static Both of(RecordSource one, RecordSource other, EventCodecs codecs) {
     DecidedFacts first = read(one, codecs, Set.of());
     DecidedFacts second = read(other, codecs, Set.of());
@@ -102,7 +105,10 @@ public final class DecidedFacts {
     return decided;
   }
 
-  /** Ended proposals of which the other journal has other votes, or has not seen the end. */
+  /**
+   * Returns the closed proposals that have different votes, or are still open, in the other
+   * journal.
+   */
   private Stream<Hash> unequal(DecidedFacts other) {
     return summed.entrySet().stream()
         .filter(
@@ -124,7 +130,7 @@ public final class DecidedFacts {
     } else if (event instanceof GenesisEvent e) {
       genesis(record, e);
     } else if (event instanceof PairStarted e) {
-      accepted(record, e.target()); // what a node that joined later has in common with this one
+      accepted(record, e.target()); // comparable with a node that joined the target chain directly
     } else if (event instanceof Offence) {
       add(record, codecs.sentence(record), "");
     } else if (!(event instanceof NodeEvent || event instanceof StreamPruned)) {
@@ -174,7 +180,7 @@ public final class DecidedFacts {
         add(record, "status of proposal " + e.proposal(), e.canonical().hex());
         ended(record, e);
       }
-      case GovernorEvent.TallyRecorded e -> {} // follows from the votes
+      case GovernorEvent.TallyRecorded e -> {} // derived from the votes
       case GovernorEvent.Own e -> {}
     }
   }
@@ -196,8 +202,8 @@ public final class DecidedFacts {
   }
 
   /**
-   * All votes on a proposal that ended without approval are one fact: a journal may have more of
-   * them than fit into memory.
+   * Merges the votes on a proposal that ended without approval into one fact, because a journal may
+   * have more such votes than fit in memory.
    */
   private void ended(JournalRecord record, GovernorEvent.StatusRecorded end) {
     SortedSet<String> votes = open.remove(end.proposal());
@@ -214,7 +220,7 @@ public final class DecidedFacts {
                 .map(about -> Objects.requireNonNull(facts.remove(about)).content().bytes())
                 .iterator());
     summed.put(end.proposal(), all);
-    String sentence = "The votes on proposal " + end.proposal().brief() + ", up to its end.";
+    String sentence = "All votes on the closed proposal " + end.proposal().brief() + ".";
     facts.put("votes on proposal " + end.proposal(), new Fact(all, record.id(), sentence, 0, true));
   }
 
@@ -226,9 +232,8 @@ public final class DecidedFacts {
   }
 
   /**
-   * That a step of an upgrade was reached is comparable; the heights and signers that a node saw
-   * are not. An event that this class does not know is compared by its bytes, so that none is left
-   * out.
+   * Adds any other event. For an upgrade step only its kind is compared, because heights and
+   * signers differ between nodes. Unknown events are compared by their bytes.
    */
   private void other(JournalRecord record) {
     String about =

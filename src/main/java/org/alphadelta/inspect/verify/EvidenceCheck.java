@@ -14,9 +14,10 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks the evidence streams: each entry holds two different messages of one key for one step, or
- * a vote above the height at which its key left; each offence once. Signatures are verified where
- * the record names the chain they were made for; those of earlier versions do not.
+ * Checks the evidence streams. Each entry must hold two conflicting messages of one key for one
+ * step, or a message signed after the key left the committee. Each offence may appear only once.
+ *
+ * <p>Signatures are verified if the record names its chain. Records of earlier versions do not.
  */
 final class EvidenceCheck implements SemanticCheck {
   private final SignatureVerifier verifier;
@@ -30,7 +31,7 @@ final class EvidenceCheck implements SemanticCheck {
   public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
     if (event instanceof Offence(Optional<ChainId> chain, Evidence evidence)) {
       if (chain.filter(signedFor -> !evidence.proves(signedFor, verifier)).isPresent()) {
-        wrong.accept("evidence that proves nothing against " + evidence.offender());
+        wrong.accept("the evidence does not prove misbehaviour by " + evidence.offender());
       }
       switch (evidence) {
         case Evidence.DoubleVote e ->
@@ -41,14 +42,14 @@ final class EvidenceCheck implements SemanticCheck {
         case Evidence.DepartedProposal e -> departed(e.height(), e.lastHeight(), wrong);
       }
       if (!seen.add(record.stream() + " " + evidence.essence().hex())) {
-        wrong.accept("the same evidence a second time");
+        wrong.accept("the same evidence is recorded twice");
       }
     }
   }
 
   private static void contradict(boolean conflicts, Consumer<String> wrong) {
     if (!conflicts) {
-      wrong.accept("evidence of two messages that do not contradict each other");
+      wrong.accept("the two messages in the evidence do not contradict each other");
     }
   }
 
@@ -69,7 +70,10 @@ final class EvidenceCheck implements SemanticCheck {
 
   private static void departed(long height, long lastHeight, Consumer<String> wrong) {
     if (height <= lastHeight) {
-      wrong.accept("evidence of a signature at height " + height + ", which its key might make");
+      wrong.accept(
+          "the evidence shows a signature at height "
+              + height
+              + ", where the key was still allowed to sign");
     }
   }
 }

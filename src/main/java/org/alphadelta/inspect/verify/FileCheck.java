@@ -23,8 +23,8 @@ import org.alphadelta.store.leveldb.LevelFiles;
 import org.alphadelta.store.signing.SigningCheck;
 
 /**
- * Compares the files of a stopped home with how this node wrote them, and with each other. It
- * changes none.
+ * Checks that the files of a stopped node are intact and consistent with each other. It changes no
+ * file.
  */
 public final class FileCheck {
   private final Disk disk = new ReadOnlyDisk();
@@ -33,24 +33,26 @@ public final class FileCheck {
   private final List<LevelFiles.Torn> torn = new ArrayList<>();
   private final GenesisFiles genesis;
 
-  /** {@code found} takes what this node alone had, and cannot be made again. */
+  /**
+   * @param found receives damage to data that exists only on this node and cannot be restored
+   */
   public FileCheck(HomeLayout home, Consumer<StoreDamage> found) {
     this.home = home;
     this.found = found;
     this.genesis = GenesisFiles.read(disk, home);
   }
 
-  /** The ends of logs that a crash left unfinished. */
+  /** Returns the writes that a crash left incomplete at the ends of logs. */
   public List<LevelFiles.Torn> torn() {
     return torn;
   }
 
-  /** What can be made again. */
+  /** Returns the genesis files, which can be restored if they are damaged. */
   public GenesisFiles genesis() {
     return genesis;
   }
 
-  /** The whole journal, which must be the one that the anchor names. */
+  /** Checks the whole journal and compares it with its anchor. */
   public void journal() {
     JournalScan scan = new JournalScan(anchor());
     LevelFiles.Report files = LevelFiles.look(home.journal(), scan);
@@ -62,8 +64,8 @@ public final class FileCheck {
   }
 
   /**
-   * As {@link #journal()}, of one that is not in this home; its actors check the links that they
-   * replay.
+   * Compares a journal in the database with the anchor. The actors verify its links when they
+   * replay it.
    */
   public void journal(RecordSource records) {
     AnchorFindings.begin(home).with(records).stream()
@@ -71,7 +73,10 @@ public final class FileCheck {
         .forEach(found);
   }
 
-  /** Sign-states, slots, certificates, logs of agreement, and every chain's blocks. */
+  /**
+   * Checks every chain's block store and consensus log, the signing states, the attestations and
+   * the certificates.
+   */
   public void chains(Function<Path, LevelFiles.Report> look, SharedBlocks shared) {
     for (String pair : disk.list(home.chains())) {
       for (ChainKind kind : ChainKind.values()) {
@@ -87,7 +92,7 @@ public final class FileCheck {
     found.accept(new StoreDamage(damage.file(), damage.offset(), damage.what()));
   }
 
-  /** The anchor; a home in which nothing ever ran has none yet. */
+  /** Returns the anchor. Only a home in which no node has run may lack it. */
   private JournalAnchor anchor() {
     try {
       Optional<JournalAnchor> anchor = StoredAnchor.read(home);
@@ -96,8 +101,8 @@ public final class FileCheck {
             new StoreDamage(
                 home.journalAnchor(),
                 0,
-                "no such file, though this node has run; 'adn journal anchor --accept' takes the"
-                    + " journal as it is"));
+                "the file is missing, although a node has run in this home; if you trust the "
+                    + "journal, run 'adn journal anchor --accept'"));
       }
       return anchor.orElse(JournalAnchor.EMPTY);
     } catch (StoreDamage damage) {

@@ -15,10 +15,11 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks stream {@code genesis}: one pair per network and generation, accepted on the attestations
- * of enough distinct governors, none of whom was known to have attested two pairs; attested once;
- * each double attestation verifies and is recorded once. The journal tells how many governors were
- * pinned, not which.
+ * Checks the stream {@code genesis}. Only one pair may be accepted and attested per network and
+ * generation. Accepting it needs attestations from enough distinct governors, none of them known to
+ * have attested two pairs. Each double attestation must be provable and recorded only once.
+ *
+ * <p>The journal records how many governors were pinned, but not their keys.
  */
 final class GenesisCheck implements SemanticCheck {
   private final SignatureVerifier verifier;
@@ -60,13 +61,16 @@ final class GenesisCheck implements SemanticCheck {
       PublicKey governor = attestation.attestation().governor();
       governors.add(governor);
       if (offenders.contains(offence(governor, event.pair()))) {
-        wrong.accept("accepted with an attestation of " + governor + ", which had attested twice");
+        wrong.accept(
+            "the genesis was accepted with an attestation by "
+                + governor
+                + ", who was known to have attested two genesis pairs");
       }
       signed(attestation, event.pair(), wrong);
     }
     if (!Quorum.governance(governors.size(), event.pinned())) {
       wrong.accept(
-          "accepted with attestations of "
+          "the genesis was accepted with attestations from only "
               + governors.size()
               + " of "
               + event.pinned()
@@ -76,10 +80,11 @@ final class GenesisCheck implements SemanticCheck {
 
   private void twice(GenesisEvent.AttestedTwice event, Consumer<String> wrong) {
     if (!event.evidence().proves(verifier)) {
-      wrong.accept("evidence of two attestations that do not contradict each other");
+      wrong.accept("the two attestations in the evidence do not contradict each other");
     }
     if (!offenders.add(offence(event.evidence().offender(), event.pair()))) {
-      wrong.accept("a second contradiction of " + event.evidence().offender());
+      wrong.accept(
+          "a double attestation is recorded twice for governor " + event.evidence().offender());
     }
   }
 
@@ -89,11 +94,14 @@ final class GenesisCheck implements SemanticCheck {
 
   private void signed(SignedAttestation attestation, GenesisPairId pair, Consumer<String> wrong) {
     if (!attestation.attestation().pair().equals(pair)) {
-      wrong.accept("an attestation of " + attestation.attestation().pair() + ", expected " + pair);
+      wrong.accept(
+          "found an attestation of " + attestation.attestation().pair() + ", expected " + pair);
     }
     if (!attestation.verify(verifier)) {
       wrong.accept(
-          "an attestation of " + attestation.attestation().governor() + " with a wrong signature");
+          "the attestation by "
+              + attestation.attestation().governor()
+              + " has an invalid signature");
     }
   }
 
@@ -102,7 +110,7 @@ final class GenesisCheck implements SemanticCheck {
     GenesisPairId before = seen.putIfAbsent(pair.network() + " " + pair.generation(), pair);
     if (before != null && !before.equals(pair)) {
       wrong.accept(
-          "a second genesis of "
+          "a second genesis is recorded for "
               + pair.network()
               + " generation "
               + pair.generation()

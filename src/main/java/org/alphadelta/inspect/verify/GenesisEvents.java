@@ -11,7 +11,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 
-/** The pairs that a journal accepted and attested, compared with those of its home. */
+/** Compares the genesis pairs that a journal accepted and attested with those in its home. */
 final class GenesisEvents {
   private record Told(EventId at, GenesisPairId pair) {}
 
@@ -34,32 +34,38 @@ final class GenesisEvents {
     }
   }
 
-  /** {@code slots}: the attestations in {@code signing/}. */
+  /**
+   * @param slots the attestations stored in {@code signing/}
+   */
   void compare(
       Collection<GenesisPairId> pairs,
       List<SignedAttestation> slots,
       SemanticCheck.Objections objections) {
     for (Told told : accepted) {
-      // A joiner may be led on before it has opened what it accepted.
+      // A joining node may follow an upgrade certificate before it has stored the accepted pair.
       boolean passed = accepted.stream().anyMatch(later -> later.pair().isLaterThan(told.pair()));
       if (!passed && !pairs.contains(told.pair())) {
         objections.wrong(
-            told.at(), "it accepts " + told.pair() + ", which this home does not have");
+            told.at(),
+            "the journal accepts the genesis of "
+                + told.pair()
+                + ", which this home does not have");
       }
     }
-    // The pairs after the first one come by upgrades.
+    // Only the first pair needs an acceptance event. Later pairs result from upgrades.
     pairs.stream()
         .min(GenesisPairId.BY_SUCCESSION)
         .filter(first -> !isAccepted(first))
         .ifPresent(
             first ->
                 objections.wrong(
-                    new EventId(Streams.GENESIS, 1), "no event accepts " + first + ", which runs"));
+                    new EventId(Streams.GENESIS, 1),
+                    "this home has chains of " + first + ", but no event accepts their genesis"));
     for (SignedAttestation slot : slots) {
       if (isAccepted(slot.attestation().pair()) && !attested.contains(slot)) {
         objections.wrong(
             new EventId(Streams.GENESIS, 1),
-            "no event tells of the attestation in signing/ of " + slot.attestation().pair());
+            "no event records the attestation in signing/ of " + slot.attestation().pair());
       }
     }
   }

@@ -29,14 +29,14 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.StreamPruned;
 
 /**
- * Checks stream {@code governor}: a proposal is recorded before anything about it and closed once;
- * votes are within the voting period, and a Yes is final; every tally is the count of the votes
- * recorded before it, unless an operator deleted these; readiness is attested once.
+ * Checks the stream {@code governor}. A proposal must be recorded before any event about it, and
+ * closed only once. Votes must fall within the voting period, and a Yes is final. Each tally must
+ * match the preceding votes, unless they were pruned. Readiness is attested only once.
  */
 final class GovernorCheck implements SemanticCheck {
   private final Map<Hash, Proposal> proposals = new TreeMap<>();
 
-  /** Without those of rejected proposals, of which a journal may have more than fit into memory. */
+  /** Omits the votes on proposals that ended without approval, which may not fit in memory. */
   private final Map<Hash, Map<PublicKey, VoteRecorded>> votes = new TreeMap<>();
 
   private final Map<Hash, Ballot> cast = new TreeMap<>();
@@ -47,7 +47,7 @@ final class GovernorCheck implements SemanticCheck {
   private final Map<Hash, GenesisRebuilt> rebuilt = new TreeMap<>();
   private final Set<Cid> pinned = new TreeSet<>();
 
-  /** The last record that was written once more when earlier ones were deleted. */
+  /** The sequence number of the last record that pruning copied. */
   private long repeated;
 
   @Override
@@ -69,7 +69,7 @@ final class GovernorCheck implements SemanticCheck {
         case GenesisRebuilt e -> rebuilt(e, wrong);
         case ParametersPinned e -> {
           pinned.add(e.cid());
-          require(e.size() > 0, wrong, "a parameter file without content");
+          require(e.size() > 0, wrong, "the pinned parameter file is empty");
         }
       }
     }
@@ -89,7 +89,7 @@ final class GovernorCheck implements SemanticCheck {
           e.cast().height() >= proposal.createdAtHeight()
               && e.cast().height() <= proposal.votingEndsHeight(),
           wrong,
-          "a vote at height "
+          "found a vote at height "
               + e.cast().height()
               + ", expected "
               + proposal.createdAtHeight()
@@ -102,12 +102,15 @@ final class GovernorCheck implements SemanticCheck {
       require(
           before.cast().ballot() != Ballot.YES,
           wrong,
-          "a vote " + e.cast().ballot() + " of " + e.voter() + " after its yes, which is final");
-      require(before.role() == e.role(), wrong, "voter " + e.voter() + " changed its electorate");
+          "the vote " + e.cast().ballot() + " of " + e.voter() + " follows a Yes, which is final");
+      require(
+          before.role() == e.role(),
+          wrong,
+          "voter " + e.voter() + " changed its role between two votes");
       require(
           before.cast().height() <= e.cast().height(),
           wrong,
-          "a vote below the height of the one it replaces");
+          "the vote has a lower height than the vote that it replaces");
     }
   }
 
@@ -116,7 +119,7 @@ final class GovernorCheck implements SemanticCheck {
     require(
         ready.add(new VoteKey(e.proposal(), e.voter())),
         wrong,
-        "a second readiness of " + e.voter() + ", which is never retracted");
+        "the readiness of " + e.voter() + " is recorded twice");
   }
 
   private void tally(TallyRecorded e, Consumer<String> wrong) {
@@ -126,11 +129,11 @@ final class GovernorCheck implements SemanticCheck {
     require(
         e.governors().equals(governors) && e.publics().equals(publics),
         wrong,
-        "a tally of "
+        "the tally is "
             + e.governors()
             + " and "
             + e.publics()
-            + ", but the votes before it count "
+            + ", but the preceding votes add up to "
             + governors
             + " and "
             + publics);
@@ -138,15 +141,18 @@ final class GovernorCheck implements SemanticCheck {
 
   private void status(StatusRecorded e, Consumer<String> wrong) {
     requireKnown(e, e.proposal(), wrong);
-    require(e.status() != ProposalStatus.OPEN, wrong, "a proposal that becomes open again");
+    require(e.status() != ProposalStatus.OPEN, wrong, "a proposal's status changes back to open");
     require(
         closed.add(e.proposal()), wrong, "proposal " + e.proposal() + " is closed a second time");
     if (e.status() != ProposalStatus.APPROVED) {
-      votes.remove(e.proposal()); // nothing follows from them
+      votes.remove(e.proposal()); // no later check needs them
     }
   }
 
-  /** A Yes needs both parameter files here, and the genesis that follows from them. */
+  /**
+   * Checks this validator's vote. A Yes requires both parameter files and a rebuilt genesis that
+   * matches the proposal.
+   */
   private void ownVote(VoteCast e, Consumer<String> wrong) {
     requireKnown(e, e.proposal(), wrong);
     Proposal proposal = proposals.get(e.proposal());
@@ -155,25 +161,28 @@ final class GovernorCheck implements SemanticCheck {
           pinned.contains(proposal.terms().alphaParams())
               && pinned.contains(proposal.terms().deltaParams()),
           wrong,
-          "an own yes without its parameter files");
+          "this validator voted Yes without having both parameter files");
       GenesisRebuilt own = rebuilt.get(e.proposal());
-      require(own != null && own.matches(), wrong, "an own yes without a genesis that matches");
+      require(
+          own != null && own.matches(),
+          wrong,
+          "this validator voted Yes without having rebuilt a matching genesis");
     }
     Ballot before = cast.put(e.proposal(), e.ballot());
     require(
         before != Ballot.YES,
         wrong,
-        "an own vote " + e.ballot() + " after an own yes, which is final");
+        "this validator voted " + e.ballot() + " after voting Yes, which is final");
   }
 
   private void ownReadiness(ReadinessAttested e, Consumer<String> wrong) {
     requireKnown(e, e.proposal(), wrong);
-    require(attested.add(e.proposal()), wrong, "a second attestation of readiness");
+    require(attested.add(e.proposal()), wrong, "this validator attested readiness twice");
     GenesisRebuilt own = rebuilt.get(e.proposal());
     require(
         own != null && own.alpha().equals(e.alpha()) && own.delta().equals(e.delta()),
         wrong,
-        "an attestation of readiness for a genesis that was not rebuilt");
+        "this validator attested readiness for a genesis that it had not rebuilt");
   }
 
   private void rebuilt(GenesisRebuilt e, Consumer<String> wrong) {
@@ -187,7 +196,10 @@ final class GovernorCheck implements SemanticCheck {
       require(
           matches == e.matches(),
           wrong,
-          "recorded that the genesis matches: " + e.matches() + ", expected " + matches);
+          "the event says matches="
+              + e.matches()
+              + ", but comparing its genesis hashes with the proposal gives "
+              + matches);
     }
   }
 
@@ -212,11 +224,14 @@ final class GovernorCheck implements SemanticCheck {
     require(
         chain.equals(event.chain()),
         wrong,
-        "it speaks of chain " + event.chain() + ", the proposal of " + chain);
+        "the event refers to chain "
+            + event.chain()
+            + ", but its proposal belongs to chain "
+            + chain);
     require(
         proposals.containsKey(proposal),
         wrong,
-        "it speaks of proposal " + proposal + ", which was not recorded before");
+        "the event refers to proposal " + proposal + ", which was not recorded before");
   }
 
   private static void require(boolean holds, Consumer<String> wrong, String what) {

@@ -44,9 +44,9 @@ import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * Compares a journal with the rest of its home: the accepted genesis with the pins, sign-states and
- * attestations with {@code signing/}, votes and decisions with the chains' own blocks, with the
- * state that they led to, and with the certificates.
+ * Compares a journal with the rest of its home. The accepted genesis must match the pin file.
+ * Signing states and attestations must match {@code signing/}. Votes and decisions must match the
+ * stored blocks, the chain state and the upgrade certificates.
  */
 final class HomeComparison implements SemanticCheck {
   private final HomeLayout home;
@@ -58,7 +58,7 @@ final class HomeComparison implements SemanticCheck {
 
   private final SortedSet<Cid> parameters = new TreeSet<>();
 
-  /** The pairs of this home, and what the journal says of each one's Alpha. */
+  /** The pairs in this home, each with the journal's events about its Alpha chain. */
   private final Map<GenesisSummary, ChainFacts> pairs = new LinkedHashMap<>();
 
   HomeComparison(HomeLayout home, Optional<Pins> pins, SignatureVerifier verifier) {
@@ -93,7 +93,7 @@ final class HomeComparison implements SemanticCheck {
     attested.retainAll(pins.governors());
     if (!Quorum.governance(attested.size(), pins.governors().size())) {
       wrong.accept(
-          "accepted on the word of "
+          "the genesis was accepted with attestations from only "
               + attested.size()
               + " of the "
               + pins.governors().size()
@@ -105,7 +105,10 @@ final class HomeComparison implements SemanticCheck {
     return pair.network() == pins.network() && pair.generation() == pins.generation();
   }
 
-  /** Called after the last event, with the other checks. */
+  /**
+   * Runs the comparisons after the last event, using the blocks and certificates that the other
+   * checks collected.
+   */
   void end(List<SemanticCheck> others, Objections objections) {
     List<BlockClaim> claims = others.stream().flatMap(c -> c.blocks().stream()).toList();
     guarded(objections, () -> signing.compare(objections));
@@ -126,7 +129,8 @@ final class HomeComparison implements SemanticCheck {
         .forEach(
             file ->
                 objections.damaged(
-                    new StoreDamage(file, 0, "no such file, though the journal names it")));
+                    new StoreDamage(
+                        file, 0, "the file is missing, although the journal refers to it")));
     for (GenesisSummary pair : pairs.keySet()) {
       guarded(objections, () -> pins(pair, objections));
       guarded(objections, () -> blocks(pair, claims, objections));
@@ -162,7 +166,7 @@ final class HomeComparison implements SemanticCheck {
                     new StoreDamage(
                         home.pins(),
                         0,
-                        "it names other governors than the genesis " + pair.pair())));
+                        "the pin file lists other governors than the genesis of " + pair.pair())));
   }
 
   private void blocks(GenesisSummary pair, List<BlockClaim> claims, Objections objections) {
@@ -205,14 +209,18 @@ final class HomeComparison implements SemanticCheck {
     VoteRecorded cast = vote.event();
     if (!pair.committee().role(cast.voter()).equals(Optional.of(cast.role()))) {
       objections.wrong(
-          vote.at(), "a vote of " + cast.voter() + ", no " + cast.role() + " of the committee");
+          vote.at(),
+          "voter " + cast.voter() + " is not a " + cast.role() + " member of the committee");
     }
     Optional<CertifiedBlock> block = Optional.ofNullable(blocks.blocks().get(cast.cast().height()));
     if (block.isEmpty()) {
-      objections.unknown(vote.at(), "this home has no block " + cast.cast().height());
+      objections.unknown(
+          vote.at(),
+          "the vote cannot be checked, because this home has no block " + cast.cast().height());
     } else if (block.get().block().transactions().stream().noneMatch(t -> casts(t, cast))) {
       objections.wrong(
-          vote.at(), "a vote that block " + cast.cast().height() + " of this chain does not hold");
+          vote.at(),
+          "block " + cast.cast().height() + " of this chain does not contain the recorded vote");
     }
   }
 
@@ -241,18 +249,19 @@ final class HomeComparison implements SemanticCheck {
             header ->
                 objections.wrong(
                     approval.at(),
-                    "an approval that block " + approved.height() + " does not hold"));
+                    "block " + approved.height() + " does not contain the recorded approval"));
   }
 
   private static void claim(BlockClaim claim, Map<Long, Hash> hashes, Objections objections) {
     Optional<Hash> block = Optional.ofNullable(hashes.get(claim.height()));
     String name = claim.kind() + " block " + claim.height();
     if (block.isEmpty()) {
-      objections.unknown(claim.at(), "this home has no " + name);
+      objections.unknown(
+          claim.at(), "the event cannot be checked, because this home has no " + name);
     } else if (!block.get().equals(claim.block())) {
       objections.wrong(
           claim.at(),
-          "it names "
+          "the event refers to "
               + name
               + " "
               + claim.block().brief()

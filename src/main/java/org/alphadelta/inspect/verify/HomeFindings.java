@@ -16,7 +16,7 @@ import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.leveldb.LevelFiles;
 import org.alphadelta.store.signing.SigningCheck;
 
-/** What is wrong with the files of a home beside its journal. */
+/** Checks the files of a home other than its journal. */
 public final class HomeFindings {
   private final HomeLayout home;
   private final List<Finding> findings = new ArrayList<>();
@@ -25,7 +25,7 @@ public final class HomeFindings {
     this.home = home;
   }
 
-  /** Every byte of a home in which no node runs. */
+  /** Checks the files of a stopped node, including every byte of its block stores. */
   public static List<Finding> ofStopped(HomeLayout home) {
     HomeFindings found = new HomeFindings(home);
     FileCheck files = new FileCheck(home, found::damaged);
@@ -35,7 +35,7 @@ public final class HomeFindings {
     return found.findings;
   }
 
-  /** What does not change while a node writes to the home. */
+  /** Checks only the files that can be read safely while the node is running. */
   public static List<Finding> ofRunning(HomeLayout home) {
     HomeFindings found = new HomeFindings(home);
     GenesisFiles genesis = GenesisFiles.read(new ReadOnlyDisk(), home);

@@ -29,16 +29,20 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Verifies a journal: sequence, links, schema, meaning, and with a home that it agrees with the
- * rest of it. Links alone prove little, because a forger can make them anew; signatures and what
- * lies outside the journal prove more. It repairs nothing.
+ * Verifies a journal: its sequence numbers, hash links, event encodings and event order. Given a
+ * home, it also compares the journal with the other files there. It repairs nothing.
+ *
+ * <p>Links alone prove little, because a forger can recompute them. Signatures and data outside the
+ * journal provide the stronger evidence.
  */
 public final class JournalVerifier {
   private final EventCodecs codecs;
   private final SignatureVerifier verifier;
   private final List<Supplier<SemanticCheck>> checks;
 
-  /** {@code more}: checks of events that only this build has. */
+  /**
+   * @param more additional checks for events that only this build has
+   */
   public JournalVerifier(
       EventCodecs codecs, SignatureVerifier verifier, List<Supplier<SemanticCheck>> more) {
     this.codecs = codecs;
@@ -54,19 +58,22 @@ public final class JournalVerifier {
     this.checks = List.copyOf(all);
   }
 
-  /** Verifies records alone. */
+  /** Verifies the records without consulting a home. */
   public VerificationReport verify(RecordSource source) {
     return verify(source, List.of());
   }
 
-  /** As {@link #verify(RecordSource)}; {@code before}: what is already known of the journal. */
+  /**
+   * Like {@link #verify(RecordSource)}, and includes the earlier findings {@code before} in the
+   * report.
+   */
   public VerificationReport verify(RecordSource source, List<Finding> before) {
     Verification records = new Verification(before, List.of());
     records.walk(source);
     return records.report(source);
   }
 
-  /** Verifies the journal of a home and compares it with everything else there. */
+  /** Verifies the journal and compares it with the other files of its home. */
   public VerificationReport verify(
       RecordSource source, List<Finding> before, HomeLayout home, Optional<Pins> pins) {
     HomeComparison comparison = new HomeComparison(home, pins, verifier);
@@ -77,7 +84,10 @@ public final class JournalVerifier {
     return all.report(source);
   }
 
-  /** An upgrade leads on from the accepted genesis, and one accepted later from the upgrade. */
+  /**
+   * Returns the pairs that the home may be running: those reached by an upgrade, and any accepted
+   * genesis that is later than all of them.
+   */
   private static Set<GenesisPairId> running(
       Set<GenesisPairId> accepted, Set<GenesisPairId> upgraded) {
     return Stream.concat(
@@ -127,9 +137,12 @@ public final class JournalVerifier {
                             Finding.Kind.WRONG,
                             home.current(),
                             0,
-                            "it names " + pair + ", but the journal " + running)));
+                            "the file points to "
+                                + pair
+                                + ", but the journal says that this home runs one of "
+                                + running)));
       } catch (StoreDamage | DiskFailure damage) {
-        // HomeFindings names it.
+        // HomeFindings reports this damage.
       }
     }
 
@@ -165,7 +178,10 @@ public final class JournalVerifier {
         if (remembered.isPresent() && remembered.getAsLong() != sequence) {
           wrong(
               remembered.getAsLong(),
-              "the store remembers " + remembered.getAsLong() + " records, found " + sequence);
+              "the stored counter says that the stream has "
+                  + remembered.getAsLong()
+                  + " records, but it ends at "
+                  + sequence);
         }
         return events;
       }
@@ -178,7 +194,7 @@ public final class JournalVerifier {
         if (entry.sequence() != sequence + 1) {
           wrong(
               entry.sequence(),
-              "found sequence " + entry.sequence() + ", expected " + (sequence + 1));
+              "found sequence number " + entry.sequence() + ", expected " + (sequence + 1));
         }
         sequence = entry.sequence();
         switch (entry) {
@@ -188,7 +204,7 @@ public final class JournalVerifier {
         return true;
       }
 
-      /** A stream that was pruned goes on after the records that are gone. */
+      /** Skips the deleted records at the start of a pruned stream. */
       private void begin(StoredEntry entry) {
         if (entry instanceof StoredEntry.Recorded(long at, JournalRecord record)
             && record.isBeginning()) {
@@ -199,10 +215,12 @@ public final class JournalVerifier {
 
       private void record(JournalRecord record) {
         if (!record.stream().equals(stream) || record.sequence() != sequence) {
-          wrong(sequence, "found the record of " + record.stream() + " " + record.sequence());
+          wrong(
+              sequence,
+              "this position holds the record " + record.stream() + " " + record.sequence());
         }
         if (!record.previous().equals(link)) {
-          wrong(sequence, "found a link to " + record.previous() + ", expected to " + link);
+          wrong(sequence, "found previous link " + record.previous() + ", expected " + link);
         }
         if (!record.link().equals(record.expectedLink())) {
           wrong(sequence, "found link " + record.link() + ", expected " + record.expectedLink());
@@ -220,10 +238,12 @@ public final class JournalVerifier {
           case EventReading.Known known -> {
             if (known.event() instanceof StreamPruned pruned
                 && (events > 1 || !pruned.follows(sequence - 1))) {
-              wrong(sequence, "it names deleted records that are not before it");
+              wrong(sequence, "the pruning record does not match its position in the stream");
             }
             if (!record.manifest().startsWith(stream.split("-", 2)[0] + ".")) {
-              wrong(sequence, "an event " + record.manifest() + " in stream " + stream);
+              wrong(
+                  sequence,
+                  "the event " + record.manifest() + " does not belong in stream " + stream);
             }
             fresh.forEach(check -> check.see(record, known.event(), what -> wrong(sequence, what)));
           }

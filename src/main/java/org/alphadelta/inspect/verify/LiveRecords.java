@@ -20,8 +20,9 @@ import org.alphadelta.journal.StreamPruned;
 import org.alphadelta.journal.Streams;
 
 /**
- * Which records of stream {@code governor} still count: all but the votes and the readiness on a
- * proposal that ended without approval, from which nothing follows, and all but its last tally.
+ * Selects the records of the stream {@code governor} that pruning must keep. For a proposal that
+ * ended without approval, the votes, the readiness and all tallies but the last are obsolete.
+ * Everything else is kept.
  */
 public final class LiveRecords {
   private final EventCodecs codecs;
@@ -79,7 +80,7 @@ public final class LiveRecords {
     }
   }
 
-  /** What this build cannot read may count. */
+  /** Returns whether to keep a record. Records that this build cannot read are kept. */
   public boolean counts(JournalRecord record) {
     return !(codecs.read(record) instanceof EventReading.Known(Canonical event, var telling))
         || counts(record, event);

@@ -7,8 +7,9 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 
 /**
- * Checks stream {@code node}: it begins with the journal's beginning, which comes once, then with a
- * start; after an end comes a start. A start may follow a start, because a process may be killed.
+ * Checks the order of the stream {@code node}. JournalBegan comes first and only once. JournalBegan
+ * and NodeStopped must be followed by NodeStarted. Two starts in a row are valid, because a process
+ * can be killed.
  */
 final class NodeCheck implements SemanticCheck {
   private Optional<NodeEvent> before = Optional.empty();
@@ -17,7 +18,8 @@ final class NodeCheck implements SemanticCheck {
   public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
     if (event instanceof NodeEvent next) {
       if (before.isEmpty() != next instanceof NodeEvent.JournalBegan) {
-        wrong.accept("the journal's beginning is its first event, and no other");
+        wrong.accept(
+            "journal-began must be the first event of this stream and must not be repeated");
       } else if (!(next instanceof NodeEvent.NodeStarted)
           && before
               .filter(
@@ -25,7 +27,7 @@ final class NodeCheck implements SemanticCheck {
                       last instanceof NodeEvent.JournalBegan
                           || last instanceof NodeEvent.NodeStopped)
               .isPresent()) {
-        wrong.accept("an event of a process that did not start");
+        wrong.accept("the event was recorded without a preceding node start");
       }
       before = Optional.of(next);
     }

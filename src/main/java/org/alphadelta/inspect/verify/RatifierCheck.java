@@ -21,9 +21,9 @@ import org.alphadelta.governance.RatifierEvent.ProposalClosed;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks stream {@code ratifier}: one decision per proposal, one approval per chain, each agreeing
- * with the last tally and status in stream {@code governor} (which precedes it by name), where that
- * recorded them.
+ * Checks the stream {@code ratifier}. There may be only one decision per proposal and one approval
+ * per chain. Each decision must match the last tally and status in the stream {@code governor},
+ * which is read earlier, if they are recorded there.
  */
 final class RatifierCheck implements SemanticCheck {
   private final Map<Hash, TallyRecorded> tallies = new TreeMap<>();
@@ -43,18 +43,18 @@ final class RatifierCheck implements SemanticCheck {
           new BlockClaim(
               record.id(), ratifier.chain(), ChainKind.ALPHA, ratifier.height(), ratifier.block()));
       if (!decided.add(ratifier.proposal())) {
-        wrong.accept("a second decision on proposal " + ratifier.proposal());
+        wrong.accept("a second decision is recorded for proposal " + ratifier.proposal());
       }
       switch (ratifier) {
         case ProposalApproved e -> approved(e, wrong);
         case ProposalClosed e -> {
           if (e.status() == ProposalStatus.OPEN || e.status() == ProposalStatus.APPROVED) {
-            wrong.accept("a proposal closed as " + e.status());
+            wrong.accept("the proposal was closed with the invalid status " + e.status());
           }
           boolean passed =
               e.decision().filter(d -> d.rules().stream().allMatch(Approval.Rule::ok)).isPresent();
           if (e.status() == ProposalStatus.REJECTED && passed) {
-            wrong.accept("a proposal rejected though every rule held");
+            wrong.accept("the proposal was rejected although it met every rule");
           }
           agree(e.proposal(), e.height(), e.governors(), e.publics(), e.status(), wrong);
         }
@@ -69,7 +69,7 @@ final class RatifierCheck implements SemanticCheck {
 
   private void approved(ProposalApproved e, Consumer<String> wrong) {
     if (!upgraded.add(e.chain())) {
-      wrong.accept("a second approved upgrade of chain " + e.chain());
+      wrong.accept("a second upgrade is approved for chain " + e.chain());
     }
     agree(e.proposal(), e.height(), e.governors(), e.publics(), ProposalStatus.APPROVED, wrong);
   }
@@ -87,11 +87,11 @@ final class RatifierCheck implements SemanticCheck {
     }
     if (recorded.status() != status || recorded.height() != height) {
       wrong.accept(
-          "a decision "
+          "the decision is "
               + status
               + " at height "
               + height
-              + ", but the governor recorded "
+              + ", but stream governor records "
               + recorded.status()
               + " at "
               + recorded.height());
@@ -101,11 +101,11 @@ final class RatifierCheck implements SemanticCheck {
     BallotCount expectedPublics = tally == null ? BallotCount.NONE : tally.publics();
     if (!governors.equals(expectedGovernors) || !publics.equals(expectedPublics)) {
       wrong.accept(
-          "a decision on "
+          "the decision counts "
               + governors
               + " and "
               + publics
-              + ", but the governor's last tally is "
+              + ", but the last tally in stream governor is "
               + expectedGovernors
               + " and "
               + expectedPublics);

@@ -11,41 +11,44 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Checks whether a sequence of events is possible. A check is created for each verification, sees
- * every event that this build can read, stream by stream in the order of their names, and keeps
- * what it needs. Links are verified elsewhere.
+ * Checks that a sequence of events could really have happened. Each verification creates a new
+ * instance. It receives every readable event, stream by stream in alphabetical order. Hash links
+ * are verified by {@link JournalVerifier}.
  */
 public interface SemanticCheck {
-  /** {@code wrong} takes a sentence about this record. */
+  /** Checks one record and passes a description of each problem to {@code wrong}. */
   void see(JournalRecord record, Canonical event, Consumer<String> wrong);
 
-  /** Called after the last event, for what only the whole journal shows. */
+  /** Runs the checks that need the whole journal. Called after the last event. */
   default void end(Objections objections) {}
 
   /**
-   * The pairs of which {@code chains/current} must name one; empty when these events do not say.
+   * Returns the pairs that {@code chains/current} may point to, or an empty set if these events do
+   * not determine that.
    */
   default Set<GenesisPairId> running() {
     return Set.of();
   }
 
-  /** The blocks that these events name, of which a home has its own. */
+  /** Returns the blocks that these events refer to, for comparison with the home's block stores. */
   default List<BlockClaim> blocks() {
     return List.of();
   }
 
-  /** The certificates that these events hold, of which {@code signing/} has copies. */
+  /**
+   * Returns the certificates in these events, each of which must have a copy in {@code signing/}.
+   */
   default List<UpgradeCertificate> certificates() {
     return List.of();
   }
 
-  /** Takes what is wrong with any event, or cannot be judged. */
+  /** Receives the events that are wrong or cannot be checked. */
   interface Objections {
     void wrong(EventId event, String what);
 
     void unknown(EventId event, String what);
 
-    /** A file of the home that cannot be compared with, because it is damaged. */
+    /** Reports a file of the home that is too damaged to be compared with the journal. */
     void damaged(StoreDamage damage);
   }
 }

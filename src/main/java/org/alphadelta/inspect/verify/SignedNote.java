@@ -13,10 +13,10 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.KeyPair;
 
 /**
- * A text with signatures (https://c2sp.org/signed-note), of which those by Ed25519 keys count here.
+ * A signed note (https://c2sp.org/signed-note). Only Ed25519 signatures are supported.
  *
- * @param text ends with a line break
- * @param signatures the lines after the text
+ * @param text the signed text, ending with a line break
+ * @param signatures the signature lines that follow the text
  */
 public record SignedNote(String text, List<String> signatures) {
   private static final String SIGNATURE = "\u2014 ";
@@ -27,7 +27,11 @@ public record SignedNote(String text, List<String> signatures) {
     signatures = List.copyOf(signatures);
   }
 
-  /** Signs a text that ends with a line break; {@code name}: of the key, without spaces. */
+  /**
+   * Signs a text that ends with a line break.
+   *
+   * @param name the key's name, without spaces
+   */
   public static SignedNote sign(String text, String name, KeyPair key) {
     byte[] id = keyId(name, key.publicKey());
     byte[] signature = key.sign(Bytes.utf8(text)).bytes().toArray();
@@ -37,7 +41,7 @@ public record SignedNote(String text, List<String> signatures) {
         text, List.of(SIGNATURE + name + " " + Base64.getEncoder().encodeToString(both)));
   }
 
-  /** Parses notes that follow each other; a text has no empty line. */
+  /** Parses a sequence of notes. Their texts must not contain empty lines. */
   public static List<SignedNote> parse(List<String> lines) {
     List<SignedNote> notes = new ArrayList<>();
     StringBuilder text = new StringBuilder();

@@ -19,11 +19,14 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * What a journal says about sign-states and attestations, compared with the files in {@code
- * signing/}. A file that the journal does not know is newer than its last event.
+ * Compares a journal's signing state and attestation events with the files in {@code signing/}.
+ * After a crash, a file may be newer than the journal's last event.
  */
 final class SigningEvents {
-  /** The last thing said of a sign-state: at least raised so far, and its terminal mark. */
+  /**
+   * The journal's view of a signing state: its last event, the height to which it was raised, and
+   * the last height at which the key may sign.
+   */
   private record Known(EventId at, long raised, Optional<Long> lastHeight) {}
 
   private record Attested(EventId at, SignedAttestation attestation) {}
@@ -32,7 +35,10 @@ final class SigningEvents {
   private final Map<Path, Known> states = new TreeMap<>();
   private final List<Attested> attestations = new ArrayList<>();
 
-  /** The last event, when the process ended in order: everything before is recorded then. */
+  /**
+   * The stop event, if the last process shut down cleanly. In that case the journal must mention
+   * every signing state.
+   */
   private Optional<EventId> stopped = Optional.empty();
 
   private boolean isFirst;
@@ -77,7 +83,10 @@ final class SigningEvents {
                 now.lastHeight().or(before::lastHeight)));
   }
 
-  /** Whether this journal replaces none, so that every own decision is in it. */
+  /**
+   * Returns whether this is the home's first journal, which holds all of the validator's own
+   * decisions.
+   */
   boolean isFirst() {
     return isFirst;
   }
@@ -97,10 +106,13 @@ final class SigningEvents {
                 .filter(entry -> !states.containsKey(entry.path()))
                 .forEach(
                     entry ->
-                        objections.wrong(at, "no event tells of " + entry.path().getFileName())));
+                        objections.wrong(
+                            at,
+                            "no event records the creation of the signing state "
+                                + entry.path().getFileName())));
     for (Attested attested : attestations) {
       if (entries.stream().noneMatch(entry -> holds(entry, attested.attestation()))) {
-        objections.wrong(attested.at(), "an attestation that no slot in signing/ holds");
+        objections.wrong(attested.at(), "the recorded attestation is missing from signing/");
       }
     }
   }
@@ -112,22 +124,26 @@ final class SigningEvents {
 
   private static Optional<String> objection(Known known, Optional<SigningFolder.Entry> found) {
     if (found.isEmpty()) {
-      return Optional.of("a sign-state that signing/ does not hold");
+      return Optional.of("the recorded signing state is missing from signing/");
     }
     if (!(found.get() instanceof SigningFolder.State state)) {
-      return Optional.empty(); // damaged, which is a finding of its own
+      return Optional.empty(); // damaged files are reported separately
     }
     SignRecord record = state.record();
     if (record.watermark().height() < known.raised()) {
       return Optional.of(
-          "a sign-state raised to height "
+          "the signing state was raised to height "
               + known.raised()
-              + ", but signing/ has it at "
+              + ", but its file in signing/ is at "
               + record.watermark());
     }
     return known
         .lastHeight()
         .filter(mark -> record.lastHeight().filter(last -> last <= mark).isEmpty())
-        .map(mark -> "a sign-state that ended at height " + mark + ", but not in signing/");
+        .map(
+            mark ->
+                "the key was barred from signing above height "
+                    + mark
+                    + ", but its file in signing/ does not enforce that");
   }
 }

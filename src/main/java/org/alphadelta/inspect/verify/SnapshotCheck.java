@@ -17,8 +17,8 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Compares the governor's snapshot with what the events before it lead to. One of another journal
- * is no finding: a start drops it.
+ * Compares the governor's snapshot with the state that results from replaying the journal. A
+ * snapshot of a different journal is ignored, because the node discards it on start.
  */
 final class SnapshotCheck implements SemanticCheck {
   private Optional<Claim> awaited = Optional.empty();
@@ -36,7 +36,7 @@ final class SnapshotCheck implements SemanticCheck {
     }
   }
 
-  /** What a snapshot says, without a second state in memory. */
+  /** A snapshot's link and state hash. Keeping only the hash avoids a second state in memory. */
   private record Claim(Hash link, Hash state) {
     static Claim of(GovernorSnapshot snapshot) {
       return new Claim(snapshot.position().link(), digest(snapshot.state()));
@@ -56,7 +56,8 @@ final class SnapshotCheck implements SemanticCheck {
     if (record.link().equals(awaited.get().link())) {
       if (!digest(replayed).equals(awaited.get().state())) {
         wrong.accept(
-            "snapshots/governor holds another state than the events up to here lead to; delete it");
+            "snapshots/governor differs from the state that the events up to here "
+                + "produce; delete that file");
       }
       awaited = Optional.empty();
     }

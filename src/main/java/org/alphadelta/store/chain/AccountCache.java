@@ -8,12 +8,12 @@ import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateReader;
 
 /**
- * The accounts that were read lately. One transfer has its accounts read when it is screened,
- * admitted, proposed and executed; a full block has more pages above its accounts than {@link
- * NodeCache} holds. Any thread may use it, without a lock.
+ * A lock-free, thread-safe cache of recently read accounts. A transfer's accounts are read when it
+ * is screened, admitted, proposed and executed. {@link NodeCache} is too small to hold the tree
+ * pages for all accounts of a full block.
  */
 final class AccountCache implements StateReader {
-  /** Places, a power of two; an account takes about 350 bytes. */
+  /** The number of cache slots, a power of two. An account takes about 350 bytes. */
   private static final int PLACES = 8_192;
 
   private final StateReader nodes;

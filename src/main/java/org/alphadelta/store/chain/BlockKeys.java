@@ -5,20 +5,20 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.TransactionLocation;
 
 /**
- * Keys of a chain's LevelDB: one letter for the kind, then height, hash or number, so that each
- * kind sorts well.
+ * The keys of a chain's LevelDB. Each key is one letter for its kind, followed by a height, hash or
+ * number, so that keys of one kind sort together.
  */
 final class BlockKeys {
   static final byte[] ORIGIN = {'m', 'o'};
   static final byte[] HEAD = {'m', 'h'};
 
-  /** The proof of the split, from its block on. */
+  /** The key of the split proof, which exists from the block of the split onwards. */
   static final byte[] SPLIT = {'m', 's'};
 
-  /** The height up to which blocks were deleted. */
+  /** The key of the height up to which blocks have been pruned. */
   static final byte[] PRUNED = {'m', 'p'};
 
-  /** The height up to which replaced nodes of the state were deleted. */
+  /** The key of the height up to which replaced state nodes have been deleted. */
   static final byte[] DROPPED = {'m', 'd'};
 
   private BlockKeys() {}
@@ -43,17 +43,17 @@ final class BlockKeys {
     return named('c', hash);
   }
 
-  /** The references to the roots of the state's trees after a block. */
+  /** Returns the key of the state tree roots after a block. */
   static byte[] stateRoots(long height) {
     return numbered('r', height);
   }
 
-  /** The numbers of the nodes that a block replaced. */
+  /** Returns the key of the list of state nodes that a block replaced. */
   static byte[] replacedNodes(long height) {
     return numbered('x', height);
   }
 
-  /** A node of the tree of a mapping, which is named by its place among all. */
+  /** Returns the key of a state node. {@code mapping} is the index of its tree. */
   static byte[] stateNode(int mapping, long number) {
     return ByteBuffer.allocate(2 + Long.BYTES)
         .put((byte) 's')

@@ -11,26 +11,29 @@ import org.alphadelta.ledger.Payload;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * Deletes old blocks, each in the batch of a new one, so that a crash leaves both or none. Headers
- * stay, and what proves an upgrade does: its last block under the old committee, and every block
- * with a Yes.
+ * Deletes old blocks in the same batch that writes a new block, so that a crash cannot separate the
+ * two. All headers are kept. So are the blocks that prove an upgrade: the last block of the source
+ * committee and every block with a Yes vote.
  */
 final class BlockPruning {
-  /** A batch deletes at most so many blocks, so that it stays small. */
+  /** The maximum number of blocks deleted per batch, which keeps batches small. */
   private static final int AT_ONCE = 2;
 
   private final Function<byte[], Optional<byte[]>> database;
   private final long kept;
 
-  /** {@code database} reads the value of a key. */
+  /**
+   * @param database reads the value of a key
+   */
   BlockPruning(Function<byte[], Optional<byte[]>> database, Retention retention) {
     this.database = database;
-    // A joiner goes on from the newest snapshot, and is on its way when the next one is written.
+    // Keep two snapshot intervals, because a joining node may still be syncing from the previous
+    // snapshot.
     this.kept =
         retention.blocks() == 0 ? 0 : Math.max(retention.blocks(), 2 * retention.snapshots());
   }
 
-  /** Puts into the batch of a new block what it takes to delete old ones. */
+  /** Adds the deletions of old blocks to the batch of a new block. */
   void put(WriteBatch batch, long newest) {
     long pruned = database.apply(BlockKeys.PRUNED).map(BlockKeys::number).orElse(0L);
     long until = kept == 0 ? pruned : Math.min(newest - kept, pruned + AT_ONCE);

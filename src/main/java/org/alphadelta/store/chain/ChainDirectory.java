@@ -13,10 +13,7 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
-/**
- * The directory of one pair's chains, with the genesis that both begin with. Creation is
- * idempotent; nothing in it is ever deleted.
- */
+/** The directory of a chain pair, including its genesis file. Creating it is idempotent. */
 public final class ChainDirectory {
   private static final int LIMIT = Integer.MAX_VALUE - 64;
 
@@ -34,7 +31,7 @@ public final class ChainDirectory {
     return disk.exists(home.genesis(pair));
   }
 
-  /** Creates both chains' directories and writes the genesis, durably; skips what exists. */
+  /** Creates both chain directories and writes the genesis, durably. Existing files are kept. */
   public void ensure(GenesisPair genesis) {
     if (!genesis.id().equals(pair)) {
       throw new IllegalArgumentException(
@@ -47,11 +44,16 @@ public final class ChainDirectory {
     if (present.isEmpty()) {
       file().replace(genesis.canonical());
     } else if (!present.get().equals(genesis)) {
-      throw new StoreDamage(path(), 0, "found another genesis with the same id " + pair);
+      throw new StoreDamage(
+          path(), 0, "the file holds a different genesis with the same id " + pair);
     }
   }
 
-  /** The stored genesis, checked against the pair's hashes; damage is a safety stop. */
+  /**
+   * Returns the stored genesis, verified against the pair's hashes.
+   *
+   * @throws StoreDamage if the file is damaged
+   */
   public Optional<GenesisPair> genesis() {
     return switch (file().read()) {
       case CheckedFile.Absent absent -> Optional.empty();
@@ -70,8 +72,9 @@ public final class ChainDirectory {
   }
 
   /**
-   * The genesis of every pair in this home, in the order of their directories' names; damage is a
-   * safety stop.
+   * Returns the genesis of every pair in this home, sorted by directory name.
+   *
+   * @throws StoreDamage if a genesis file is damaged
    */
   public static List<GenesisPair> all(Disk disk, HomeLayout home) {
     List<GenesisPair> pairs = new ArrayList<>();
@@ -94,7 +97,7 @@ public final class ChainDirectory {
         && ok.value().id().directory().equals(String.valueOf(path.getParent().getFileName()))) {
       return ok.value();
     }
-    throw new StoreDamage(path, 0, "found no genesis pair that belongs in this directory");
+    throw new StoreDamage(path, 0, "the file is damaged or holds the genesis of another pair");
   }
 
   private Path path() {

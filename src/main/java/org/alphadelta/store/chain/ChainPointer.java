@@ -13,13 +13,13 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * The pair this home runs: {@code chains/current}, one line of text, replaced atomically. The
- * pair's directory is not checked.
+ * The file {@code chains/current}, which names the chain pair that this home runs. It is one line
+ * of text and is replaced atomically. This class does not check that the pair's directory exists.
  */
 public final class ChainPointer {
   private static final int LIMIT = 512;
 
-  /** A node that starts and its upgrade both move the pointer, each on its own thread. */
+  /** The node's startup and an upgrade may move the pointer from different threads. */
   private static final Object ONE_WRITER = new Object();
 
   private final AtomicFile file;
@@ -29,21 +29,25 @@ public final class ChainPointer {
   }
 
   /**
-   * Empty before the first genesis is accepted. A pointer that cannot be read is a bug or a broken
-   * disk.
+   * Returns the current pair, or empty before the first genesis is accepted.
+   *
+   * @throws StoreDamage if the file is malformed
    */
   public Optional<GenesisPairId> read() {
     return file.read(LIMIT).map(this::parse);
   }
 
-  /** Durable on return; after a crash the pointer is the old or the new one. */
+  /** Sets the pointer, durably. After a crash it has either the old or the new value. */
   public void pointAt(GenesisPairId pair) {
     synchronized (ONE_WRITER) {
       file.replace(Bytes.utf8(line(pair)));
     }
   }
 
-  /** Like {@link #pointAt}, unless the pair that it names stays; nobody moves it in between. */
+  /**
+   * Sets the pointer unless its current pair satisfies {@code stays}. The check and the write are
+   * atomic.
+   */
   public void pointAtUnless(Predicate<GenesisPairId> stays, GenesisPairId pair) {
     synchronized (ONE_WRITER) {
       if (read().filter(stays).isEmpty()) {

@@ -21,11 +21,11 @@ import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Begins a chain in its store, with the state of its genesis or with a snapshot, or finds it begun:
- * a state is built once, and read from the store at every later start.
+ * Initializes a chain's store from its genesis or from a snapshot. The initial state is built only
+ * once; later starts read it from the store.
  */
 public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
-  /** Each takes about a megabyte with its nodes. */
+  /** The number of chunks verified ahead. Each takes about 1 MB with its nodes. */
   private static final int CHUNKS_AHEAD = 3;
 
   public ChainOrigin open(GenesisPairId pair, Genesis genesis) {
@@ -62,10 +62,17 @@ public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
     return files
         .trees()
         .outline(tree)
-        .orElseThrow(() -> damage("found no outline of the tree with root " + tree));
+        .orElseThrow(
+            () ->
+                damage(
+                    "the outline (list of chunks) is missing for the state tree with root "
+                        + tree));
   }
 
-  /** Proving a chunk costs as much as storing it, so the next ones are proven meanwhile. */
+  /**
+   * Loads a tree into the store. Verifying a chunk takes as long as storing it, so the next chunks
+   * are verified in parallel.
+   */
   private StateTree load(int mapping, StateOutline outline) {
     Iterator<StatePart> parts = outline.parts().iterator();
     Deque<CompletableFuture<Optional<StateNode>>> proving = new ArrayDeque<>();
@@ -79,7 +86,7 @@ public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
           return proving
               .remove()
               .join()
-              .orElseThrow(() -> damage("found no chunk of a state with hash " + part.hash()));
+              .orElseThrow(() -> damage("a state chunk is missing or damaged: " + part.hash()));
         });
   }
 

@@ -30,9 +30,9 @@ import org.alphadelta.store.leveldb.LevelDatabase;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * One chain's blocks and newest state in LevelDB: each block and its changes are one batch, synced
- * before {@link #append} returns. Any thread may read, one may append. Blocks must be validated
- * before they are appended.
+ * Stores one chain's blocks and recent states in LevelDB. A block and its state changes are written
+ * in one batch, which is synced before {@link #append} returns. Any thread may read, but only one
+ * may append. Blocks must be validated before they are appended.
  */
 public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private final LevelDatabase database;
@@ -48,21 +48,17 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   /**
-   * Opens a chain's store or creates an empty one. Damage in anything but the data of its tables,
-   * which is verified as it is read, is a {@link StoreDamage}.
+   * Opens a chain's store, or creates an empty one. Table data is not verified until it is read.
+   *
+   * @throws StoreDamage if any other part of the store is damaged
    */
   public static LevelBlockStore open(Path directory, Retention retention) {
-    return new LevelBlockStore(LevelDatabase.open(directory, true), retention);
+    return new LevelBlockStore(LevelDatabase.open(directory), retention);
   }
 
-  /** Like {@link #open(Path, Retention)}, and keeps all blocks. */
+  /** Opens a store that keeps all blocks. */
   public static LevelBlockStore open(Path directory) {
     return open(directory, Retention.STANDARD);
-  }
-
-  /** Opens an existing store read-only. */
-  public static LevelBlockStore openReadOnly(Path directory) {
-    return new LevelBlockStore(LevelDatabase.open(directory, false), Retention.STANDARD);
   }
 
   @Override
@@ -84,7 +80,10 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     return origin.in(origin.state().in(state.trees(0)));
   }
 
-  /** The origin of a chain that was begun here, with the state as it is stored. */
+  /**
+   * Returns the chain's origin with its stored state, or empty if the store was not initialized for
+   * this genesis.
+   */
   Optional<ChainOrigin> begun(Genesis genesis) {
     GenesisHeader header = genesis.header();
     return get(BlockKeys.ORIGIN)
@@ -101,14 +100,14 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         ChainState.of(header.network(), header.kind(), trees));
   }
 
-  /** Fills a new store with a tree whose entries are too many for memory. */
+  /** Writes a state tree that is too large for memory into a new store. */
   StateTree load(int mapping, StateOutline outline, Function<StatePart, StateNode> nodes) {
     return state.load(mapping, outline, nodes, database::commit);
   }
 
   /**
-   * Begins a chain with trees that were loaded: the state of its genesis, or that after the block
-   * of a snapshot. A crash before leaves a store that is not begun.
+   * Initializes the store with loaded trees, which hold the genesis state or the state of the
+   * snapshot {@code after}. A crash before this call leaves the store uninitialized.
    */
   ChainOrigin begin(Genesis genesis, List<StateTree> loaded, Optional<StateSnapshot> after) {
     if (after.isEmpty()) {
@@ -219,7 +218,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     return read(BlockKeys.committee(hash), Committee.CODEC);
   }
 
-  /** Waits for running reads; later calls are refused. */
+  /** Waits for running reads and closes the store. Later calls are refused. */
   @Override
   public void close() {
     database.close();
@@ -241,17 +240,17 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         || !header.previous().equals(parent)
         || !header.nextCommittee().equals(next.hash())) {
       throw new IllegalStateException(
-          "found block "
+          "the block does not extend the stored chain: found height "
               + header.height()
-              + " on "
+              + " with parent "
               + header.previous()
-              + " with next committee "
+              + " and next committee "
               + next.hash()
               + ", expected "
               + (height + 1)
-              + " on "
+              + " with parent "
               + parent
-              + " with "
+              + " and next committee "
               + header.nextCommittee());
     }
   }

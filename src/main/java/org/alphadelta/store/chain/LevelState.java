@@ -18,19 +18,18 @@ import org.alphadelta.ledger.tree.StateTree;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * The state of a chain in its LevelDB. Records of nodes ({@link StateNodes}) are numbered in the
- * order in which they were written and never change. Each block's batch holds the roots of its
- * trees and the numbers of the nodes that it replaced; when the heights that had those are no
- * longer kept, a later batch deletes both.
+ * Stores a chain's state trees in its LevelDB. Node records ({@link StateNodes}) are immutable and
+ * numbered in write order. Each block's batch stores the tree roots and the numbers of the nodes
+ * that the block replaced. A later batch deletes those nodes once no retained height needs them.
  */
 final class LevelState {
-  /** A batch deletes what at most so many heights leave, so that it stays small. */
+  /** The maximum number of heights cleaned up per batch, which keeps batches small. */
   private static final int DROPPED_AT_ONCE = 2;
 
-  /** The number of a node that is known by its hash alone. */
+  /** The placeholder number of a node that is known only by its hash. */
   private static final long NEVER_HERE = Long.MAX_VALUE;
 
-  /** The place of the accounts among the mappings. */
+  /** The index of the accounts tree among the mappings. */
   private static final int ACCOUNTS = 0;
 
   private final Function<byte[], Optional<byte[]>> database;
@@ -38,18 +37,20 @@ final class LevelState {
   private final NodeCache cache = new NodeCache();
   private final StateReader accounts = new AccountCache(stored -> read(ACCOUNTS, stored));
 
-  /** {@code database} reads the value of a key. */
+  /**
+   * @param database reads the value of a key
+   */
   LevelState(Function<byte[], Optional<byte[]>> database, Retention retention) {
     this.database = database;
     this.kept = retention.states();
   }
 
-  /** The trees of the state after a block; after the genesis for height 0. */
+  /** Returns the state trees after a block. Height 0 is the genesis. */
   List<StateTree> trees(long height) {
     return StateNodes.trees(roots(height), this::reader);
   }
 
-  /** Whether the state after a block is kept. */
+  /** Returns whether the state after this block is still stored. */
   boolean keeps(long height) {
     return database.apply(BlockKeys.stateRoots(height)).isPresent();
   }
@@ -61,7 +62,10 @@ final class LevelState {
   private byte[] roots(long height) {
     return database
         .apply(BlockKeys.stateRoots(height))
-        .orElseThrow(() -> new IllegalArgumentException("no state is kept of height " + height));
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the store does not have the state of height " + height));
   }
 
   private StateNode read(int mapping, Stored stored) {
@@ -79,7 +83,7 @@ final class LevelState {
     return read;
   }
 
-  /** Puts the state after a block into its batch, and deletes what no kept height has. */
+  /** Adds the state after a block to its batch, and deletes nodes that no retained height needs. */
   void put(WriteBatch batch, long height, ChainState state) {
     List<StateNode> roots = new ArrayList<>();
     List<StateTree> before = height == 0 ? List.of() : trees(height - 1);
@@ -97,17 +101,18 @@ final class LevelState {
     drop(batch, height - kept);
   }
 
-  /** A root is written after all nodes below it, so its number is the last of its tree. */
+  /** Returns a root's number. It is the highest in its tree, because a root is written last. */
   private static long number(StateNode root) {
     return root instanceof Stored stored ? stored.number() : 0;
   }
 
   /**
-   * Writes a tree whose entries are too many for memory, and returns what is stored of it: one
-   * batch for each part, and one for the nodes above them.
+   * Writes a tree that is too large for memory and returns the stored tree. It uses one batch per
+   * part and one for the nodes above the parts.
    */
   StateTree load(int mapping, StateOutline outline, Function<StatePart, StateNode> nodes, To to) {
-    // Nobody reads these soon, and the collector would copy each one that a cache holds.
+    // Bypass the cache. These nodes are not read soon, and caching them would burden the garbage
+    // collector.
     Writing writing = new Writing(mapping, 0, Optional.empty());
     StateNode top =
         outline.tree(
@@ -117,8 +122,8 @@ final class LevelState {
   }
 
   /**
-   * Puts the trees that a store begins with, and as the state of the genesis their first roots,
-   * whose nodes were never here.
+   * Writes the roots of a store that starts from a snapshot. The genesis roots {@code first} are
+   * stored as hashes only, without their nodes.
    */
   void begin(WriteBatch batch, List<StateNode> first, long height, List<StateTree> trees) {
     List<StateNode> roots =
@@ -150,7 +155,7 @@ final class LevelState {
       this.last = last;
     }
 
-    /** Gives a node at this depth a record of its own, unless it has one. */
+    /** Writes a node at this depth as a separate record, unless it is already stored. */
     StateNode put(WriteBatch batch, StateNode node, int depth) {
       return switch (node) {
         case Stored stored -> stored;
@@ -160,7 +165,7 @@ final class LevelState {
       };
     }
 
-    /** A branch down to the end of its page; what is below that is written. */
+    /** Returns the page that starts at a branch, after writing the nodes below that page. */
     private Branch page(WriteBatch batch, Branch branch, int depth) {
       return new Branch(
           child(batch, branch.zero(), depth + 1),
@@ -195,10 +200,7 @@ final class LevelState {
     return bytes.array();
   }
 
-  /**
-   * Deletes what only heights below {@code least} have: the nodes that blocks up to there replaced.
-   * The roots of the genesis stay.
-   */
+  /** Deletes the nodes that only heights below {@code least} need. The genesis roots are kept. */
   private void drop(WriteBatch batch, long least) {
     long dropped = database.apply(BlockKeys.DROPPED).map(BlockKeys::number).orElse(0L);
     long until = Math.min(least, dropped + DROPPED_AT_ONCE);

@@ -5,13 +5,12 @@ import org.alphadelta.ledger.tree.StateNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes of state trees that were read or written lately. Nodes are numbered in the order in which
- * they were written, so the newest have places of their own, and an older one that is read again
- * takes the place of another. Any thread may use it, without a lock: reading one account looks up
- * as many pages as its way has.
+ * A direct-mapped cache of recently read or written state tree nodes. Nodes are numbered in write
+ * order, so the newest nodes never evict each other. It is thread-safe and lock-free, because
+ * reading one account looks up every page on its path.
  */
 final class NodeCache {
-  /** Places, a power of two; a full page takes 3 to 6 KB, most take less. */
+  /** The number of cache slots, a power of two. A full page takes 3 to 6 KB, and most take less. */
   private static final int PLACES = 2_048;
 
   private record Entry(int mapping, long number, StateNode node) {}

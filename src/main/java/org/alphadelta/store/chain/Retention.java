@@ -1,11 +1,11 @@
 package org.alphadelta.store.chain;
 
 /**
- * How much of its past a chain's store keeps.
+ * How much history a chain's store keeps.
  *
- * @param states for how many heights below the newest the state can be read
- * @param blocks how many of the newest blocks are kept; 0 for all
- * @param snapshots at every so many heights of Alpha a snapshot is written; 0 for none
+ * @param states the number of heights below the newest whose state can be read
+ * @param blocks the number of recent blocks to keep, or 0 for all
+ * @param snapshots the number of Alpha heights between snapshots, or 0 for no snapshots
  */
 public record Retention(long states, long blocks, long snapshots) {
   public static final Retention STANDARD = new Retention(1_000, 0, 0);
@@ -13,11 +13,19 @@ public record Retention(long states, long blocks, long snapshots) {
   public Retention {
     if (states < 1 || blocks < 0 || snapshots < 0) {
       throw new IllegalArgumentException(
-          "found a retention of " + states + " states, " + blocks + " blocks, " + snapshots);
+          "invalid retention: "
+              + states
+              + " states, "
+              + blocks
+              + " blocks, snapshot interval "
+              + snapshots);
     }
   }
 
-  /** With snapshots often enough that the blocks since the last two are among those kept. */
+  /**
+   * Returns a retention whose snapshot interval is shortened, if necessary, so that the kept blocks
+   * cover two intervals.
+   */
   public static Retention of(long states, long blocks, long snapshots) {
     long often = blocks == 0 ? snapshots : Math.min(snapshots, Math.max(1, blocks / 2));
     return new Retention(states, blocks, often);

@@ -15,8 +15,9 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Snapshots of a pair beside the trees that they name ({@link StateFiles}): the newest one that was
- * made here and is served, and the one that the chains here begin with.
+ * Stores a chain pair's snapshots next to their state trees ({@link StateFiles}). It keeps the
+ * newest local snapshot, which is served to peers, and the downloaded snapshot from which the local
+ * chains start.
  */
 public final class SnapshotFiles {
   private static final String OFFERED = ".snapshot";
@@ -37,26 +38,29 @@ public final class SnapshotFiles {
     return trees;
   }
 
-  /** The canonical bytes of the snapshot to serve. */
+  /** Returns the canonical bytes of the snapshot that is served to peers. */
   public Optional<Bytes> offered(GenesisPairId pair) {
     return content(pair, OFFERED);
   }
 
-  /** Says whose trees are written from now on, and deletes what a crash left of others. */
+  /**
+   * Records the snapshot that is about to be written, and deletes the trees of one that a crash
+   * interrupted.
+   */
   public void prepare(GenesisPairId pair, PairSnapshot next) {
     snapshot(pair, UNFINISHED).ifPresent(left -> giveUp(pair, left.trees().toList()));
     file(pair, UNFINISHED).replace(next.canonical());
   }
 
   /**
-   * Serves a snapshot of running chains whose trees are here, and deletes what only earlier ones
-   * had. Chains that lose their blocks later begin with another one than they once did.
+   * Starts serving a snapshot whose trees are stored, and deletes the trees that only earlier
+   * snapshots used. It also discards the snapshot from which the local chains started.
    */
   public void offer(GenesisPairId pair, PairSnapshot snapshot) {
     Set<Hash> earlier = new HashSet<>();
     snapshot(pair, OFFERED).ifPresent(old -> old.trees().forEach(earlier::add));
     begin(pair).ifPresent(old -> old.trees().forEach(earlier::add));
-    // A crash may leave the trees of the old one.
+    // Mark the old snapshot as unfinished, so that its trees are cleaned up after a crash.
     content(pair, OFFERED).ifPresent(old -> file(pair, UNFINISHED).replace(old));
     file(pair, OFFERED).replace(snapshot.canonical());
     snapshot.trees().forEach(earlier::remove);
@@ -64,7 +68,7 @@ public final class SnapshotFiles {
     trees.remove(earlier);
   }
 
-  /** Deletes what was written of a snapshot of these trees, which cannot be finished. */
+  /** Deletes the trees of an abandoned snapshot, except those that another snapshot uses. */
   public void giveUp(GenesisPairId pair, Collection<Hash> unfinished) {
     Set<Hash> gone = new HashSet<>(unfinished);
     snapshot(pair, OFFERED).ifPresent(old -> old.trees().forEach(gone::remove));
@@ -72,7 +76,10 @@ public final class SnapshotFiles {
     trees.remove(gone);
   }
 
-  /** Copies what a joiner of a pair asks for, as far as it is here: accounts and snapshot. */
+  /**
+   * Copies the genesis accounts and the snapshot that a joining node would request, if they are
+   * stored here.
+   */
   public void copy(GenesisPair pair, SnapshotFiles to) {
     for (ChainKind kind : ChainKind.values()) {
       pair.of(kind)
@@ -88,12 +95,12 @@ public final class SnapshotFiles {
             });
   }
 
-  /** The snapshot that a pair's chains begin with here. */
+  /** Returns the snapshot from which the pair's local chains start. */
   public Optional<PairSnapshot> begin(GenesisPairId pair) {
     return snapshot(pair, BEGIN);
   }
 
-  /** Has the chains of a pair begin with a snapshot whose trees are here. */
+  /** Makes the pair's chains start from a snapshot whose trees are already stored. */
   public void beginWith(GenesisPairId pair, PairSnapshot snapshot) {
     file(pair, BEGIN).replace(snapshot.canonical());
   }

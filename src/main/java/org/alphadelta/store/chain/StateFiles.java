@@ -18,21 +18,25 @@ import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 
 /**
- * Trees of state in one folder: of each tree its outline, named by the root, and its chunks, named
- * by their parts, so that trees share equal ones. A download continues in it, peers are served from
- * it, and a chain's store is filled from it; none of them has more than a chunk in memory.
+ * Stores state trees in one directory. Each tree has an outline (its list of parts), named by the
+ * root hash, and one chunk per part, named by the part's hash. Trees share equal chunks.
+ *
+ * <p>Downloading, serving peers and filling a chain's store each need only one chunk in memory at a
+ * time.
  */
 public final class StateFiles {
   private static final String OUTLINE = ".outline";
   private static final String CHECKED = ".checked";
 
-  /** A download and a snapshot may have the same file to write. */
+  /** A download and a snapshot may write the same file at the same time. */
   private static final Object ONE_WRITER = new Object();
 
   private final Disk disk;
   private final Path directory;
 
-  /** {@code directory}: that of a home ({@link HomeLayout#state}), or one beside a genesis file. */
+  /**
+   * @param directory a home's {@link HomeLayout#state}, or a directory next to a genesis file
+   */
   public StateFiles(Disk disk, Path directory) {
     this.disk = disk;
     this.directory = directory;
@@ -43,8 +47,8 @@ public final class StateFiles {
   }
 
   /**
-   * Whether these accounts are here as a whole, and were checked for this network and number. Reads
-   * every chunk.
+   * Returns whether the accounts are complete and were validated for this network and count. This
+   * reads every chunk.
    */
   public boolean has(NetworkId network, AccountsRoot accounts) {
     return checkedFile(accounts.root())
@@ -55,7 +59,7 @@ public final class StateFiles {
         .isPresent();
   }
 
-  /** Says that all of these accounts have been checked. */
+  /** Records that all of these accounts have been validated. */
   public void checked(NetworkId network, AccountsRoot accounts) {
     checkedFile(accounts.root()).replace(checkedAs(network, accounts));
   }
@@ -82,24 +86,24 @@ public final class StateFiles {
     }
   }
 
-  /** The canonical bytes of a tree's outline, as they were written; empty when it is missing. */
+  /** Returns the canonical bytes of a tree's outline, or empty if it is missing or damaged. */
   public Optional<Bytes> encodedOutline(Hash root) {
     return content(outlineFile(root));
   }
 
-  /** The parts of a tree; empty when it is not here, or its outline is damaged. */
+  /** Returns a tree's outline, or empty if it is missing or damaged. */
   public Optional<StateOutline> outline(Hash root) {
     return encodedOutline(root)
         .flatMap(content -> StateOutline.CODEC.decode(content).toOptional())
         .filter(outline -> outline.isOf(root));
   }
 
-  /** The canonical bytes of a part's chunk, as they were written; empty when it is missing. */
+  /** Returns the canonical bytes of a part's chunk, or empty if it is missing or damaged. */
   public Optional<Bytes> encodedChunk(Hash part) {
     return content(chunkFile(part));
   }
 
-  /** A part's chunk; empty when it is missing or damaged. */
+  /** Returns a part's chunk, or empty if it is missing or damaged. */
   public Optional<StateChunk> chunk(StatePart part) {
     return part.entries() == 0
         ? Optional.of(new StateChunk(List.of()))
@@ -107,7 +111,7 @@ public final class StateFiles {
             .flatMap(content -> StateChunk.CODEC.decode(content).toOptional());
   }
 
-  /** The parts whose chunks are still to come. */
+  /** Returns the parts that have no chunk file yet. */
   public List<StatePart> missing(StateOutline outline) {
     Set<String> here = new HashSet<>(disk.list(directory));
     return outline.parts().stream()
@@ -115,14 +119,14 @@ public final class StateFiles {
         .toList();
   }
 
-  /** The parts whose chunks are missing, or not as they were written. Reads every chunk. */
+  /** Returns the parts whose chunks are missing or damaged. This reads every chunk. */
   public List<StatePart> unreadable(StateOutline outline) {
     return outline.parts().stream()
         .filter(part -> part.entries() > 0 && encodedChunk(part.hash()).isEmpty())
         .toList();
   }
 
-  /** Copies what is here of a tree, and missing there. */
+  /** Copies a tree's outline and those of its chunks that {@code to} lacks. */
   void copy(Hash root, StateFiles to) {
     outline(root)
         .ifPresent(
@@ -136,14 +140,14 @@ public final class StateFiles {
             });
   }
 
-  /** Removes a damaged chunk, so that it is missing. */
+  /** Deletes a damaged chunk, so that it counts as missing. */
   public void remove(StatePart part) {
     disk.delete(chunkFile(part.hash()).path());
   }
 
   /**
-   * Deletes trees, but none of a genesis, and then every chunk that no tree has: also those of a
-   * tree that was never written to its end, because its outline comes last.
+   * Deletes these trees, except genesis trees, and then every chunk that no outline lists. That
+   * includes the chunks of an unfinished tree, whose outline is written last.
    */
   void remove(Set<Hash> trees) {
     List<String> names = disk.list(directory);

@@ -17,30 +17,36 @@ import org.alphadelta.ledger.tree.StateReader;
 import org.alphadelta.ledger.tree.StateTree;
 
 /**
- * How the nodes of state trees are stored. A record is a large leaf, or a page: a few levels of a
- * tree in preorder, which end in nothing, in small leaves or in references to other records. A
- * reference is a number of eight bytes and a hash, both zero for nothing.
+ * The storage format of state tree nodes. A record is either a large leaf or a page. A page holds a
+ * few tree levels in preorder and ends in empty nodes, small leaves or references to other records.
+ * A reference is an 8-byte number and a hash, both zero for an empty node.
  */
 final class StateNodes {
-  /** The length of the key in two bytes, the key, and the value up to the end of the record. */
+  /**
+   * A large leaf: the key length (2 bytes), the key, and then the value up to the end of the
+   * record.
+   */
   private static final byte LEAF = 0;
 
-  /** A branch of two references. */
+  /** A branch whose children are both references. */
   private static final byte REFERENCES = 1;
 
   /** A branch, followed by both children. */
   private static final byte BRANCH = 2;
 
-  /** Key and value, each after its length in one byte. */
+  /** A small leaf: the key and the value, each prefixed by a 1-byte length. */
   private static final byte SMALL_LEAF = 3;
 
   private static final byte STORED = 4;
   private static final byte EMPTY = 5;
 
-  /** Levels of branches in a page, which so has sixteen children at most. */
+  /** The number of branch levels in a page, so a page has at most 16 children. */
   static final int PAGE_LEVELS = 4;
 
-  /** Key and value of a leaf in a page, which is written again with each neighbour. Bytes. */
+  /**
+   * The maximum size of a small leaf's key and value. Such a leaf is rewritten whenever its page
+   * changes.
+   */
   private static final int SMALL_BYTES = 128;
 
   private static final int PAGE_BYTES = (SMALL_BYTES + 4) << PAGE_LEVELS;
@@ -48,7 +54,7 @@ final class StateNodes {
 
   private StateNodes() {}
 
-  /** The references to the roots of trees, in their order. */
+  /** Encodes the references to the tree roots, in order. */
   static byte[] roots(List<StateNode> roots) {
     ByteBuffer bytes = ByteBuffer.allocate(roots.size() * REFERENCE);
     roots.forEach(root -> put(bytes, root));
@@ -56,8 +62,8 @@ final class StateNodes {
   }
 
   /**
-   * The trees of {@link #roots}, whose nodes are read when they are needed; a mapping is named by
-   * its place among all.
+   * Decodes the output of {@link #roots} into trees whose nodes are read on demand. {@code readers}
+   * takes the index of the tree.
    */
   static List<StateTree> trees(byte[] roots, IntFunction<StateReader> readers) {
     ByteBuffer bytes = ByteBuffer.wrap(roots);
@@ -69,12 +75,12 @@ final class StateNodes {
     return trees;
   }
 
-  /** Whether a leaf may be part of a page; every account may. */
+  /** Returns whether a leaf can be stored inside a page. Every account can. */
   static boolean isSmall(Leaf leaf) {
     return leaf.key().length() + leaf.value().length() <= SMALL_BYTES;
   }
 
-  /** The bytes of a leaf, or of the top of a page. */
+  /** Encodes a large leaf, or the page that starts at this node. */
   static byte[] encode(StateNode node) {
     if (node instanceof Leaf leaf) {
       return ByteBuffer.allocate(1 + Short.BYTES + leaf.key().length() + leaf.value().length())
@@ -109,21 +115,20 @@ final class StateNodes {
   }
 
   /**
-   * Reads a node and its hash.
+   * Decodes a node and verifies its hash.
    *
-   * @throws IllegalArgumentException when these are not the bytes of a node with the hash that
-   *     {@code expected} names
+   * @throws IllegalArgumentException if the bytes are not a node with the hash of {@code expected}
    */
   static StateNode decode(byte[] node, Stored expected) {
     StateNode read;
     try {
       read = read(ByteBuffer.wrap(node));
     } catch (BufferUnderflowException e) {
-      throw new IllegalArgumentException("node " + expected.number() + " ends too early", e);
+      throw new IllegalArgumentException("state node " + expected.number() + " is truncated", e);
     }
     if (!read.hash().equals(expected.hash())) {
       throw new IllegalArgumentException(
-          "node "
+          "state node "
               + expected.number()
               + " has hash "
               + read.hash()
@@ -147,13 +152,13 @@ final class StateNodes {
               take(bytes, Byte.toUnsignedInt(bytes.get())));
       case STORED -> reference(bytes);
       case EMPTY -> StateTree.EMPTY.root();
-      default -> throw new IllegalArgumentException("found a node of kind " + kind);
+      default -> throw new IllegalArgumentException("a state node has the unknown kind " + kind);
     };
   }
 
   private static Bytes take(ByteBuffer bytes, int length) {
     int from = bytes.position();
-    bytes.position(from + length); // refuses what is beyond the end
+    bytes.position(from + length); // throws if the length exceeds the record
     return Bytes.between(bytes.array(), from, from + length);
   }
 
@@ -162,8 +167,12 @@ final class StateNodes {
         switch (child) {
           case Stored stored -> stored.number();
           case Empty empty -> 0;
-          case Leaf leaf -> throw new IllegalStateException("not stored yet: " + leaf);
-          case Branch branch -> throw new IllegalStateException("not stored yet: " + branch);
+          case Leaf leaf ->
+              throw new IllegalStateException(
+                  "cannot refer to a node that is not stored yet: " + leaf);
+          case Branch branch ->
+              throw new IllegalStateException(
+                  "cannot refer to a node that is not stored yet: " + branch);
         };
     bytes.putLong(number).put(child.hash().bytes().toArray());
   }

@@ -24,20 +24,20 @@ import org.alphadelta.store.leveldb.LevelEntries;
 import org.alphadelta.store.leveldb.LevelLog;
 
 /**
- * Some blocks of a chain, read from the files of its store without LevelDB, which would change
- * them. A node may be writing to them.
+ * Selected blocks of a chain, read directly from its LevelDB files, because opening LevelDB would
+ * change them. This is safe while the node is running.
  */
 public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
   public StoredBlocks {
     blocks = Collections.unmodifiableSortedMap(new TreeMap<>(blocks));
   }
 
-  /** The height of the newest block; 0 when there is none. */
+  /** Returns the height of the newest block, or 0 if there is none. */
   public static long height(Path directory) {
     return newest(directory, BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
   }
 
-  /** The blocks at these heights, as far as they are there and can be read. */
+  /** Reads the blocks at these heights. Missing and unreadable blocks are omitted. */
   public static StoredBlocks read(Path directory, Set<Long> heights) {
     List<byte[]> keys = heights.stream().map(BlockKeys::block).toList();
     SortedMap<Long, CertifiedBlock> blocks = new TreeMap<>();
@@ -50,7 +50,9 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
     return new StoredBlocks(blocks);
   }
 
-  /** The hashes of the blocks at these heights, by their headers, which outlast them. */
+  /**
+   * Returns the block hashes at these heights. They come from the headers, which survive pruning.
+   */
   public static Map<Long, Hash> hashes(Path directory, Set<Long> heights) {
     Map<Long, Hash> hashes = new TreeMap<>();
     LevelEntries.values(
@@ -65,7 +67,7 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
     return hashes;
   }
 
-  /** The state of governance after the newest block of an Alpha chain. */
+  /** Returns the governance state after the newest block of an Alpha chain. */
   public static GovernanceState governance(Path directory, NetworkId network) {
     Optional<byte[]> roots = newest(directory, BlockKeys.stateRoots(height(directory)));
     if (roots.isEmpty()) {
@@ -81,7 +83,10 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
                       StateNodes.decode(
                           Optional.ofNullable(
                                   nodes.get(Bytes.of(BlockKeys.stateNode(mapping, node.number()))))
-                              .orElseThrow(() -> new IllegalArgumentException("no state " + node)),
+                              .orElseThrow(
+                                  () ->
+                                      new IllegalArgumentException(
+                                          "a state node is missing: " + node)),
                           node));
       return ChainState.of(network, ChainKind.ALPHA, trees).governance();
     } catch (IllegalArgumentException e) {
@@ -89,7 +94,7 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
     }
   }
 
-  /** Every node of the mappings behind that of the accounts. */
+  /** Reads every node of the state trees that follow the accounts tree. */
   private static Map<Bytes, byte[]> governanceNodes(Path directory) {
     int accounts = Mappings.of(ChainKind.ALPHA).indexOf(Mappings.ACCOUNT);
     int all = Mappings.of(ChainKind.ALPHA).size();

@@ -5,27 +5,28 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 
 /**
- * A small file that is replaced as a whole: written beside, synced, renamed over, directory synced.
- * Readers check the content. It has one writer at a time.
+ * A small file that is replaced atomically: write a temporary file, sync it, rename it, sync the
+ * directory. Only one thread may write at a time. Readers must validate the content themselves.
  */
 public record AtomicFile(Disk disk, Path path) {
   private static final String BESIDE = ".new";
 
   /**
-   * The content; empty when the file was never written. A file longer than {@code limit} bytes is a
-   * {@link DiskFailure}.
+   * Returns the content, or empty if the file does not exist.
+   *
+   * @throws DiskFailure if the file is longer than {@code limit} bytes
    */
   public Optional<Bytes> read(int limit) {
     return disk.read(path, limit);
   }
 
-  /** Writes a new content. */
+  /** Writes the new content to the temporary file. */
   interface Content {
     void writeTo(DiskFile file);
   }
 
   /**
-   * Replaces the content by these parts. Durable on return; after a failure or a crash the file has
+   * Replaces the content with these parts, durably. After a failure or a crash, the file has either
    * the old or the new content.
    */
   public void replace(Bytes... parts) {
@@ -37,7 +38,7 @@ public record AtomicFile(Disk disk, Path path) {
         });
   }
 
-  /** As {@link #replace}, by a content that is never in memory as a whole. */
+  /** Like {@link #replace}, for content that is streamed instead of held in memory. */
   void replaceBy(Content content) {
     Path directory = directory(path);
     disk.mkdirs(directory);
@@ -51,7 +52,7 @@ public record AtomicFile(Disk disk, Path path) {
     disk.syncDirectory(directory);
   }
 
-  /** Whether a name in a directory is a leftover of a crash during {@link #replace}. */
+  /** Returns whether a file name is that of a temporary file, which a crash can leave behind. */
   public static boolean isLeftover(String name) {
     return name.endsWith(BESIDE);
   }
@@ -59,7 +60,7 @@ public record AtomicFile(Disk disk, Path path) {
   static Path directory(Path file) {
     Path parent = file.getParent();
     if (parent == null) {
-      throw new IllegalArgumentException("a stored file has a directory, found " + file);
+      throw new IllegalArgumentException("the path has no parent directory: " + file);
     }
     return parent;
   }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 
 /**
- * A file of one value behind a magic number and a CRC-32C (8 bytes, big endian), replaced
- * atomically. The reader decides what a wrong checksum means.
+ * An atomically replaced file that holds one value after an 8-byte header: a magic number and a
+ * CRC-32C, both big endian. The caller decides how to handle a checksum mismatch.
  */
 public record CheckedFile(Disk disk, Path path, int limit) {
   private static final int MARK = 0xAD01F11E;
@@ -28,7 +28,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
 
   public record Damaged(String reason) implements Reading {}
 
-  /** Bytes of the file; 0 when there is none. */
+  /** Returns the file size in bytes, or 0 if the file does not exist. */
   public long size() {
     if (!disk.exists(path)) {
       return 0;
@@ -53,13 +53,13 @@ public record CheckedFile(Disk disk, Path path, int limit) {
           .orElseGet(() -> new Content(content));
     } catch (DiskFailure failure) {
       if (failure.getCause() instanceof NoSuchFileException) {
-        return new Absent(); // deleted just now
+        return new Absent(); // deleted since the check above
       }
       throw failure;
     }
   }
 
-  /** Why a file of any size is not as it was written; it is read piece by piece. */
+  /** Verifies the size and checksum without loading the whole file. Returns the problem, if any. */
   public Optional<String> damage(DiskFile file) {
     long size = file.size();
     return fits(size)
@@ -81,14 +81,15 @@ public record CheckedFile(Disk disk, Path path, int limit) {
         : Optional.of(
             String.format(
                 Locale.ROOT,
-                "found mark %08x and checksum %08x, expected %08x and %08x",
+                "checksum mismatch: found magic number %08x and checksum %08x, expected %08x "
+                    + "and %08x",
                 mark,
                 found,
                 MARK,
                 stored));
   }
 
-  /** The content of a whole file that is as it was written. */
+  /** Returns the value in the bytes of a whole file, or empty if the header does not match. */
   public static Optional<Bytes> content(Bytes file) {
     if (file.length() < HEADER) {
       return Optional.empty();
@@ -105,13 +106,18 @@ public record CheckedFile(Disk disk, Path path, int limit) {
     new AtomicFile(disk, path).replace(header(Checksum.of(content)), content);
   }
 
-  /** Replaces the content by {@code head} and the bytes of another file between two places. */
+  /**
+   * Replaces the content with {@code head} followed by the bytes of {@code other} from {@code from}
+   * (inclusive) to {@code to} (exclusive).
+   */
   public void replace(Bytes head, DiskFile other, long from, long to) {
     requireRoom(head.length() + to - from);
     replace(() -> Stream.concat(Stream.of(head), stream(other, from, to)).iterator());
   }
 
-  /** Replaces the content by parts that are not in memory together; it asks for them twice. */
+  /**
+   * Replaces the content with streamed parts. It calls {@code parts} twice, first for the checksum.
+   */
   void replace(Supplier<Iterator<Bytes>> parts) {
     int checksum = Checksum.of(parts.get());
     new AtomicFile(disk, path)
@@ -124,7 +130,8 @@ public record CheckedFile(Disk disk, Path path, int limit) {
 
   private void requireRoom(long length) {
     if (length > limit) {
-      throw new IllegalStateException(path + " holds at most " + limit + " bytes, found " + length);
+      throw new IllegalStateException(
+          path + " can hold at most " + limit + " bytes, but the content has " + length);
     }
   }
 
@@ -132,7 +139,9 @@ public record CheckedFile(Disk disk, Path path, int limit) {
     return Bytes.of(ByteBuffer.allocate(HEADER).putInt(MARK).putInt(checksum).array());
   }
 
-  /** The bytes of a file between two places, which may be too many to be in memory together. */
+  /**
+   * Streams the bytes of a file from {@code from} (inclusive) to {@code to} (exclusive) in pieces.
+   */
   public static Iterator<Bytes> pieces(DiskFile file, long from, long to) {
     return stream(file, from, to).iterator();
   }

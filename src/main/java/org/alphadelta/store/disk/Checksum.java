@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 import org.alphadelta.core.Bytes;
 
-/** CRC-32C (Castagnoli). It detects disk errors, not manipulation. */
+/** CRC-32C (Castagnoli). It detects disk errors but not deliberate changes. */
 public final class Checksum {
   /** The polynomial 0x1EDC6F41, bits reversed. */
   private static final int POLYNOMIAL = 0x82F63B78;
@@ -17,7 +17,7 @@ public final class Checksum {
     return of(Arrays.asList(parts).iterator());
   }
 
-  /** The checksum of parts that are not in memory together. */
+  /** Returns the checksum of streamed parts. */
   static int of(Iterator<Bytes> parts) {
     CRC32C crc = new CRC32C();
     parts.forEachRemaining(part -> crc.update(part.toArray()));
@@ -25,10 +25,11 @@ public final class Checksum {
   }
 
   /**
-   * The bit of {@code content} that must be flipped to give the checksum {@code stored}, counted
-   * from the first byte's lowest bit; empty when no single bit does. A torn write changes many
-   * bits, so this tells bit rot from tearing. CRC is linear: the effect of one bit is traced
-   * backwards through the content, one shift per bit.
+   * Finds the single bit of {@code content} whose flip would give the checksum {@code stored}.
+   * Returns its index, counted from the lowest bit of the first byte, or empty if there is none.
+   *
+   * <p>This distinguishes bit rot from a torn write, which changes many bits. Because a CRC is
+   * linear, the search needs only one shift per bit.
    */
   public static OptionalLong flippedBit(Bytes content, int stored) {
     int difference = of(content) ^ stored;

@@ -6,29 +6,31 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 
 /**
- * Port to one machine's files. Obligations: content is durable once {@link DiskFile#sync} has
- * returned, names once {@link #syncDirectory} has; {@link #rename} is atomic in any case. Every
- * call blocks; every failure is a {@link DiskFailure}.
+ * The file system interface of the stores, so that tests can inject faults. Every call blocks and
+ * throws {@link DiskFailure} on failure.
+ *
+ * <p>File content is durable after {@link DiskFile#sync} returns. File names are durable after
+ * {@link #syncDirectory} returns. {@link #rename} is always atomic.
  */
 public interface Disk {
   /** Opens an existing file for reading and writing. */
   DiskFile open(Path file);
 
-  /**
-   * Creates and opens a file that does not exist yet; its name is durable after {@link
-   * #syncDirectory}.
-   */
+  /** Creates and opens a new file. Its name is durable only after {@link #syncDirectory}. */
   DiskFile create(Path file);
 
   boolean exists(Path path);
 
-  /** The names in a directory, sorted; empty when it does not exist. */
+  /** Returns the sorted names in a directory, or an empty list if it does not exist. */
   List<String> list(Path directory);
 
   /** Creates a directory and its parents and makes their names durable. */
   void mkdirs(Path directory);
 
-  /** Replaces {@code to} by {@code from} atomically; durable once the directory is synced. */
+  /**
+   * Atomically renames a file, replacing {@code to}. The rename is durable after {@link
+   * #syncDirectory}.
+   */
   void rename(Path from, Path to);
 
   void syncDirectory(Path directory);
@@ -37,8 +39,9 @@ public interface Disk {
   void delete(Path file);
 
   /**
-   * A whole file of at most {@code limit} bytes; empty when it does not exist. A longer one is a
-   * {@link DiskFailure}.
+   * Reads a whole file, or returns empty if it does not exist.
+   *
+   * @throws DiskFailure if the file is longer than {@code limit} bytes
    */
   default Optional<Bytes> read(Path file, int limit) {
     if (!exists(file)) {

@@ -2,7 +2,10 @@ package org.alphadelta.store.disk;
 
 import java.io.IOException;
 
-/** Turns a {@link DiskFailure} into an {@link IOException}, which agreement's ports declare. */
+/**
+ * Converts a {@link DiskFailure} or {@link StoreDamage} to the {@link IOException} that the
+ * consensus storage interfaces declare.
+ */
 public final class DiskCall {
   private DiskCall() {}
 

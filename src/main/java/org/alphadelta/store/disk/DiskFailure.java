@@ -8,8 +8,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * A failed disk operation: full, forbidden, broken. A caller that was about to sign or to report
- * durability must not go on as if it had succeeded.
+ * A failed disk operation, for example because of a full disk, missing permissions or an I/O error.
+ * The caller must not release a signature or report data as durable afterwards.
  */
 public final class DiskFailure extends UncheckedIOException {
   private final String operation;
@@ -27,7 +27,7 @@ public final class DiskFailure extends UncheckedIOException {
     this(operation, file, new IOException(why));
   }
 
-  /** The reason without the path; the JDK's messages repeat it, or hold nothing else. */
+  /** Returns the reason without the path, which the JDK's messages repeat. */
   private static String why(IOException cause) {
     return switch (cause) {
       case NoSuchFileException missing -> "no such file";
@@ -42,13 +42,14 @@ public final class DiskFailure extends UncheckedIOException {
   }
 
   /**
-   * Whether a sync has failed: then nobody knows what is durable, and nothing may be tried again.
+   * Returns whether a sync failed. The content on disk is then unknown, so the operation must not
+   * be retried.
    */
   public boolean isOfSync() {
     return operation.startsWith("sync");
   }
 
-  /** Why, without the operation and the file. */
+  /** Returns the reason, without the operation and the file name. */
   public String reason() {
     return reason;
   }

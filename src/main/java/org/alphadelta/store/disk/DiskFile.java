@@ -6,18 +6,18 @@ import org.alphadelta.core.Bytes;
 public interface DiskFile extends AutoCloseable {
   long size();
 
-  /** Up to {@code length} bytes from {@code position}; fewer only where the file ends. */
+  /** Reads {@code length} bytes from {@code position}, or fewer if the file ends first. */
   Bytes read(long position, int length);
 
   /** Writes all bytes at {@code position}, growing the file where needed. */
   void write(long position, Bytes content);
 
-  /** Cuts the file to {@code size} bytes. */
+  /** Truncates the file to {@code size} bytes. */
   void truncate(long size);
 
   /**
-   * Returns once content and size are durable. After a failure the durable content is unknown: do
-   * not sync again and go on.
+   * Blocks until the content and size are durable. After a failure the content on disk is unknown,
+   * so the caller must not retry the sync and continue.
    */
   void sync();
 

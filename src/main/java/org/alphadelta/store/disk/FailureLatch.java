@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Whether a file may still be used. After the first failure every read and write is refused,
- * because the disk's content is unknown.
+ * Refuses all access to a file after its first failure, because the content on disk is then
+ * unknown.
  */
 public final class FailureLatch {
   private final Path path;
@@ -17,7 +17,10 @@ public final class FailureLatch {
 
   public <T> T guarded(DiskCall.Body<T> body) throws IOException {
     if (failed) {
-      throw new IOException(path + " is out of use after an earlier failure");
+      throw new IOException(
+          path
+              + " cannot be used after an earlier I/O failure; check the disk and restart the "
+              + "node");
     }
     failed = true;
     T value = DiskCall.run(body);

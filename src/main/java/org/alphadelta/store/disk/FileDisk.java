@@ -24,7 +24,7 @@ public final class FileDisk implements Disk {
     return channel("open", file, StandardOpenOption.READ, StandardOpenOption.WRITE);
   }
 
-  /** Opens an existing file for reading alone. */
+  /** Opens an existing file read-only. */
   DiskFile openToRead(Path file) {
     return channel("open", file, StandardOpenOption.READ);
   }
@@ -169,7 +169,7 @@ public final class FileDisk implements Disk {
     @Override
     public void sync() {
       try {
-        // Without metadata this is fdatasync, which still makes a changed size durable.
+        // force(false) is fdatasync, which also makes a changed file size durable.
         channel.force(false);
       } catch (IOException e) {
         throw new DiskFailure("sync", file, e);

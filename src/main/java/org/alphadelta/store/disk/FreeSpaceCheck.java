@@ -4,31 +4,32 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Monitors the free space of a home: it warns below {@code warnBelowMib}, long before the node must
- * stop. LevelDB's native library does not survive a full disk: it writes through mapped memory,
- * where the process is killed. So a node stops in order while there is still room. Nothing is
- * deleted.
+ * Checks the free disk space of a home. It warns below {@code warnBelowMib} and asks for a stop
+ * below {@link #FLOOR_MIB}.
+ *
+ * <p>The node must stop before the disk is full. LevelDB's native library writes through mapped
+ * memory, so a full disk would kill the process.
  */
 public record FreeSpaceCheck(Path home, int warnBelowMib) {
-  /** Space that logs, journal and stores may still need for an orderly stop, in MiB. */
+  /** The space reserved for an orderly shutdown, in MiB. */
   public static final long FLOOR_MIB = 32;
 
   private static final long MIB = 1L << 20;
 
-  /** Bytes that a process of this user can still write; 0 when the disk does not answer. */
+  /** Returns the bytes available to this user, or 0 if that cannot be determined. */
   public long freeBytes() {
-    // Not through FileStore, which looks for the mount point and cannot find it in a chroot.
+    // FileStore is not used because it cannot find the mount point in a chroot.
     return home.toFile().getUsableSpace();
   }
 
-  /** Why the node must stop; empty while there is room. */
+  /** Returns the reason to stop the node, or empty if there is enough free space. */
   public Optional<String> shortage() {
     return below(FLOOR_MIB, "is full");
   }
 
-  /** What the operator should do something about; empty while there is room enough. */
+  /** Returns a warning for the operator, or empty if there is enough free space. */
   public Optional<String> warning() {
-    return below(warnBelowMib, "fills up; the node stops below " + FLOOR_MIB + " MiB");
+    return below(warnBelowMib, "is filling up, and the node stops below " + FLOOR_MIB + " MiB");
   }
 
   private Optional<String> below(long mib, String what) {

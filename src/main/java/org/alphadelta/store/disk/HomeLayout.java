@@ -8,10 +8,10 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * Paths of the node's files in an operator's home.
+ * The paths of a node's files in its home directory.
  *
- * @param records directory of what belongs to this validator alone: its key, what it signed, its
- *     logs of agreement and its journal
+ * @param records the directory of the validator's own data: its key, signing states, consensus logs
+ *     and journal. It is the home itself unless the node is a {@link #follower}.
  */
 public record HomeLayout(Path home, Path records) {
   public HomeLayout {
@@ -24,8 +24,8 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * The same home for a node without validator key, while another machine signs for the validator:
-   * it has the same chains and a journal of its own.
+   * Returns the layout for a machine of a clustered validator that is not signing. It has the same
+   * chains, but its own journal and no validator key.
    */
   public HomeLayout follower() {
     return new HomeLayout(home, home.resolve("follower"));
@@ -55,7 +55,7 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("chains");
   }
 
-  /** The pointer to the pair that this home runs. */
+  /** Returns the file that names the chain pair that this home runs. */
   public Path current() {
     return chains().resolve("current");
   }
@@ -64,22 +64,22 @@ public record HomeLayout(Path home, Path records) {
     return chains().resolve(pair.directory());
   }
 
-  /** One chain's directory; nothing in it is ever deleted. */
+  /** Returns the directory of one chain. */
   public Path chain(GenesisPairId pair, ChainKind kind) {
     return pair(pair).resolve(kind.label());
   }
 
-  /** One chain's LevelDB directory. */
+  /** Returns the LevelDB directory of one chain. */
   public Path blocks(GenesisPairId pair, ChainKind kind) {
     return blocks(pair.directory(), kind);
   }
 
-  /** As {@link #blocks(GenesisPairId, ChainKind)}, by the name of the pair's directory. */
+  /** Like {@link #blocks(GenesisPairId, ChainKind)}, given the name of the pair's directory. */
   public Path blocks(String pairDirectory, ChainKind kind) {
     return chains().resolve(pairDirectory).resolve(kind.label()).resolve("blocks");
   }
 
-  /** One chain's write-ahead log of agreement. */
+  /** Returns the consensus write-ahead log of one chain. */
   public Path consensusLog(GenesisPairId pair, ChainKind kind) {
     return records
         .resolve("chains")
@@ -88,22 +88,25 @@ public record HomeLayout(Path home, Path records) {
         .resolve("consensus.log");
   }
 
-  /** The pair's canonical genesis blocks, stored beside its chains. */
+  /** Returns the file with both genesis blocks of a pair. */
   public Path genesis(GenesisPairId pair) {
     return pair(pair).resolve(genesisName());
   }
 
-  /** File name of the genesis in every pair's directory. */
+  /** Returns the name of the genesis file in a pair's directory. */
   public String genesisName() {
     return "genesis.pair";
   }
 
-  /** Attestations of the pair, as collected from peers; each verifies by itself. */
+  /** Returns the file with the pair's attestations, as collected from peers. */
   public Path attestations(GenesisPairId pair) {
     return pair(pair).resolve("attestations");
   }
 
-  /** Sign-states and accepted certificates: never inside a chain directory, never deleted. */
+  /**
+   * Returns the directory of signing states and accepted certificates. It is kept outside the chain
+   * directories and must never be deleted.
+   */
   public Path signing() {
     return records.resolve("signing");
   }
@@ -112,7 +115,7 @@ public record HomeLayout(Path home, Path records) {
     return signing().resolve(chain.genesis().hex() + "-" + key.hex() + ".state");
   }
 
-  /** The slot of a key's one attestation per network and generation. */
+  /** Returns the file that holds a key's only attestation for a network and generation. */
   public Path attestation(int network, int generation, PublicKey key) {
     return signing()
         .resolve("attestation-n" + network + "-g" + generation + "-" + key.hex() + ".slot");
@@ -126,17 +129,17 @@ public record HomeLayout(Path home, Path records) {
     return records.resolve("journal");
   }
 
-  /** A journal that is written anew without the records that an operator deletes. */
+  /** Returns the directory in which pruning builds the new journal. */
   public Path prunedJournal() {
     return records.resolve("journal.pruned");
   }
 
-  /** The journal that a pruned one replaces, until that has its place. */
+  /** Returns the directory that holds the old journal until the pruned one is in place. */
   public Path replacedJournal() {
     return records.resolve("journal.replaced");
   }
 
-  /** The journal's newest links, kept outside of it. */
+  /** Returns the file that stores the journal's newest links outside the journal. */
   public Path journalAnchor() {
     return signing().resolve("journal.anchor");
   }
@@ -150,14 +153,14 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * Where a later genesis is cached: the same file, except for a machine that follows. Its
-   * validator goes on by its own upgrades, and needs the first one.
+   * Returns the cache file for any genesis after the first. It equals {@link #genesisCache} except
+   * on a follower, because the validator needs the first genesis to replay its upgrades.
    */
   public Path laterGenesisCache() {
     return records.resolve("genesis.cache");
   }
 
-  /** Chunks of a genesis whose download is not complete. */
+  /** Returns the directory for the chunks of a partly downloaded genesis. */
   public Path genesisChunks() {
     return home.resolve("genesis.chunks");
   }
@@ -174,7 +177,7 @@ public record HomeLayout(Path home, Path records) {
     return parameters().resolve(cid.toString());
   }
 
-  /** Accounts of genesis blocks and snapshots of states, in chunks. */
+  /** Returns the directory for the chunks of genesis accounts and state snapshots. */
   public Path state() {
     return home.resolve("state");
   }
@@ -183,7 +186,7 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("run").resolve("admin.json");
   }
 
-  /** Temporary files, deleted at start. */
+  /** Returns the directory for temporary files, which is emptied on start. */
   public Path temporary() {
     return home.resolve("run").resolve("tmp");
   }
@@ -193,8 +196,8 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * What a home has put aside when it went on as mainnet: a home of its own, with the earlier
-   * networks' chains and journal and without keys.
+   * Returns the archive that is created when a home moves to mainnet. It is a home without keys
+   * that holds the chains and journal of the earlier networks.
    */
   public HomeLayout archive() {
     return new HomeLayout(home.resolve("archive"));

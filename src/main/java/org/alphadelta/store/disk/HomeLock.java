@@ -18,9 +18,9 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 
 /**
- * Ensures one process per home: an operating system lock on {@code home/lock}, taken before
- * anything else starts and released by the system however the process ends. It does not use {@link
- * Disk}, which cannot simulate a lock.
+ * Ensures that only one process uses a home, through an operating system lock on the file {@code
+ * lock}. The system releases the lock however the process exits. This class does not use {@link
+ * Disk}, which cannot simulate locks.
  */
 public final class HomeLock implements AutoCloseable {
   private static final int PID_TEXT_LIMIT = 32;
@@ -39,15 +39,16 @@ public final class HomeLock implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Result of {@link #take}. */
+  /** The result of {@link #take}. */
   public sealed interface Outcome {}
 
-  /** This process holds the lock until {@link HomeLock#close} or its end. */
+  /** The lock is held until {@link HomeLock#close} is called or the process exits. */
   public record Taken(HomeLock lock) implements Outcome {}
 
   /**
-   * The lock is held by another process, or by this one already; {@code pid} is what the holder
-   * wrote, if anything.
+   * The lock is already held, possibly by this process.
+   *
+   * @param pid the process id that the holder wrote to the lock file, if any
    */
   public record InUse(Path home, OptionalLong pid) implements Outcome, Rejection {
     @Override
@@ -58,13 +59,14 @@ public final class HomeLock implements AutoCloseable {
     @Override
     public String found() {
       return home
-          + " locked by "
-          + (pid.isPresent() ? "process " + pid.getAsLong() : "a process that left no id");
+          + " is locked by "
+          + (pid.isPresent() ? "process " + pid.getAsLong() : "an unknown process")
+          + "; stop that process first";
     }
 
     @Override
     public String expected() {
-      return "a home that no other process uses";
+      return "";
     }
   }
 
@@ -99,8 +101,8 @@ public final class HomeLock implements AutoCloseable {
   }
 
   /**
-   * The present holder; empty when there is none. Never writes: a shared lock needs only permission
-   * to read.
+   * Returns the current holder of the lock, if any. This needs only read permission and writes
+   * nothing.
    */
   public static Optional<InUse> heldBy(HomeLayout home) {
     if (!Files.exists(home.lock())) {
@@ -127,7 +129,7 @@ public final class HomeLock implements AutoCloseable {
     try {
       channel.close();
     } catch (IOException e) {
-      throw new IllegalStateException("a held lock can be given back: " + file, e);
+      throw new IllegalStateException("cannot release the lock " + file, e);
     }
     HELD.remove(file);
   }

@@ -9,14 +9,17 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 
-/** A {@link CheckedFile} of many values, each behind its length (4 bytes, big endian). */
+/**
+ * A {@link CheckedFile} that holds a list of values, each prefixed by its length (4 bytes, big
+ * endian).
+ */
 public record ListFile(Disk disk, Path path) {
   private static final int LIMIT = 1 << 30;
 
-  /** Values of one write. */
+  /** The number of values per write. */
   private static final int BATCH = 256;
 
-  /** Durable on return; after a crash the file has the old values or the new ones. */
+  /** Replaces all values, durably. After a crash the file has either the old or the new values. */
   public void replace(List<Bytes> values) {
     checked()
         .replace(
@@ -36,9 +39,9 @@ public record ListFile(Disk disk, Path path) {
   }
 
   /**
-   * What {@code decoder} makes of the values; empty without a file.
+   * Reads and decodes the values, or returns empty if the file does not exist.
    *
-   * @throws StoreDamage when they are not as written, or the decoder refuses them
+   * @throws StoreDamage if the file is damaged or the decoder rejects the values
    */
   public <T> Optional<T> read(Function<List<Bytes>, T> decoder) {
     try {
@@ -68,7 +71,7 @@ public record ListFile(Disk disk, Path path) {
               ? -1
               : ByteBuffer.wrap(content.slice(at, begin).toArray()).getInt();
       if (length < 0 || length > content.length() - begin) {
-        throw new IllegalArgumentException("a value that does not end in the file");
+        throw new IllegalArgumentException("a value extends past the end of the file");
       }
       at = begin + length;
       values.add(content.slice(begin, at));

@@ -3,8 +3,8 @@ package org.alphadelta.store.disk;
 import java.nio.file.Path;
 
 /**
- * Directory for damaged files and what a crash left behind: kept for the operator, never read
- * again, never overwritten.
+ * The directory for damaged files and incomplete writes. They are kept for the operator, and the
+ * node never reads or overwrites them.
  */
 public final class Quarantine {
   private static final int LIMIT = 10_000;
@@ -18,7 +18,10 @@ public final class Quarantine {
     this.directory = home.quarantine();
   }
 
-  /** Moves a file or directory here under its name and the next free number; durable on return. */
+  /**
+   * Moves a file or directory into quarantine, durably, and returns its new path. The name gets the
+   * next free number as a suffix.
+   */
   public Path take(Path file) {
     Path to = free(file);
     disk.rename(file, to);
@@ -27,7 +30,7 @@ public final class Quarantine {
     return to;
   }
 
-  /** Cuts what a crash left at the end of a file and keeps it here; durable on return. */
+  /** Truncates a file at byte {@code from} and saves the removed bytes in quarantine, durably. */
   public Path takeEnd(Path file, long from) {
     Path to = free(file);
     try (DiskFile cut = disk.open(file);
@@ -52,6 +55,8 @@ public final class Quarantine {
       }
     }
     throw new DiskFailure(
-        "quarantine", file, directory + " holds " + LIMIT + " files of this name");
+        "quarantine",
+        file,
+        directory + " already holds " + LIMIT + " files with this name; remove some of them");
   }
 }

@@ -5,11 +5,14 @@ import java.util.List;
 import org.alphadelta.core.Bytes;
 
 /**
- * The real disk for inspection beside a node that may be writing: files are opened read-only, sync
- * does nothing, a cut is seen by the reader alone, every other change is refused.
+ * Read-only access to the real disk, for inspecting files that a node may be writing. Syncing a
+ * file does nothing, truncating it affects only this reader's view, and all other changes are
+ * refused.
  */
 public final class ReadOnlyDisk implements Disk {
-  /** A file of this size is read at once, as it is at that time. Bytes. */
+  /**
+   * Files up to this many bytes are read in one call when opened, which gives a consistent view.
+   */
   private static final int AT_ONCE = 1 << 20;
 
   private final FileDisk real = new FileDisk();
@@ -56,14 +59,14 @@ public final class ReadOnlyDisk implements Disk {
   }
 
   private static DiskFailure refused(String operation, Path file) {
-    return new DiskFailure(operation, file, "opened for reading alone");
+    return new DiskFailure(operation, file, "the disk was opened read-only");
   }
 
   private static final class View implements DiskFile {
     private final Path path;
     private final DiskFile file;
 
-    /** All of a small file, nothing of a large one. */
+    /** The whole content of a small file, or empty for a large file. */
     private final Bytes whole;
 
     private long size;
@@ -99,7 +102,7 @@ public final class ReadOnlyDisk implements Disk {
 
     @Override
     public void sync() {
-      // Nothing was written here, and syncing is the writing process's duty.
+      // This view writes nothing, so there is nothing to sync.
     }
 
     @Override

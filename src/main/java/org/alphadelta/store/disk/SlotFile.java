@@ -9,13 +9,12 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 
 /**
- * One small value that is durable before {@link #replace} returns: a preallocated file of two
- * slots, written in turn, each with checksum and sequence number, so that a torn write leaves the
- * previous value.
+ * Stores one small value durably in a preallocated file with two slots. Writes alternate between
+ * the slots, so a torn write leaves the previous value intact.
  *
- * <p>A slot: CRC-32C of the rest (4 bytes), sequence from 1 (8), length (4), content; numbers big
- * endian. A slot that one flipped bit explains was not torn but decayed after it was durable:
- * {@link StoreDamage}.
+ * <p>A slot holds a CRC-32C (4 bytes), a sequence number starting at 1 (8), the length (4), the
+ * content, and the CRC again (4). Numbers are big endian. A slot that was completely written and
+ * changed later, for example by a flipped bit, is reported as {@link StoreDamage}.
  */
 public final class SlotFile implements AutoCloseable {
   private static final int CHECKSUM = Integer.BYTES;
@@ -38,12 +37,14 @@ public final class SlotFile implements AutoCloseable {
   }
 
   /**
-   * Creates the file with a first value, durably and at full size. An existing file is a {@link
-   * DiskFailure}.
+   * Creates the file at its full size with a first value, durably.
+   *
+   * @throws DiskFailure if the file exists
    */
   public static SlotFile create(Disk disk, Path path, int slotBytes, Bytes first) {
     if (disk.exists(path)) {
-      throw new DiskFailure("create", path, "it exists, and is created once");
+      throw new DiskFailure(
+          "create", path, "the file already exists and must not be created again");
     }
     Slot slot = new Slot(1, first);
     byte[] whole = new byte[2 * slotBytes];
@@ -53,7 +54,7 @@ public final class SlotFile implements AutoCloseable {
     return new SlotFile(path, disk.open(path), slotBytes, slot);
   }
 
-  /** Empty when the file does not exist. */
+  /** Opens the file, or returns empty if it does not exist. */
   public static Optional<SlotFile> open(Disk disk, Path path, int slotBytes) {
     if (!disk.exists(path)) {
       return Optional.empty();
@@ -61,8 +62,8 @@ public final class SlotFile implements AutoCloseable {
     DiskFile file = disk.open(path);
     try {
       Slot newest = newest(path, file, slotBytes);
-      // A killed process may have written and not synced: make it durable before anything relies on
-      // it.
+      // A killed process may have written without syncing. Sync before anything relies on the
+      // value.
       file.sync();
       return Optional.of(new SlotFile(path, file, slotBytes, newest));
     } catch (RuntimeException e) {
@@ -75,18 +76,19 @@ public final class SlotFile implements AutoCloseable {
     return current.content();
   }
 
-  /** How often the value was replaced, from 1. */
+  /** Returns the sequence number of the current value, starting at 1. */
   long sequence() {
     return current.sequence();
   }
 
   /**
-   * Durable on return. After a failure the disk's content is unknown, and later calls are refused.
+   * Replaces the value, durably. After a failure all later calls are refused, because the content
+   * on disk is unknown.
    */
   public void replace(Bytes content) {
     if (failed) {
       throw new DiskFailure(
-          "write", path, "an earlier write failed; nothing is written after that");
+          "write", path, "an earlier write failed, so further writes are refused");
     }
     Slot next = new Slot(current.sequence() + 1, content);
     Bytes form = form(next, slotBytes);
@@ -116,7 +118,9 @@ public final class SlotFile implements AutoCloseable {
         valid.stream()
             .max(Comparator.comparingLong(Slot::sequence))
             .orElseThrow(
-                () -> new StoreDamage(path, 0, "found no valid slot, expected one or two"));
+                () ->
+                    new StoreDamage(
+                        path, 0, "neither of the file's two slots has a valid checksum"));
     requireNoNewer(path, even, newest, 0);
     requireNoNewer(path, odd, newest, slotBytes);
     return newest;
@@ -130,23 +134,27 @@ public final class SlotFile implements AutoCloseable {
     if (fits(slot, length) && Checksum.of(covered(slot, length)) == checksum) {
       Slot found = new Slot(sequence, slot.slice(HEADER, HEADER + length));
       if (place(found, slot.length()) != at) {
-        throw new StoreDamage(path, at, "slot " + sequence + " stands in the other's place");
+        throw new StoreDamage(
+            path, at, "write number " + sequence + " is stored in the wrong slot");
       }
       return Optional.of(found);
     }
-    // The flipped bit may be one of the length's.
+    // The flipped bit may be in the length field, so try each possible length.
     for (int bit = -1; bit < Integer.SIZE; bit++) {
       int tried = bit < 0 ? length : length ^ (1 << bit);
       if (fits(slot, tried) && trailer(slot, tried) == checksum && !isBlank(slot)) {
-        throw new StoreDamage(path, at, "slot " + sequence + " changed after it was durable");
+        throw new StoreDamage(
+            path,
+            at,
+            "write number " + sequence + " was corrupted after it had been stored completely");
       }
     }
     return Optional.empty();
   }
 
   /**
-   * A slot whose first checksum alone is wrong was whole once; it matters when it is newer than the
-   * valid one.
+   * Rejects a newer slot in which only the leading checksum is wrong. Its trailing checksum proves
+   * that it was written completely.
    */
   private static void requireNoNewer(Path path, Bytes slot, Slot newest, int at) {
     ByteBuffer header = header(slot);
@@ -155,7 +163,10 @@ public final class SlotFile implements AutoCloseable {
     if (sequence > newest.sequence()
         && fits(slot, length)
         && Checksum.of(covered(slot, length)) == trailer(slot, length)) {
-      throw new StoreDamage(path, at, "slot " + sequence + " changed after it was durable");
+      throw new StoreDamage(
+          path,
+          at,
+          "write number " + sequence + " was corrupted after it had been stored completely");
     }
   }
 
@@ -187,7 +198,7 @@ public final class SlotFile implements AutoCloseable {
     int length = slot.content().length();
     if (length > slotBytes - FRAME) {
       throw new IllegalStateException(
-          "a slot holds " + (slotBytes - FRAME) + " bytes, found " + length);
+          "a slot can hold at most " + (slotBytes - FRAME) + " bytes, but the value has " + length);
     }
     ByteBuffer form = ByteBuffer.allocate(FRAME + length);
     form.putInt(0).putLong(slot.sequence()).putInt(length).put(slot.content().toArray());

@@ -4,8 +4,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
 /**
- * A file that only this node writes holds something else: a safety stop (exit 10). A damaged cache
- * entry is not this but a value, quarantined and fetched again.
+ * Reports damage to a file that only this node writes. It causes a safety stop (exit code 10). A
+ * damaged cache entry does not throw this exception; it is quarantined and fetched again.
  */
 public final class StoreDamage extends IllegalStateException {
   private final transient Path file;
@@ -20,15 +20,15 @@ public final class StoreDamage extends IllegalStateException {
   }
 
   /**
-   * The damage behind a failed reading: a broken disk, or a directory in the place of a file.
+   * Converts a failed read, such as an I/O error or a directory in place of a file, to damage.
    *
-   * @throws DiskFailure when this user may not read the file, which its owner can mend
+   * @throws DiskFailure if the read failed for lack of permission, which the operator can fix
    */
   public static StoreDamage of(DiskFailure failure) {
     if (failure.getCause() instanceof AccessDeniedException) {
       throw failure;
     }
-    return new StoreDamage(failure.file(), 0, "it cannot be read: " + failure.reason());
+    return new StoreDamage(failure.file(), 0, "the file cannot be read: " + failure.reason());
   }
 
   public Path file() {
@@ -39,7 +39,7 @@ public final class StoreDamage extends IllegalStateException {
     return offset;
   }
 
-  /** The message without the place. */
+  /** Returns the message without the file and offset. */
   public String what() {
     return what;
   }

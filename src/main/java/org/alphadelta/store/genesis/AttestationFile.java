@@ -23,11 +23,11 @@ import org.alphadelta.wire.Phase;
 import org.alphadelta.wire.WireMessage;
 
 /**
- * {@code attestations} in a pair's directory: collected attestations of governors, in the frames in
- * which peers send them. Nothing is verified; damage only costs asking peers again.
+ * The file {@code attestations} in a pair's directory, which holds the governors' attestations as
+ * wire frames. Reading verifies no signatures. Lost attestations can be fetched from peers again.
  */
 public final class AttestationFile {
-  /** Each governor's attestation in a frame of its own. */
+  /** Fits every governor's attestation in a separate frame. */
   private static final int MAX_BYTES = Limits.MAX_ATTESTATIONS * Limits.UNASKED_BYTES;
 
   private final AtomicFile file;
@@ -36,7 +36,10 @@ public final class AttestationFile {
     this.file = new AtomicFile(disk, home.attestations(pair));
   }
 
-  /** Why the file is not as it was written; empty when it is, or does not exist. */
+  /**
+   * Verifies the file and its signatures. Returns the problem, or empty if the file is valid or
+   * absent.
+   */
   public Optional<String> damage(SignatureVerifier verifier) {
     try {
       Optional<Bytes> content = file.read(MAX_BYTES);
@@ -45,13 +48,17 @@ public final class AttestationFile {
           content.isEmpty()
               || Bytes.join(frames(read)).equals(content.get())
                   && read.stream().allMatch(attestation -> attestation.verify(verifier));
-      return sound ? Optional.empty() : Optional.of("found other bytes than valid attestations");
+      return sound
+          ? Optional.empty()
+          : Optional.of("the file contains data other than valid attestations");
     } catch (DiskFailure failure) {
       return Optional.of(StoreDamage.of(failure).what());
     }
   }
 
-  /** Those up to the first damage; empty when the file is absent. */
+  /**
+   * Returns the attestations up to the first damaged frame, or an empty list if the file is absent.
+   */
   public List<SignedAttestation> read() {
     FrameReader reader = new FrameReader();
     file.read(MAX_BYTES).ifPresent(reader::feed);
@@ -64,7 +71,7 @@ public final class AttestationFile {
     return all;
   }
 
-  /** Durable on return. */
+  /** Replaces the file's content, durably. */
   public void replace(List<SignedAttestation> attestations) {
     file.replace(frames(attestations).toArray(Bytes[]::new));
   }

@@ -10,15 +10,15 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.wire.Limits;
 
 /**
- * A genesis pair and the attestations it was accepted on; no attestations when the operator
- * imported it.
+ * A genesis pair and the attestations with which it was accepted. The list is empty if the operator
+ * imported the pair.
  */
 public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestations) {
   public CachedGenesis {
     attestations = List.copyOf(attestations);
     if (attestations.size() > Limits.MAX_ATTESTATIONS) {
       throw new IllegalArgumentException(
-          "a pair has at most "
+          "a genesis pair can have at most "
               + Limits.MAX_ATTESTATIONS
               + " attestations, found "
               + attestations.size());
@@ -26,8 +26,7 @@ public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestatio
   }
 
   /**
-   * The pair, then each attestation: canonical bytes, each with a length prefix (4 bytes, big
-   * endian).
+   * Encodes the pair and then each attestation, each prefixed by its length (4 bytes, big endian).
    */
   Bytes form() {
     List<Bytes> parts = new ArrayList<>();
@@ -43,9 +42,9 @@ public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestatio
   }
 
   /**
-   * Parses {@link #form}.
+   * Parses the output of {@link #form}.
    *
-   * @throws IllegalArgumentException when the bytes are anything else
+   * @throws IllegalArgumentException if the bytes have any other form
    */
   static CachedGenesis parse(Bytes form) {
     List<Bytes> parts = new ArrayList<>();
@@ -63,7 +62,7 @@ public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestatio
       at += length;
     }
     if (parts.isEmpty()) {
-      throw new IllegalArgumentException("found no parts, expected a genesis pair");
+      throw new IllegalArgumentException("the genesis cache is empty");
     }
     return new CachedGenesis(
         GenesisPair.CODEC.decode(parts.get(0)).orThrow(),

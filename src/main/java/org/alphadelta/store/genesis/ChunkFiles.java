@@ -11,9 +11,9 @@ import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Chunks of a genesis whose download is not complete, so that it continues after a restart: one
- * file each, named by the chunk's hash and verified when read. They are not synced, because a lost
- * chunk is only fetched again.
+ * Stores the chunks of a partly downloaded genesis, so that the download resumes after a restart.
+ * Each chunk is a file named by its hash and is verified when read. Files are not synced, because a
+ * lost chunk is simply fetched again.
  */
 public final class ChunkFiles {
   private final Disk disk;
@@ -24,7 +24,7 @@ public final class ChunkFiles {
     this.directory = home.genesisChunks();
   }
 
-  /** Deletes all chunks but these; what is left is of the genesis that is downloaded now. */
+  /** Deletes all chunks except these, which belong to the genesis being downloaded. */
   public void keepOnly(Collection<Hash> chunks) {
     for (String name : disk.list(directory)) {
       if (chunks.stream().noneMatch(chunk -> chunk.hex().equals(name))) {
@@ -33,7 +33,7 @@ public final class ChunkFiles {
     }
   }
 
-  /** The chunk with this hash; empty when it is missing, torn or damaged. */
+  /** Returns the chunk with this hash, or empty if it is missing or damaged. */
   public Optional<Bytes> read(Hash chunk) {
     Path file = path(chunk);
     if (!disk.exists(file)) {

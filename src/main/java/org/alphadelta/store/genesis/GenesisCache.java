@@ -11,8 +11,8 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
 
 /**
- * {@code genesis.cache}: the last accepted pair, verified again on every read. A damaged one is
- * quarantined and fetched again.
+ * The file {@code genesis.cache}, which holds the last accepted genesis pair. It is verified on
+ * every read. A damaged file is moved to quarantine, so that the genesis is fetched again.
  */
 public final class GenesisCache {
   private static final int LIMIT = Integer.MAX_VALUE - 64;
@@ -22,7 +22,7 @@ public final class GenesisCache {
   private final Quarantine quarantine;
   private final Function<CachedGenesis, Optional<Rejection>> check;
 
-  /** Result of {@link #read}. */
+  /** The result of {@link #read}. */
   public sealed interface Reading {}
 
   public record Absent() implements Reading {}
@@ -32,7 +32,9 @@ public final class GenesisCache {
   /** The damaged file was moved to {@code quarantined}. */
   public record Damaged(String reason, Path quarantined) implements Reading {}
 
-  /** {@code check} verifies hashes, cross-references and attestations of a cached genesis. */
+  /**
+   * @param check verifies the hashes, cross-references and attestations of a cached genesis
+   */
   public GenesisCache(
       Disk disk, HomeLayout home, Function<CachedGenesis, Optional<Rejection>> check) {
     this.disk = disk;
@@ -41,7 +43,7 @@ public final class GenesisCache {
     this.check = check;
   }
 
-  /** Bytes of the file; 0 when there is none. */
+  /** Returns the file size in bytes, or 0 if the file does not exist. */
   public long size() {
     return file().size();
   }

@@ -21,9 +21,9 @@ import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * What a home can make again: the genesis, which stands in the directory of each pair and in the
- * cache, and the pointer to the pair that runs, which follows from the journal. Memory does not
- * depend on the size of a genesis.
+ * Checks and restores the files of a home that have another source. The genesis is stored both in
+ * its pair's directory and in the cache. The pointer to the current pair follows from the journal.
+ * Memory use does not depend on the size of a genesis.
  */
 public final class GenesisFiles {
   private static final int LIMIT = Integer.MAX_VALUE - 64;
@@ -31,14 +31,14 @@ public final class GenesisFiles {
   private final Disk disk;
   private final HomeLayout home;
 
-  /** Those that are whole, by the name of their directory. */
+  /** The pairs with an intact genesis file, by directory name. */
   private final SortedMap<String, GenesisSummary> pairs = new TreeMap<>();
 
   private final List<Fault> faults = new ArrayList<>();
   private final Optional<GenesisSummary> cached;
   private final Optional<GenesisPairId> current;
 
-  /** A file that is missing, or holds something else than was written. */
+  /** A missing or damaged file. */
   public record Fault(Path file, String what, boolean missing) {}
 
   private GenesisFiles(Disk disk, HomeLayout home) {
@@ -59,7 +59,7 @@ public final class GenesisFiles {
     this.current = pointer();
   }
 
-  /** Reads all of them and changes none. */
+  /** Reads and checks the files without changing them. */
   public static GenesisFiles read(Disk disk, HomeLayout home) {
     return new GenesisFiles(disk, home);
   }
@@ -68,7 +68,7 @@ public final class GenesisFiles {
     return List.copyOf(faults);
   }
 
-  /** The pairs whose genesis is whole, here or in the cache. */
+  /** Returns the pairs whose genesis is intact in their directory or in the cache. */
   public Collection<GenesisSummary> pairs() {
     SortedMap<String, GenesisSummary> known = new TreeMap<>(pairs);
     cached
@@ -77,19 +77,22 @@ public final class GenesisFiles {
     return known.values();
   }
 
-  /** The pair that runs, if the pointer names one of this home. */
+  /** Returns the current pair, if the pointer names a pair that this home has. */
   public Optional<GenesisPairId> current() {
     return current;
   }
 
-  /** Makes them again, keeps what was damaged, and returns a line for each. */
+  /**
+   * Moves damaged files to quarantine and restores them where possible. Returns one log line per
+   * file.
+   */
   public List<String> restore(Disk writable) {
     Quarantine quarantine = new Quarantine(writable, home);
     List<String> lines = new ArrayList<>();
     for (Fault fault : faults) {
       String damaged =
           fault.missing()
-              ? ": no such file"
+              ? " is missing"
               : " was damaged: " + fault.what() + "; kept in " + quarantine.take(fault.file());
       lines.add(fault.file() + damaged + "; " + again(writable, fault.file()));
     }
@@ -106,10 +109,13 @@ public final class GenesisFiles {
     return cached
         .filter(pair -> home.genesis(pair.pair()).equals(file))
         .map(pair -> copy(writable, home.genesisCache(), file))
-        .orElse("the start writes it again");
+        .orElse("the node writes it again on start");
   }
 
-  /** The cache holds the length of the pair before it, and attestations behind it. */
+  /**
+   * Copies a genesis between the cache and a pair's directory. In the cache it has a length prefix
+   * and is followed by attestations.
+   */
   private String copy(Disk writable, Path from, Path to) {
     boolean cache = to.equals(home.genesisCache());
     try (DiskFile source = writable.open(from)) {
@@ -136,7 +142,7 @@ public final class GenesisFiles {
         if (path.equals(home.genesisCache()) || home.genesis(pair.pair()).equals(path)) {
           return Optional.of(pair);
         }
-        damage = Optional.of("it is the genesis of " + pair.pair());
+        damage = Optional.of("the file holds the genesis of another pair, " + pair.pair());
       }
       faults.add(new Fault(path, damage.get(), false));
     } catch (IllegalArgumentException e) {
@@ -169,9 +175,9 @@ public final class GenesisFiles {
       fault =
           named
               .filter(pair -> !isHere(pair))
-              .map(pair -> "it names " + pair + ", which this home does not have");
+              .map(pair -> "the file points to " + pair + ", which this home does not have");
     } catch (StoreDamage damage) {
-      fault = Optional.of("it names no pair");
+      fault = Optional.of("the file does not name a chain pair");
     } catch (DiskFailure failure) {
       fault = Optional.of(StoreDamage.of(failure).what());
     }
@@ -182,7 +188,9 @@ public final class GenesisFiles {
     return fault.isPresent() ? Optional.empty() : named;
   }
 
-  /** One without a readable genesis has at least a directory. */
+  /**
+   * Returns whether this home has the pair. If its genesis is unreadable, its directory is enough.
+   */
   private boolean isHere(GenesisPairId named) {
     return pairs().stream()
         .map(GenesisSummary::pair)

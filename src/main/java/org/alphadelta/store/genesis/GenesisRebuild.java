@@ -25,8 +25,8 @@ public final class GenesisRebuild {
   }
 
   /**
-   * Empty when a file or the accounts that it names are missing, when one is no parameter file, or
-   * when no chains could start from the two.
+   * Builds the genesis pair. Returns empty if a parameter file or its accounts are missing or
+   * malformed, or if the two files do not form a valid pair.
    */
   public Optional<GenesisPair> rebuild(Hash source, ProposalTerms terms) {
     Optional<GenesisParameters> alpha = parameters(terms.alphaParams());
@@ -42,7 +42,7 @@ public final class GenesisRebuild {
     }
   }
 
-  /** Whether both parameter files are here, with the accounts that they name. */
+  /** Returns whether both parameter files and their accounts are in this home. */
   public boolean hasFiles(ProposalTerms terms) {
     return parameters(terms.alphaParams()).isPresent()
         && parameters(terms.deltaParams()).isPresent();

@@ -12,19 +12,19 @@ import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.leveldb.LevelInput;
 
 /**
- * Identity and committee of a genesis pair in a file, verified and read in memory that does not
- * depend on the number of accounts.
+ * The id and committee of a stored genesis pair. They are read and verified without loading the
+ * accounts into memory.
  */
 public record GenesisSummary(GenesisPairId pair, Committee committee) {
-  /** Everything in a parameter file before its accounts. Bytes. */
+  /** The maximum size in bytes of the fields that precede the accounts in a parameter file. */
   private static final int HEAD = Committee.MAX_BYTES + 2 * Codec.SMALL_BYTES;
 
   private static final int ACCOUNTS = 7;
 
   /**
-   * Reads the pair between two bytes. Both headers must name the parameters that follow them.
+   * Reads the pair between two offsets, and checks that each header has the hash of its parameters.
    *
-   * @throws IllegalArgumentException when the bytes are no such pair
+   * @throws IllegalArgumentException if the bytes are not a valid pair
    */
   static GenesisSummary read(DiskFile file, long from, long to) {
     NestedField alpha = NestedField.at(file, from, 1);
@@ -40,7 +40,8 @@ public record GenesisSummary(GenesisPairId pair, Committee committee) {
   private static GenesisHeader header(DiskFile file, NestedField genesis) {
     NestedField header = NestedField.at(file, genesis.position(), 1);
     if (header.length() > Codec.SMALL_BYTES) {
-      throw new IllegalArgumentException("a header of " + header.length() + " bytes");
+      throw new IllegalArgumentException(
+          "the genesis header is too long: " + header.length() + " bytes");
     }
     GenesisHeader read =
         GenesisHeader.CODEC.decode(file.read(header.position(), (int) header.length())).orThrow();
@@ -48,7 +49,8 @@ public record GenesisSummary(GenesisPairId pair, Committee committee) {
     requireEnd(parameters.end(), genesis.end());
     if (!Sha256.plain(CheckedFile.pieces(file, parameters.position(), parameters.end()))
         .equals(read.parameters())) {
-      throw new IllegalArgumentException("parameters of " + read.kind() + " that changed");
+      throw new IllegalArgumentException(
+          "the genesis parameters of " + read.kind() + " do not match the hash in their header");
     }
     return read;
   }
@@ -59,11 +61,12 @@ public record GenesisSummary(GenesisPairId pair, Committee committee) {
 
   private static void requireEnd(long found, long expected) {
     if (found != expected) {
-      throw new IllegalArgumentException("it ends at " + found + ", expected " + expected);
+      throw new IllegalArgumentException(
+          "a genesis field ends at byte " + found + ", expected " + expected);
     }
   }
 
-  /** The committee stands before the accounts, which are left out here. */
+  /** Decodes the committee from the fields that precede the accounts. */
   private static Committee committee(DiskFile file, NestedField parameters) {
     Bytes head = file.read(parameters.position(), (int) Math.min(HEAD, parameters.length()));
     LevelInput in = new LevelInput(head.toArray(), 0);
@@ -74,7 +77,7 @@ public record GenesisSummary(GenesisPairId pair, Committee committee) {
     return GenesisParameters.CODEC.decode(head.slice(0, end)).orThrow().committee();
   }
 
-  /** Whether a field before the accounts began here; if so, it was read. */
+  /** Skips the next field and returns true, unless the accounts start here. */
   private static boolean isBeforeAccounts(LevelInput in) {
     long tag = in.varint();
     if (tag >>> 3 >= ACCOUNTS) {

@@ -3,20 +3,24 @@ package org.alphadelta.store.genesis;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.DiskFile;
 
-/** Place and length of a message inside another one that is too large to be decoded whole. */
+/**
+ * The position and length of a nested protobuf message inside a message that is too large to decode
+ * at once.
+ */
 record NestedField(long position, long length) {
   private static final int LENGTH_DELIMITED = 2;
   private static final int LONGEST_VARINT = 5;
 
   /**
-   * The field that begins at a byte.
+   * Locates the length-delimited field that starts at byte {@code start}.
    *
-   * @throws IllegalArgumentException when another one begins there, or none
+   * @throws IllegalArgumentException if no field with this number starts there
    */
   static NestedField at(DiskFile file, long start, int number) {
     Bytes head = file.read(start, 1 + LONGEST_VARINT);
     if (head.isEmpty() || head.at(0) != (number << 3 | LENGTH_DELIMITED)) {
-      throw new IllegalArgumentException("found no field " + number + " at byte " + start);
+      throw new IllegalArgumentException(
+          "protobuf field " + number + " is missing at byte " + start);
     }
     long length = 0;
     for (int at = 1; at < head.length(); at++) {
@@ -26,7 +30,8 @@ record NestedField(long position, long length) {
         return new NestedField(start + at + 1, length);
       }
     }
-    throw new IllegalArgumentException("found no length at byte " + start);
+    throw new IllegalArgumentException(
+        "the length of a protobuf field is invalid at byte " + start);
   }
 
   long end() {

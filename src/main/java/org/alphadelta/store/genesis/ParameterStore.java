@@ -17,17 +17,17 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
 /**
- * {@code params/<cid>}: parameter files by content id, verified on every read. A damaged one is
- * quarantined and absent from then on.
+ * Stores parameter files as {@code params/<cid>}, named by content id and verified on every read. A
+ * damaged file is moved to quarantine and then counts as absent.
  */
 public final class ParameterStore {
-  /** Several actors read, and whoever finds damage moves the file. */
+  /** Reads are serialised, because any of several actors may move a damaged file. */
   private static final Object ONE_AT_A_TIME = new Object();
 
   private final Disk disk;
   private final HomeLayout home;
 
-  /** Result of {@link #read}. */
+  /** The result of {@link #read}. */
   public sealed interface Reading {}
 
   public record Absent() implements Reading {}
@@ -71,11 +71,11 @@ public final class ParameterStore {
     return new Damaged(fault, new Quarantine(disk, home).take(path));
   }
 
-  /** Stores content durably under its content id; equal content is one entry. */
+  /** Stores a file durably under its content id, unless it is already stored. */
   public Cid write(Bytes content) {
     if (content.length() > Limits.PARAMETERS_BYTES) {
       throw new IllegalArgumentException(
-          "a parameter file has at most "
+          "a parameter file can have at most "
               + Limits.PARAMETERS_BYTES
               + " bytes, found "
               + content.length());
@@ -89,14 +89,21 @@ public final class ParameterStore {
     return cid;
   }
 
-  /** The entries whose content is not what their name says; they are read piece by piece. */
+  /**
+   * Returns the files that do not match their content id. Files are hashed in pieces and are not
+   * changed.
+   */
   public static List<StoreDamage> damages(Disk disk, HomeLayout home) {
     List<StoreDamage> damages = new ArrayList<>();
     for (Cid cid : new ParameterStore(disk, home).list()) {
       try (DiskFile file = disk.open(home.parameters(cid))) {
         Cid found = new Cid(Sha256.plain(CheckedFile.pieces(file, 0, file.size())));
         if (!found.equals(cid)) {
-          damages.add(new StoreDamage(home.parameters(cid), 0, "its content has the id " + found));
+          damages.add(
+              new StoreDamage(
+                  home.parameters(cid),
+                  0,
+                  "the content does not match the file name; its content id is " + found));
         }
       } catch (DiskFailure failure) {
         damages.add(StoreDamage.of(failure));
@@ -105,14 +112,14 @@ public final class ParameterStore {
     return damages;
   }
 
-  /** The content ids of the entries, unverified. */
+  /** Returns the content ids of the stored files, without verifying them. */
   public List<Cid> list() {
     List<Cid> cids = new ArrayList<>();
     for (String name : disk.list(home.parameters())) {
       try {
         cids.add(Cid.parse(name));
       } catch (IllegalArgumentException somethingElse) {
-        // What a crash or an operator left there.
+        // Ignore temporary files and files that the operator put there.
       }
     }
     return List.copyOf(cids);

@@ -18,8 +18,8 @@ import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * The genesis file of a pair, read one chunk at a time for peers. Each chunk is verified before it
- * is served, because a peer that received a damaged one would never ask this node again.
+ * Serves a pair's genesis file to peers, one chunk at a time. Each chunk is verified first, because
+ * a peer that received a damaged chunk would never ask this node again.
  */
 public final class StoredGenesis {
   private record Content(long position, Manifest manifest) {}
@@ -34,7 +34,7 @@ public final class StoredGenesis {
     this.contents = contents;
   }
 
-  /** The file that {@link ChainDirectory#ensure} has written. */
+  /** Opens the file that {@code ChainDirectory.ensure} has written. */
   public static StoredGenesis open(Disk disk, HomeLayout home, GenesisPairId pair) {
     Path path = home.genesis(pair);
     Map<ChainKind, Content> contents = new EnumMap<>(ChainKind.class);
@@ -62,7 +62,7 @@ public final class StoredGenesis {
     return Objects.requireNonNull(contents.get(kind)).manifest();
   }
 
-  /** A chunk as attested; empty beyond the end, and when the file has been damaged. */
+  /** Returns a verified chunk, or empty if the index is past the end or the chunk is damaged. */
   public Optional<Bytes> chunk(ChainKind kind, int index) {
     Manifest manifest = manifest(kind);
     if (index >= manifest.chunks().size()) {

@@ -5,8 +5,8 @@ import java.nio.ByteOrder;
 import java.util.Optional;
 
 /**
- * A write batch as LevelDB logs it: its first change has number {@code sequence}, each further one
- * the next. Source: LevelDB's write_batch.cc.
+ * The header of a write batch in LevelDB's log. Its {@code count} changes are numbered
+ * consecutively from {@code sequence}. Source: LevelDB's write_batch.cc.
  */
 record LevelBatch(long sequence, long count) {
   static final int HEADER = Long.BYTES + Integer.BYTES;
@@ -14,21 +14,25 @@ record LevelBatch(long sequence, long count) {
   private static final int DELETION = 0;
   private static final int VALUE = 1;
 
-  /** Receives a change; empty for a deletion. */
+  /** Receives one change. The value is empty for a deletion. */
   interface Changes {
     void take(byte[] key, long sequence, Optional<byte[]> value);
   }
 
-  /** The header of a batch; fewer bytes are an {@link IllegalArgumentException}. */
+  /**
+   * Parses the header of a batch.
+   *
+   * @throws IllegalArgumentException if the batch is too short
+   */
   static LevelBatch of(byte[] batch) {
     if (batch.length < HEADER) {
-      throw new IllegalArgumentException("a batch of " + batch.length + " bytes");
+      throw new IllegalArgumentException("a write batch is too short: " + batch.length + " bytes");
     }
     ByteBuffer header = ByteBuffer.wrap(batch).order(ByteOrder.LITTLE_ENDIAN);
     return new LevelBatch(header.getLong(), Integer.toUnsignedLong(header.getInt()));
   }
 
-  /** The number of the first change after this batch. */
+  /** Returns the sequence number of the first change after this batch. */
   long next() {
     return sequence + count;
   }
@@ -45,12 +49,14 @@ record LevelBatch(long sequence, long count) {
           switch (kind) {
             case VALUE -> Optional.of(in.prefixed());
             case DELETION -> Optional.empty();
-            default -> throw new IllegalArgumentException("a change of unknown kind " + kind);
+            default ->
+                throw new IllegalArgumentException(
+                    "a write batch has a change of unknown kind " + kind);
           });
     }
     if (at != next()) {
       throw new IllegalArgumentException(
-          "a batch of " + (at - sequence) + " changes that says " + count);
+          "a write batch has " + (at - sequence) + " changes, but its header says " + count);
     }
   }
 }

@@ -15,34 +15,29 @@ import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
 
 /**
- * A LevelDB whose batches are synced and whose reads are verified. After a failed write it takes no
- * more. Any thread may read, one may write.
+ * A LevelDB that syncs every batch and verifies checksums on every read. After a failed write it
+ * refuses further writes. Any thread may read, but only one may write.
  */
 public final class LevelDatabase implements AutoCloseable {
   private static final WriteOptions SYNCED = new WriteOptions().sync(true);
 
   private final Path directory;
   private final DB db;
-  private final boolean writable;
+
   private final ReentrantReadWriteLock closing = new ReentrantReadWriteLock();
   private boolean failed;
   private boolean closed;
 
-  private LevelDatabase(Path directory, DB db, boolean writable) {
+  private LevelDatabase(Path directory, DB db) {
     this.directory = directory;
     this.db = db;
-    this.writable = writable;
   }
 
-  /** Opens a database, and creates it if it is to be written. */
-  public static LevelDatabase open(Path directory, boolean writable) {
-    if (writable) {
-      new FileDisk().mkdirs(directory);
-    }
+  /** Verifies and opens a database, and creates it if it does not exist. */
+  public static LevelDatabase open(Path directory) {
+    new FileDisk().mkdirs(directory);
     LevelFiles.lookBeforeOpening(directory).requireUndamaged();
-    LevelEngine engine = LevelEngine.current();
-    DB db = writable ? engine.open(directory) : engine.openExisting(directory);
-    return new LevelDatabase(directory, db, writable);
+    return new LevelDatabase(directory, LevelEngine.current().open(directory));
   }
 
   public Path directory() {
@@ -58,18 +53,17 @@ public final class LevelDatabase implements AutoCloseable {
   }
 
   /**
-   * Writes one synced batch. After a failure the disk's content is unknown, and nothing more is
-   * written.
+   * Writes one batch and syncs it. After a failure all later writes are refused, because the
+   * content on disk is unknown.
    *
-   * @param filling fills the batch and returns what it wrote
+   * @param filling fills the batch; its result is returned
    */
   public <T> T commit(Function<WriteBatch, T> filling) {
     return whileOpen(
         () -> {
-          if (!writable || failed) {
+          if (failed) {
             throw new IllegalStateException(
-                directory
-                    + (failed ? " is out of use after a failed write" : " is open to read only"));
+                directory + " refuses writes because an earlier write failed");
           }
           failed = true;
           try (WriteBatch batch = db.createWriteBatch()) {
@@ -83,7 +77,7 @@ public final class LevelDatabase implements AutoCloseable {
         });
   }
 
-  /** Waits for running reads; later calls are refused. */
+  /** Waits for running reads and closes the database. Later calls are refused. */
   @Override
   public void close() {
     closing.writeLock().lock();
@@ -100,8 +94,8 @@ public final class LevelDatabase implements AutoCloseable {
   }
 
   /**
-   * Guards every use, because LevelDB's native code crashes the process when a closed database is
-   * used.
+   * Runs an operation under the close lock, because LevelDB's native code crashes the process if a
+   * closed database is used.
    */
   private <T> T whileOpen(Supplier<T> use) {
     closing.readLock().lock();

@@ -12,8 +12,8 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 
 /**
- * Which files of a directory belong to its LevelDB: {@code CURRENT} names the manifest, the
- * manifest names the tables and the first of the logs.
+ * Finds the live files of a LevelDB. {@code CURRENT} names the manifest, and the manifest names the
+ * tables and the first log.
  */
 final class LevelDirectory {
   private static final Pattern CURRENT = Pattern.compile("(MANIFEST-[0-9]{6,})\n");
@@ -30,17 +30,17 @@ final class LevelDirectory {
     this.found = found;
   }
 
-  /** What a database consists of; empty when there is none, or nobody can tell. */
+  /** Returns the manifest, or empty if there is no database or the manifest is unreadable. */
   static Optional<LevelManifest> live(Path directory) {
     return live(directory, new LevelFindings());
   }
 
-  /** As {@link #live(Path)}; adds to the findings why nobody can tell. */
+  /** Like {@link #live(Path)}, and adds the reason for an unreadable manifest to {@code found}. */
   static Optional<LevelManifest> live(Path directory, LevelFindings found) {
     return new LevelDirectory(directory, found).live();
   }
 
-  /** The live logs, in the order in which they were written. */
+  /** Returns the live logs in the order in which they were written. */
   static List<Path> logs(Path directory, LevelManifest live) {
     return names(directory).stream()
         .filter(name -> isLive(LOG.matcher(name), live))
@@ -61,7 +61,7 @@ final class LevelDirectory {
       return manifestPath().flatMap(this::manifest);
     }
     if (names(directory).stream().anyMatch(n -> LOG.matcher(n).matches() || isTable(n))) {
-      found.damaged(current, 0, "no such file, though the database has others");
+      found.damaged(current, 0, "the file is missing, although other LevelDB files exist");
     }
     return Optional.empty();
   }
@@ -81,9 +81,9 @@ final class LevelDirectory {
       return named;
     }
     if (named.isEmpty() || names(directory).stream().anyMatch(n -> n.startsWith("MANIFEST-"))) {
-      found.damaged(current, 0, "it names no manifest that is there");
+      found.damaged(current, 0, "the file does not name an existing LevelDB manifest");
     } else {
-      found.damaged(named.get(), 0, "no such file, though CURRENT names it");
+      found.damaged(named.get(), 0, "the file is missing, although CURRENT refers to it");
     }
     return Optional.empty();
   }
@@ -95,12 +95,15 @@ final class LevelDirectory {
     if (!found.hasDamages()
         && manifest.log() == 0
         && names(directory).stream().anyMatch(this::isUsed)) {
-      found.damaged(path, 0, "it names no file, though the database has others");
+      found.damaged(path, 0, "the manifest lists no files, although LevelDB data files exist");
     }
     return found.hasDamages() ? Optional.empty() : Optional.of(manifest);
   }
 
-  /** A crash while a database is created leaves an empty log at most. */
+  /**
+   * Returns whether a file holds data. A crash during creation of a database leaves at most an
+   * empty log.
+   */
   private boolean isUsed(String name) {
     return isTable(name)
         || (LOG.matcher(name).matches() && directory.resolve(name).toFile().length() > 0);

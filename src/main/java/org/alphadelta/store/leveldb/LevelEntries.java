@@ -19,10 +19,11 @@ import java.util.PriorityQueue;
 import org.alphadelta.core.Bytes;
 
 /**
- * The entries of a closed LevelDB in the order of their keys, the newest of a key first, read from
- * its files without opening it. In memory are one block of each table that overlaps, and the logs,
- * which LevelDB turns into tables when they have a few MiB. What cannot be read is left out; {@link
- * LevelFiles} names it.
+ * Iterates over the entries of a LevelDB by reading its files directly. Entries come in key order,
+ * with the newest version of each key first. Unreadable parts are skipped; {@link LevelFiles}
+ * reports them.
+ *
+ * <p>Memory holds one block of each overlapping table, plus the logs, which are a few MiB at most.
  */
 public final class LevelEntries {
   private final Path directory;
@@ -33,15 +34,18 @@ public final class LevelEntries {
           Comparator.comparing((Run run) -> run.next, LevelEntries::compare)
               .thenComparing(run -> run.next.change(), Comparator.reverseOrder()));
 
-  /** {@code change}: the later one of a key counts; {@code value}: empty for a deletion. */
+  /**
+   * One version of a key. The highest {@code change} is the current version, and an empty {@code
+   * value} is a deletion.
+   */
   public record Entry(Path file, long offset, long change, byte[] key, Optional<byte[]> value) {}
 
-  /** Takes an entry; returns whether to go on. */
+  /** Receives an entry. Returns false to stop. */
   public interface Visitor {
     boolean take(Entry entry);
   }
 
-  /** Keys from the first, inclusive, to the last, exclusive. */
+  /** The keys from {@code from} (inclusive) to {@code to} (exclusive). */
   public record Range(byte[] from, byte[] to) {
     boolean holds(byte[] key) {
       return Arrays.compareUnsigned(key, from) >= 0 && isBefore(key);
@@ -68,7 +72,7 @@ public final class LevelEntries {
                 .toList());
   }
 
-  /** Visits the entries of a database whose content is this node's own. */
+  /** Visits the entries of a database that holds no data chosen by peers. */
   public static void walk(Path directory, Range range, Visitor visitor) {
     walk(directory, LevelLog.Content.OWN, range, visitor);
   }
@@ -84,7 +88,7 @@ public final class LevelEntries {
             });
   }
 
-  /** The newest values of some keys, as far as there are any; the logs are read once. */
+  /** Returns the newest value of each given key that exists. The logs are read only once. */
   public static Map<Bytes, byte[]> values(
       Path directory, LevelLog.Content whose, List<byte[]> keys) {
     Map<Bytes, byte[]> values = new HashMap<>();
@@ -115,7 +119,7 @@ public final class LevelEntries {
     return values;
   }
 
-  /** The first key after this one. */
+  /** Returns the smallest key that is greater than this key. */
   private static byte[] behind(byte[] key) {
     return Arrays.copyOf(key, key.length + 1);
   }
@@ -194,17 +198,17 @@ public final class LevelEntries {
                   }
                 });
       } catch (IllegalArgumentException impossible) {
-        // A damage; what stands before it was taken.
+        // LevelFiles reports this damage. The changes before it have been collected.
       }
     }
 
     @Override
     public void broken(LevelLog.Fault fault) {
-      // Named by LevelFiles.
+      // LevelFiles reports this fault.
     }
   }
 
-  /** Entries in order, from one table or from all logs. */
+  /** A sorted sequence of entries, from one table or from all logs. */
   private static final class Run implements AutoCloseable {
     private final Iterator<Entry> entries;
     private final Optional<LevelInputFile> file;
@@ -221,7 +225,7 @@ public final class LevelEntries {
       this.entries = new OfTable(table, LevelTable.blocks(input, range.from()), range);
     }
 
-    /** Goes to the next entry; closes the file after the last one. */
+    /** Moves to the next entry, or closes the file and returns false at the end. */
     private boolean advance() {
       if (!entries.hasNext()) {
         close();
@@ -237,7 +241,7 @@ public final class LevelEntries {
     }
   }
 
-  /** The entries of a table, of which one block is in memory. */
+  /** Iterates over a table with one block in memory at a time. */
   private static final class OfTable implements Iterator<Entry> {
     private final Path table;
     private final Iterator<List<LevelTable.Entry>> blocks;

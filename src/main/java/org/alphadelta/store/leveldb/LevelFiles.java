@@ -12,16 +12,18 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Verifies the files of a closed LevelDB before anything opens it for writing, and places every
- * difference from what was written: a missing, shorter or older file, a gap between batches, a
- * changed byte. It tells the torn last batch of a crash from damage; LevelDB drops either silently,
- * with all that follows. Reads only, in memory that does not depend on the size of the database.
+ * Verifies the files of a closed LevelDB before it is opened for writing. It locates missing,
+ * truncated or outdated files, gaps between batches, and changed bytes.
+ *
+ * <p>It distinguishes damage from a last batch that a crash left incomplete. LevelDB would silently
+ * drop either one, along with everything after it. This class only reads, and its memory use does
+ * not depend on the size of the database.
  */
 public final class LevelFiles {
-  /** Largest batch that is read whole: the journal's largest events, several at once. */
+  /** The largest batch that is read completely. It fits several of the journal's largest events. */
   static final int BATCH_BYTES = 64 * 1024 * 1024;
 
-  /** What was found; both lists are empty when every live byte is as written. */
+  /** The result of a check. Both lists are empty if all live files are intact. */
   public record Report(List<Damage> damages, List<Torn> torn) {
     public Report {
       damages = List.copyOf(damages);
@@ -29,8 +31,9 @@ public final class LevelFiles {
     }
 
     /**
-     * @return this report
-     * @throws StoreDamage at the first damaged place
+     * Returns this report if it lists no damage.
+     *
+     * @throws StoreDamage for the first damage
      */
     public Report requireUndamaged() {
       for (Damage damage : damages) {
@@ -40,17 +43,15 @@ public final class LevelFiles {
     }
   }
 
-  /** A byte that differs from what was written. */
+  /** A position at which a file differs from what was written. */
   public record Damage(Path file, long offset, String what) {}
 
-  /**
-   * A record from {@code offset} on was not written to its end; its writer was never told that it
-   * is stored.
-   */
+  /** An incomplete write that starts at {@code offset}. It was never acknowledged as stored. */
   public record Torn(Path file, long offset) {}
 
   /**
-   * Receives every readable entry, in no order; {@code sequence}: the later one of a key counts.
+   * Receives every readable entry, in no particular order. For each key, the highest {@code
+   * sequence} is current.
    */
   public interface Entries {
     void take(Path file, long offset, long sequence, byte[] key, Optional<byte[]> value);
@@ -63,7 +64,7 @@ public final class LevelFiles {
   private final Optional<Entries> entries;
   private final LevelFindings found = new LevelFindings();
 
-  /** The number of the last change in the tables or, from the first log on, in the logs. */
+  /** The sequence number of the last change read so far. */
   private long last;
 
   private LevelFiles(Path directory, LevelLog.Content whose, Optional<Entries> entries) {
@@ -73,25 +74,25 @@ public final class LevelFiles {
   }
 
   /**
-   * Every byte of every live file of a database whose content is this node's own, and its entries.
-   * An empty report for a directory without a database.
+   * Verifies every byte of a database that holds no data chosen by peers, and visits its entries.
+   * The report is empty if the directory has no database.
    */
   public static Report look(Path directory, Entries entries) {
     return new LevelFiles(directory, LevelLog.Content.OWN, Optional.of(entries)).look();
   }
 
-  /** As {@link #look(Path)}, of a database whose content peers chose. */
+  /** Like {@link #look(Path)}, for a block store, whose content peers can choose. */
   public static Report lookAtBlocks(Path directory) {
     return new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(NOBODY)).look();
   }
 
-  /** As {@link #look(Path, Entries)}, without interest in the entries. */
+  /** Like {@link #look(Path, Entries)}, without visiting the entries. */
   public static Report look(Path directory) {
     return look(directory, NOBODY);
   }
 
   /**
-   * All that LevelDB relies on when it opens a database whose content peers chose: manifest, logs,
+   * Verifies the parts that LevelDB needs to open a block store: the manifest, the logs, and the
    * footers and indexes of tables. {@link #lookAtTables} verifies the rest.
    */
   public static Report lookBeforeOpening(Path directory) {
@@ -99,8 +100,8 @@ public final class LevelFiles {
   }
 
   /**
-   * Every byte of the live tables, while LevelDB may have the database open: a table never changes,
-   * but it may disappear, and the manifest's last edit may be half written.
+   * Verifies every byte of the live tables. The database may be open, because tables are immutable.
+   * Tables that are deleted meanwhile are ignored.
    */
   public static Report lookAtTables(Path directory) {
     LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(NOBODY));
@@ -110,7 +111,10 @@ public final class LevelFiles {
     return checked.found.report();
   }
 
-  /** Where the newest live log ends; the beginning of a directory without one. */
+  /**
+   * Returns the end position of the newest live log, or the directory with offset 0 if there is no
+   * log.
+   */
   public static Torn end(Path directory) {
     return LevelDirectory.live(directory)
         .map(live -> LevelDirectory.logs(directory, live))
@@ -131,7 +135,7 @@ public final class LevelFiles {
     }
     Path first = directory.resolve(String.format(Locale.ROOT, "%06d.log", live.log()));
     if (live.log() > 0 && !Files.exists(first)) {
-      found.damaged(first, 0, "no such file, though the manifest names it");
+      found.damaged(first, 0, "the file is missing, although the LevelDB manifest lists it");
       return;
     }
     Batches batches = new Batches();
@@ -140,14 +144,17 @@ public final class LevelFiles {
       found.damaged(
           first,
           0,
-          "found changes up to " + last + ", expected " + live.lastSequence() + " at least");
+          "the logs end at change number "
+              + last
+              + ", but the manifest says that they had reached "
+              + live.lastSequence());
     }
   }
 
   private void table(LevelManifest.Table table) {
     Path path = table.in(directory);
     if (!Files.exists(path)) {
-      found.damaged(path, 0, "no such file, though the manifest names it");
+      found.damaged(path, 0, "the file is missing, although the LevelDB manifest lists it");
       return;
     }
     try (LevelInputFile file = LevelInputFile.open(path)) {
@@ -164,7 +171,7 @@ public final class LevelFiles {
   private void take(Path path, long block, byte[] key, byte[] value) {
     int end = key.length - LevelManifest.KEY_TRAILER;
     if (end < 0) {
-      throw new IllegalArgumentException("a key of " + key.length + " bytes");
+      throw new IllegalArgumentException("a LevelDB key is too short: " + key.length + " bytes");
     }
     long trailer = ByteBuffer.wrap(key).order(ByteOrder.LITTLE_ENDIAN).getLong(end);
     long sequence = trailer >>> Byte.SIZE;
@@ -173,7 +180,9 @@ public final class LevelFiles {
     entries.ifPresent(e -> e.take(path, block, sequence, Arrays.copyOf(key, end), stored));
   }
 
-  /** The live logs in their order: every batch begins where the one before it ended. */
+  /**
+   * Reads the live logs in order, and checks that each batch starts where the previous one ended.
+   */
   private final class Batches {
     private boolean begun;
 
@@ -187,11 +196,15 @@ public final class LevelFiles {
 
     private void take(Path path, long offset, byte[] bytes) {
       LevelBatch batch = LevelBatch.of(bytes);
-      // The tables' last change is known only when they were read.
+      // The exact last change in the tables is known only if they were read.
       boolean exact = begun || entries.isPresent();
       boolean follows = exact ? batch.sequence() == last + 1 : batch.sequence() <= last + 1;
       if (!follows && !found.hasDamages()) {
-        String what = "found change " + batch.sequence() + ", expected " + (last + 1);
+        String what =
+            "writes are missing or out of order: found change number "
+                + batch.sequence()
+                + ", expected "
+                + (last + 1);
         found.damaged(path, offset, what);
       }
       begun = true;

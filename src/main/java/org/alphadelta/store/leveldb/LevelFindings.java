@@ -7,7 +7,7 @@ import java.util.List;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
 
-/** What was found so far in the files of one LevelDB that differs from what was written. */
+/** Collects the damage and incomplete writes found in the files of one LevelDB. */
 final class LevelFindings {
   private final List<LevelFiles.Damage> damages = new ArrayList<>();
   private final List<LevelFiles.Torn> torn = new ArrayList<>();
@@ -15,7 +15,7 @@ final class LevelFindings {
   /** Receives a log's records in order. */
   interface Content {
     /**
-     * @throws IllegalArgumentException when nobody can have written this
+     * @throws IllegalArgumentException if the record's content is invalid
      */
     void take(long offset, byte[] record);
   }
@@ -29,7 +29,7 @@ final class LevelFindings {
     damaged(damage.file(), 0, damage.what());
   }
 
-  /** Reads a log and finds every place where it breaks off. */
+  /** Reads a log and records every fault in it. */
   void readLog(Path path, LevelLog.Content whose, int wanted, Content content) {
     try (LevelInputFile file = LevelInputFile.open(path)) {
       LevelLog.read(
@@ -42,7 +42,7 @@ final class LevelFindings {
               try {
                 content.take(offset, record);
               } catch (IllegalArgumentException impossible) {
-                // Its checksum holds all the same.
+                // The checksum is valid, but the content is not.
                 damaged(path, offset, String.valueOf(impossible.getMessage()));
               }
             }
@@ -69,7 +69,9 @@ final class LevelFindings {
     return damages.isEmpty() && torn.isEmpty();
   }
 
-  /** A file that disappears while LevelDB has the database open was not needed any more. */
+  /**
+   * Drops the findings about deleted files. An open LevelDB deletes files that it no longer needs.
+   */
   void forgetDeleted() {
     damages.removeIf(damage -> !Files.exists(damage.file()));
   }

@@ -3,7 +3,7 @@ package org.alphadelta.store.leveldb;
 import java.util.Arrays;
 
 /**
- * Reads LevelDB's varints and length-prefixed strings; truncated input is an {@link
+ * Reads LevelDB's varints and length-prefixed strings. Truncated input throws {@link
  * IllegalArgumentException}.
  */
 public final class LevelInput {
@@ -37,13 +37,13 @@ public final class LevelInput {
         return value;
       }
     }
-    throw new IllegalArgumentException("a number that is cut off or too long at " + at);
+    throw new IllegalArgumentException("a varint is truncated or too long at offset " + at);
   }
 
   byte[] take(long length) {
     if (length < 0 || length > bytes.length - at) {
       throw new IllegalArgumentException(
-          "a string of " + length + " bytes at " + at + " that is cut off");
+          "a string of " + length + " bytes at offset " + at + " is truncated");
     }
     byte[] taken = Arrays.copyOfRange(bytes, at, at + (int) length);
     at += (int) length;

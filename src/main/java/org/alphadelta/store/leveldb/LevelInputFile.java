@@ -11,14 +11,17 @@ import java.util.zip.CRC32C;
 import org.alphadelta.store.disk.DiskFailure;
 
 /**
- * Reads one of LevelDB's files through a small buffer, so that a check needs the same memory
- * whatever the file's size. Numbers are little endian. It never writes, and it does not map the
- * file: a disk that fails under a mapped page kills the process.
+ * Reads a LevelDB file through a small buffer, so that memory use does not depend on the file size.
+ * Numbers are little endian. The file is not memory-mapped, because a disk error under a mapped
+ * page would kill the process.
  */
 final class LevelInputFile implements AutoCloseable {
   private static final int BUFFER = 128 * 1024;
 
-  /** A record's header is read again after its content, so the buffer begins a little before. */
+  /**
+   * The buffer starts this many bytes early, because a record's header is read again after its
+   * content.
+   */
   private static final int BEHIND = 64;
 
   private static final int PIECE = BUFFER / 2;
@@ -61,7 +64,7 @@ final class LevelInputFile implements AutoCloseable {
     return ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN).getInt(load(at, Integer.BYTES));
   }
 
-  /** Bytes in an array of their own. */
+  /** Returns a copy of a range of bytes. */
   byte[] bytes(long from, int length) {
     byte[] taken = new byte[length];
     if (length <= PIECE) {
@@ -72,7 +75,7 @@ final class LevelInputFile implements AutoCloseable {
     return taken;
   }
 
-  /** CRC-32C of a range. */
+  /** Returns the CRC-32C of a range. */
   int checksum(long from, long length) {
     CRC32C crc = new CRC32C();
     long at = from;
@@ -84,7 +87,7 @@ final class LevelInputFile implements AutoCloseable {
     return (int) crc.getValue();
   }
 
-  /** The first byte in a range that is not zero. */
+  /** Returns the offset of the first non-zero byte in a range. */
   OptionalLong notZero(long from, long to) {
     long at = from;
     while (at < to) {
@@ -113,12 +116,20 @@ final class LevelInputFile implements AutoCloseable {
     }
   }
 
-  /** Where in the buffer a range of at most its size begins, read anew where it must be. */
+  /**
+   * Loads a range into the buffer if necessary, and returns its index there. The range must fit in
+   * the buffer.
+   */
   private int load(long from, int length) {
     if (from < start || from + length > start + filled) {
       if (from < 0 || from + length > size) {
         throw new IllegalArgumentException(
-            "found " + size + " bytes, expected " + length + " more from " + from);
+            "the file has only "
+                + size
+                + " bytes, too few to read "
+                + length
+                + " bytes from offset "
+                + from);
       }
       long begin = Math.max(0, from - BEHIND);
       int wanted = (int) Math.min(BUFFER, size - begin);
@@ -136,7 +147,7 @@ final class LevelInputFile implements AutoCloseable {
       while (into.hasRemaining()) {
         int read = channel.read(into, at);
         if (read < 0) {
-          throw new DiskFailure("read", path, "it became shorter while it was read");
+          throw new DiskFailure("read", path, "the file shrank while it was being read");
         }
         at += read;
       }

@@ -7,11 +7,12 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.Checksum;
 
 /**
- * Reads the records of one LevelDB log (write-ahead log or manifest) in order and judges every
- * place where they break off. Such a place is <em>torn</em> when a crash can have left it: the last
- * write, never synced, with a part that never reached the disk. It is <em>damaged</em> when one
- * flipped bit explains it, when a record begins anywhere after it, or when nothing of it is
- * missing. LevelDB itself skips either silently. Source: LevelDB's doc/log_format.md.
+ * Reads the records of one LevelDB log (write-ahead log or manifest) and classifies each invalid
+ * position, which LevelDB itself would skip silently. Source: LevelDB's doc/log_format.md.
+ *
+ * <p>A record is <em>torn</em> if a crash can explain it: it is the last write, and part of it
+ * never reached the disk. It is <em>damaged</em> if one flipped bit explains it, if a valid record
+ * follows it, or if no part of it is missing.
  */
 public final class LevelLog {
   private static final int BLOCK = 32 * 1024;
@@ -22,28 +23,28 @@ public final class LevelLog {
   private static final int MIDDLE = 3;
   private static final int LAST = 4;
 
-  /** The smallest part of a file that reaches the disk, or does not, by itself. Bytes. */
+  /** The sector size in bytes. Disks write a sector atomically. */
   private static final int SECTOR = 512;
 
-  /** So many zeros at the end of a record were not written by anybody. */
+  /** A record that ends with this many zero bytes is assumed to be incompletely written. */
   private static final int NEVER_WRITTEN = 8;
 
-  /** A broken place: torn or damaged, its first byte, and what was found. */
+  /** An invalid position: whether it is torn or damaged, its offset, and a description. */
   record Fault(boolean torn, long offset, String what) {}
 
   /** Receives a log's content in order. */
   interface Records {
-    /** A whole record that begins at this place; at most the wanted bytes of it. */
+    /** Receives a complete record and its offset. The content is cut to the requested length. */
     void take(long offset, byte[] content);
 
     void broken(Fault fault);
   }
 
-  /** Whose bytes the records hold, which decides what a later record proves. */
+  /** The origin of the records' content. It decides whether a later valid record proves damage. */
   public enum Content {
-    /** This node's own: a record anywhere after a broken place was written after it. */
+    /** Written by this node. Any valid record after an invalid position proves damage. */
     OWN,
-    /** Peers choose them, and may have put a record into one that was torn. */
+    /** Chosen by peers, who could embed a valid-looking record in the content of a torn one. */
     OF_PEERS
   }
 
@@ -64,9 +65,9 @@ public final class LevelLog {
   }
 
   /**
-   * Reads a whole log. After a damaged place it goes on at the next record.
+   * Reads a whole log. After damage it resumes at the next valid record.
    *
-   * @param wanted bytes to keep of each record
+   * @param wanted the maximum number of bytes to keep of each record
    */
   static void read(LevelInputFile file, Content content, int wanted, Records records) {
     new LevelLog(file, content, wanted, records).read();
@@ -81,7 +82,8 @@ public final class LevelLog {
   }
 
   /**
-   * The byte of a stored checksum, 0 to 3, whose flipped bit explains that another one was found.
+   * Returns the byte (0 to 3) of the stored checksum in which one flipped bit would explain the
+   * mismatch.
    */
   static OptionalLong changedByte(int masked, int found) {
     for (int k = 0; k < Integer.SIZE; k++) {
@@ -106,13 +108,15 @@ public final class LevelLog {
       }
     }
     if (open) {
-      records.broken(new Fault(true, recordStart, "a record without its end"));
+      records.broken(new Fault(true, recordStart, "the last record is incomplete"));
     }
   }
 
   private void padding(long end) {
     file.notZero(at, end)
-        .ifPresent(byteAt -> records.broken(new Fault(false, byteAt, "padding that is not zero")));
+        .ifPresent(
+            byteAt ->
+                records.broken(new Fault(false, byteAt, "the padding of a log block is not zero")));
     at = end;
   }
 
@@ -145,21 +149,23 @@ public final class LevelLog {
   private Fault broken() {
     OptionalLong bit = changedByte();
     if (bit.isPresent()) {
-      return new Fault(false, bit.getAsLong(), "one changed bit");
+      return new Fault(false, bit.getAsLong(), "one bit is flipped");
     }
     OptionalLong later = nextRecord(content);
     if (later.isPresent()) {
       return new Fault(
-          false, at, "no valid record, though one follows at byte " + later.getAsLong());
+          false,
+          at,
+          "the record is corrupt, although a valid record follows at byte " + later.getAsLong());
     }
     return isPartlyUnwritten()
-        ? new Fault(true, open ? recordStart : at, "a record that was not written to its end")
-        : new Fault(false, at, "a record that was written whole and changed");
+        ? new Fault(true, open ? recordStart : at, "the last record is incomplete")
+        : new Fault(false, at, "the record was corrupted after it had been written completely");
   }
 
   /**
-   * Whether a part of the record at {@code at} never reached the disk: the file or the writing ends
-   * before it does, or a sector of it is still as it was before.
+   * Returns whether part of the record at {@code at} never reached the disk. That is so if the file
+   * ends early, or if the record's end or one of its sectors is still zero.
    */
   private boolean isPartlyUnwritten() {
     if (file.size() - at < HEADER || length(at) > file.size() - at - HEADER) {
@@ -177,7 +183,7 @@ public final class LevelLog {
     return false;
   }
 
-  /** The byte whose flipped bit explains the broken record. */
+  /** Returns the offset of the byte in which one flipped bit would explain the invalid record. */
   private OptionalLong changedByte() {
     Optional<OptionalLong> blank = onlyBitSet();
     if (blank.isPresent()) {
@@ -207,7 +213,10 @@ public final class LevelLog {
         : OptionalLong.empty();
   }
 
-  /** The one bit that is set in preallocated zeros; empty where there is more than one. */
+  /**
+   * Returns the offset of a single set bit in otherwise empty preallocated space, if that is the
+   * fault.
+   */
   private Optional<OptionalLong> onlyBitSet() {
     OptionalLong place = file.notZero(at, file.size());
     boolean alone =
@@ -218,7 +227,10 @@ public final class LevelLog {
     return alone ? Optional.of(place) : Optional.empty();
   }
 
-  /** The next record, or beginning of one, after the broken place: writing went on there. */
+  /**
+   * Finds the next valid record after the invalid position. Such a record proves that writing
+   * continued.
+   */
   private OptionalLong nextRecord(Content whose) {
     return switch (whose) {
       case OWN -> anywhere();
@@ -226,7 +238,10 @@ public final class LevelLog {
     };
   }
 
-  /** At any offset, because a removed byte moves all that follow, across blocks too. */
+  /**
+   * Searches at every offset, because a removed byte shifts all following records, even across
+   * blocks.
+   */
   private OptionalLong anywhere() {
     for (long place = at + 1; place + HEADER < file.size(); place++) {
       int type = type(place);
@@ -240,7 +255,10 @@ public final class LevelLog {
     return OptionalLong.empty();
   }
 
-  /** Only at places that a writer chose: after the broken record, and from each block's start. */
+  /**
+   * Searches only real record boundaries: directly after the invalid record, and from the start of
+   * each block.
+   */
   private OptionalLong whereRecordsBegin() {
     if (file.size() - at >= HEADER && fits(at, length(at))) {
       OptionalLong sameBlock = beginning(at + HEADER + length(at));

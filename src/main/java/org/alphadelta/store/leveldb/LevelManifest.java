@@ -9,12 +9,11 @@ import java.util.TreeMap;
 import org.alphadelta.core.Bytes;
 
 /**
- * What a LevelDB manifest says: the live tables by number, the first live log, and the number of
- * the last change that was logged when it was written. Source: LevelDB's version_edit.cc, as both
- * engines write it.
+ * The content of a LevelDB manifest: the live tables, the first live log, and the last sequence
+ * number at the time of writing. Source: LevelDB's version_edit.cc.
  */
 final class LevelManifest {
-  /** LevelDB's number of a change, and its kind, follow each key. Bytes. */
+  /** The size in bytes of the sequence number and type that LevelDB appends to each key. */
   static final int KEY_TRAILER = Long.BYTES;
 
   private final SortedMap<Long, Table> tables = new TreeMap<>();
@@ -22,9 +21,9 @@ final class LevelManifest {
   private long previousLog;
   private long lastSequence;
 
-  /** A live table: its size in bytes, its smallest and its largest key. */
+  /** A live table with its size in bytes and its key range. */
   record Table(long number, long size, Bytes smallest, Bytes largest) {
-    /** The file; its suffix depends on LevelDB's version. */
+    /** Returns the table's file. The suffix depends on the LevelDB version. */
     Path in(Path directory) {
       String name = String.format(Locale.ROOT, "%06d", number);
       Path newer = directory.resolve(name + ".ldb");
@@ -32,7 +31,11 @@ final class LevelManifest {
     }
   }
 
-  /** Applies one edit; unknown or truncated content is an {@link IllegalArgumentException}. */
+  /**
+   * Applies one manifest edit.
+   *
+   * @throws IllegalArgumentException if the edit is truncated or has an unknown tag
+   */
   void read(byte[] edit) {
     LevelInput in = new LevelInput(edit, 0);
     while (in.hasMore()) {
@@ -44,7 +47,7 @@ final class LevelManifest {
     return Collections.unmodifiableSortedMap(tables);
   }
 
-  /** 0 in a database that was created and never used. */
+  /** Returns the number of the first live log, or 0 if the database was never used. */
   long log() {
     return log;
   }
@@ -77,14 +80,14 @@ final class LevelManifest {
         tables.put(number, new Table(number, in.varint(), key(in), key(in)));
       }
       case 9 -> previousLog = in.varint();
-      default -> throw new IllegalArgumentException("a manifest edit with unknown tag " + tag);
+      default -> throw new IllegalArgumentException("a manifest edit has the unknown tag " + tag);
     }
   }
 
   private static Bytes key(LevelInput in) {
     byte[] key = in.prefixed();
     if (key.length < KEY_TRAILER) {
-      throw new IllegalArgumentException("a key of " + key.length + " bytes");
+      throw new IllegalArgumentException("a LevelDB key is too short: " + key.length + " bytes");
     }
     return Bytes.between(key, 0, key.length - KEY_TRAILER);
   }

@@ -13,7 +13,7 @@ import org.alphadelta.store.disk.Checksum;
 import org.iq80.snappy.Snappy;
 
 /**
- * Verifies one LevelDB table, one block at a time: every block's checksum, and that blocks and
+ * Verifies one LevelDB table, block by block. It checks every checksum, and that the blocks and the
  * footer cover the whole file. Source: LevelDB's doc/table_format.md.
  */
 final class LevelTable {
@@ -31,10 +31,10 @@ final class LevelTable {
     this.footer = file.size() - FOOTER;
   }
 
-  /** A place that differs from what was written. */
+  /** A position at which the table differs from what was written. */
   record Fault(long offset, String what) {}
 
-  /** Receives an entry: LevelDB's internal key, and the block's place in the file. */
+  /** Receives an entry with LevelDB's internal key and the offset of its block. */
   interface Entries {
     void take(long block, byte[] key, byte[] value);
   }
@@ -50,25 +50,25 @@ final class LevelTable {
   }
 
   /**
-   * Verifies footer and index: what LevelDB relies on when it opens a database.
+   * Verifies the footer and the index, which LevelDB needs to open a database.
    *
-   * @param expectedSize the manifest's, which the Java engine estimates
+   * @param expectedSize the size in the manifest, which is only an estimate with the Java engine
    */
   static Optional<Fault> checkIndex(LevelInputFile file, long expectedSize) {
     return guarded(file, expectedSize, table -> table.index().fault());
   }
 
-  /** Verifies every byte and visits the entries of each block whose checksum holds. */
+  /** Verifies every byte, and visits the entries of each block with a valid checksum. */
   static Optional<Fault> check(LevelInputFile file, long expectedSize, Entries entries) {
     return guarded(file, expectedSize, table -> table.whole(entries));
   }
 
-  /** An entry of the block that begins at {@code block}; the key is LevelDB's internal one. */
+  /** An entry with LevelDB's internal key, from the block at offset {@code block}. */
   record Entry(long block, byte[] key, byte[] value) {}
 
   /**
-   * The entries of one block after the other, in the order of their keys, from the block on that
-   * may hold {@code from}. What cannot be read is left out: {@link #check} finds it.
+   * Returns the entries block by block in key order, starting with the first block that can hold
+   * {@code from}. Unreadable blocks are skipped; {@link #check} reports them.
    */
   static Iterator<List<Entry>> blocks(LevelInputFile file, byte[] from) {
     List<Handle> wanted = new ArrayList<>();
@@ -100,7 +100,7 @@ final class LevelTable {
         visit(content(data), (key, value) -> entries.add(new Entry(data.offset(), key, value)));
       }
     } catch (IllegalArgumentException unreadable) {
-      // What stands before the impossible place was read.
+      // Return the entries before the invalid one.
     }
     return entries;
   }
@@ -114,9 +114,9 @@ final class LevelTable {
       return Optional.of(
           new Fault(
               Math.max(0, file.size() - Long.BYTES),
-              "a table that does not end as one, with "
+              "the table's footer is missing or corrupt; the file has "
                   + file.size()
-                  + " bytes, where about "
+                  + " bytes, and about "
                   + expectedSize
                   + " were written"));
     }
@@ -134,7 +134,7 @@ final class LevelTable {
         == MAGIC;
   }
 
-  /** The footer's two blocks, and what is wrong with the footer or the index. */
+  /** The two blocks that the footer points to, and any fault in the footer or the index. */
   private record Index(Handle meta, Handle index, Optional<Fault> fault) {}
 
   private Index index() {
@@ -145,14 +145,14 @@ final class LevelTable {
     boolean asWritten =
         meta.end() == index.offset()
             && index.end() == footer
-            && end[in.position() - 1] != 0 // or the last number has taken in a byte of the padding
+            && end[in.position() - 1] != 0 // otherwise the last varint ran into the padding
             && file.isZero(footer + in.position(), file.size() - Long.BYTES);
     return new Index(
         meta,
         index,
         asWritten
             ? block(index, false)
-            : Optional.of(new Fault(footer, "a footer that is not as written")));
+            : Optional.of(new Fault(footer, "the table's footer is corrupt")));
   }
 
   private Optional<Fault> whole(Entries entries) {
@@ -176,10 +176,10 @@ final class LevelTable {
         () ->
             covered == footer
                 ? Optional.empty()
-                : Optional.of(new Fault(covered, "bytes that no block covers")));
+                : Optional.of(new Fault(covered, "the table has bytes that belong to no block")));
   }
 
-  /** Keeps the first fault; the blocks after it are still visited. */
+  /** Remembers the first fault, while later blocks are still visited. */
   private static final class Faults {
     private Optional<Fault> fault = Optional.empty();
 
@@ -200,7 +200,7 @@ final class LevelTable {
         : content;
   }
 
-  /** The entries of a block, whose keys share prefixes with those before them. */
+  /** Visits the entries of a block and expands their prefix-compressed keys. */
   private static void visit(byte[] content, Visitor visitor) {
     int restarts =
         ByteBuffer.wrap(content)
@@ -208,7 +208,8 @@ final class LevelTable {
             .getInt(content.length - Integer.BYTES);
     long entriesEnd = content.length - Integer.BYTES * (1L + restarts);
     if (restarts < 0 || entriesEnd < 0) {
-      throw new IllegalArgumentException("a block with " + restarts + " restarts");
+      throw new IllegalArgumentException(
+          "a table block has an invalid number of restart points: " + restarts);
     }
     LevelInput in = new LevelInput(content, 0);
     byte[] key = new byte[0];
@@ -218,7 +219,8 @@ final class LevelTable {
       long valueLength = in.varint();
       byte[] rest = in.take(unshared);
       if (shared < 0 || shared > key.length) {
-        throw new IllegalArgumentException("a key that shares " + shared + " bytes with none");
+        throw new IllegalArgumentException(
+            "a key claims to share " + shared + " bytes with the previous key, which is shorter");
       }
       byte[] next = Arrays.copyOf(key, shared + rest.length);
       System.arraycopy(rest, 0, next, shared, rest.length);
@@ -227,13 +229,16 @@ final class LevelTable {
     }
   }
 
-  /** Verifies one block's checksum; {@code next}: it must begin where the previous one ended. */
+  /**
+   * Verifies one block's checksum. If {@code next} is set, the block must also start where the
+   * previous one ended.
+   */
   private Optional<Fault> block(Handle handle, boolean next) {
     if (handle.offset() < 0 || handle.size() < 0 || handle.end() > footer || handle.end() < 0) {
-      return Optional.of(new Fault(covered, "a block that lies outside the file"));
+      return Optional.of(new Fault(covered, "the table's index points outside the file"));
     }
     if (next && handle.offset() != covered) {
-      return Optional.of(new Fault(covered, "bytes that no block covers"));
+      return Optional.of(new Fault(covered, "the table has bytes that belong to no block"));
     }
     covered = next ? handle.end() : covered;
     long from = handle.offset();
@@ -247,13 +252,14 @@ final class LevelTable {
   private Fault changed(Handle handle, int masked, int found) {
     OptionalLong inChecksum = LevelLog.changedByte(masked, found);
     if (inChecksum.isPresent()) {
-      return new Fault(handle.end() - Integer.BYTES + inChecksum.getAsLong(), "one changed bit");
+      return new Fault(handle.end() - Integer.BYTES + inChecksum.getAsLong(), "one bit is flipped");
     }
     Bytes content = Bytes.of(file.bytes(handle.offset(), Math.toIntExact(handle.size() + 1)));
     OptionalLong bit = Checksum.flippedBit(content, LevelLog.unmask(masked));
     return bit.isPresent()
-        ? new Fault(handle.offset() + bit.getAsLong() / Byte.SIZE, "one changed bit")
+        ? new Fault(handle.offset() + bit.getAsLong() / Byte.SIZE, "one bit is flipped")
         : new Fault(
-            handle.offset(), "a block of " + content.length() + " bytes with a wrong checksum");
+            handle.offset(),
+            "a table block of " + content.length() + " bytes has a wrong checksum");
   }
 }

@@ -8,8 +8,8 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.SlotFile;
 
 /**
- * The journal's anchor, {@code signing/journal.anchor}: two slots written in turn, durable before
- * {@link #replace} returns. Its content is the journal's to define.
+ * The file {@code signing/journal.anchor}, which stores the journal's newest links in a {@link
+ * SlotFile}. The {@code journal} package defines its content.
  */
 public final class AnchorFile implements AutoCloseable {
   private static final int SLOT_BYTES = 16 * 1024;
@@ -20,17 +20,25 @@ public final class AnchorFile implements AutoCloseable {
     this.slots = slots;
   }
 
-  /** Creates the file with a first content; an existing one is a {@link DiskFailure}. */
+  /**
+   * Creates the file with its first content.
+   *
+   * @throws DiskFailure if the file exists
+   */
   public static AnchorFile create(Disk disk, HomeLayout home, Bytes first) {
     return new AnchorFile(SlotFile.create(disk, home.journalAnchor(), SLOT_BYTES, first));
   }
 
-  /** Empty when there is none; a damaged one is a {@link StoreDamage}. */
+  /**
+   * Opens the file, or returns empty if it does not exist.
+   *
+   * @throws StoreDamage if it is damaged
+   */
   public static Optional<AnchorFile> open(Disk disk, HomeLayout home) {
     return SlotFile.open(disk, home.journalAnchor(), SLOT_BYTES).map(AnchorFile::new);
   }
 
-  /** The content, while the node that writes it may be running; the file is not touched. */
+  /** Reads the content without changing the file. This is safe while the node is running. */
   public static Optional<Bytes> read(HomeLayout home) {
     return open(new ReadOnlyDisk(), home).map(AnchorFile::content);
   }
@@ -39,7 +47,7 @@ public final class AnchorFile implements AutoCloseable {
     return slots.current();
   }
 
-  /** After a failure the disk's content is unknown, and later calls are refused. */
+  /** Replaces the content, durably. After a failure all later calls are refused. */
   public void replace(Bytes content) {
     slots.replace(content);
   }

@@ -16,22 +16,26 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
 /**
- * The one attestation that a key ever makes for a network and generation: durable before it is
- * released, never replaced. Whether the pair is right is the caller's to check.
+ * Stores the only attestation that a key may make for a network and generation. The attestation is
+ * durable before it is released, and it is never replaced. The caller must check that the genesis
+ * pair is correct.
  */
 public final class AttestationSlot {
   private final Path path;
   private final CheckedFile file;
 
-  /** Result of {@link #attest} and {@link #record}. */
+  /** The result of {@link #attest} and {@link #record}. */
   public sealed interface Outcome {}
 
   /**
-   * This attestation is durable and may be released: the given one, or an equal one made before.
+   * The attestation is durable and may be published. It is either new or equal to the stored one.
    */
   public record Recorded(SignedAttestation attestation) implements Outcome {}
 
-  /** The key has attested another pair, or the same pair in other chunks; the slot is unchanged. */
+  /**
+   * The key has already attested a different pair, or the same pair with different chunks. The file
+   * is unchanged.
+   */
   public record Refused(SignedAttestation earlier) implements Outcome {}
 
   public AttestationSlot(
@@ -40,7 +44,11 @@ public final class AttestationSlot {
     this.file = new CheckedFile(disk, path, Limits.ATTESTATION_BYTES);
   }
 
-  /** Empty before the first attestation; a damaged slot is a safety stop. */
+  /**
+   * Returns the stored attestation, if any.
+   *
+   * @throws StoreDamage if the file is damaged
+   */
   public Optional<SignedAttestation> read() {
     return switch (file.read()) {
       case CheckedFile.Absent absent -> Optional.empty();
@@ -54,9 +62,7 @@ public final class AttestationSlot {
     };
   }
 
-  /**
-   * Attests a pair: returns the attestation made before, or signs a new one and makes it durable.
-   */
+  /** Signs and stores an attestation of the pair, or returns the stored one if it is the same. */
   public Outcome attest(GenesisPair pair, Signer governor) {
     Attestation unsigned = Attestation.of(pair, governor.publicKey());
     Optional<SignedAttestation> earlier = read();

@@ -15,17 +15,20 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
 /**
- * {@code signing/certificates}: every upgrade certificate this node accepted, one per source chain
- * and activation block, never deleted, never replaced. Two for one source chain prove a fork: both
- * are kept, and the caller stops the node. Only verified certificates may be given to it.
+ * The directory {@code signing/certificates}, which holds every upgrade certificate that this node
+ * has accepted. There is one file per source chain and activation block, and it is never replaced
+ * or deleted. Callers must verify a certificate before storing it.
+ *
+ * <p>Two certificates for one source chain prove a fork. Both are kept, and the caller stops the
+ * node.
  */
 public final class CertificateStore {
-  /** Largest file of a certificate. */
+  /** The maximum size of a certificate file. */
   public static final int MAX_FILE_BYTES = Limits.UPGRADE_CERTIFICATE_BYTES + CheckedFile.HEADER;
 
   private static final String SUFFIX = ".certificate";
 
-  /** The store of genesis and the upgrade keep the same one, each on its own thread. */
+  /** The genesis store and the upgrade may store the same certificate from different threads. */
   private static final Object ONE_WRITER = new Object();
 
   private final Disk disk;
@@ -37,8 +40,8 @@ public final class CertificateStore {
   }
 
   /**
-   * Durable on return; a stored one for the same block, perhaps with other signers, is kept
-   * instead.
+   * Stores a certificate durably. If one for the same block exists, possibly with other signers,
+   * that one is kept.
    */
   public void keep(UpgradeCertificate certificate) {
     Path path = path(certificate);
@@ -49,15 +52,16 @@ public final class CertificateStore {
     }
   }
 
-  /** The file of a certificate, whether or not it exists. */
+  /** Returns the path for a certificate, whether or not the file exists. */
   public Path path(UpgradeCertificate certificate) {
     return directory.resolve(
         certificate.source().hash().hex() + "-" + certificate.activation().hash().hex() + SUFFIX);
   }
 
   /**
-   * Every certificate, by source chain and activation block. A damaged one is a safety stop,
-   * because this is no cache.
+   * Returns all certificates, sorted by source chain and activation block.
+   *
+   * @throws StoreDamage if a file is damaged
    */
   public List<UpgradeCertificate> all() {
     List<UpgradeCertificate> certificates = new ArrayList<>();
@@ -69,7 +73,10 @@ public final class CertificateStore {
     return List.copyOf(certificates);
   }
 
-  /** The bytes of the certificate in an undamaged file of such a store. */
+  /**
+   * Extracts the certificate from the bytes of a certificate file, or returns empty if they are
+   * damaged.
+   */
   public static Optional<Bytes> content(Bytes file) {
     return CheckedFile.content(file);
   }

@@ -17,23 +17,27 @@ import org.alphadelta.store.disk.FailureLatch;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Write-ahead log of one chain: one file of appended records, among them the start of each height.
- * A torn tail is cut and reported; damage before it is a safety stop. Reading gives the last
- * height's entries. The file holds the present height and a few before it: when it has {@link
- * #COMPACT_BYTES}, the next height begins a new one. One record at a time is in memory.
+ * The consensus write-ahead log of one chain, as an append-only file. It holds the current height
+ * and a few earlier ones, and reading returns the entries of the last height. Once the file reaches
+ * {@link #COMPACT_BYTES}, the next height starts a new file.
  *
- * <p>A record: magic number (4 bytes), CRC-32C of the fields between it and its repetition (4),
- * length of the content (4), how much of the file was synced when it was written (8), kind (1:
- * start, content is the height; 2: entry), content, the CRC again (4); numbers big endian. The
- * first record of a file is a start whose content ends with the file's salt ({@link LogRecords}). A
- * broken record is damage when it was written whole, or when a later record says that this offset
- * was synced. Any other was never synced and is torn.
+ * <p>A record consists of a magic number (4 bytes), a CRC-32C (4), the content length (4), the
+ * synced size of the file at the time of writing (8), the kind (1), the content, and the CRC again
+ * (4). Numbers are big endian. Kind 1 starts a height and contains that height; kind 2 is an entry.
+ * The first record of a file is a start that also contains the file's salt (see {@link
+ * LogRecords}).
+ *
+ * <p>An invalid record is damage, and causes a safety stop, if it was written completely or a later
+ * record shows that it was synced. Otherwise it is a torn write, which is cut off and reported.
  */
 public final class FileConsensusLog implements ConsensusLog {
-  /** Minutes of agreement; read in milliseconds at a start. */
+  /**
+   * The file size after which a new file is started. It covers minutes of consensus and is read in
+   * milliseconds.
+   */
   public static final long COMPACT_BYTES = 256L * 1024;
 
-  /** A log of one height that grows beyond this stops the signer: 512 MiB. */
+  /** The maximum size of one height's log (512 MiB). Exceeding it stops the signer. */
   public static final long MAX_BYTES = 512L * 1024 * 1024;
 
   private static final byte START = 1;
@@ -50,15 +54,17 @@ public final class FileConsensusLog implements ConsensusLog {
   private long height;
   private long heightStart;
 
-  /** The torn tail that opening cut off: {@code bytes} from {@code offset}, never synced. */
+  /**
+   * The incomplete write that was cut off on opening: {@code bytes} bytes starting at {@code
+   * offset}.
+   */
   public record TornTail(Path file, long offset, long bytes) {
     public String sentence() {
       return file
-          + ": cut off the last "
+          + ": removed an incomplete write of "
           + bytes
-          + " bytes from byte "
-          + offset
-          + " on, a record that was never written to its end";
+          + " bytes that a crash left at byte "
+          + offset;
     }
   }
 
@@ -79,7 +85,7 @@ public final class FileConsensusLog implements ConsensusLog {
     this.synced = end;
   }
 
-  /** Finds the last height, and returns the end of the last whole record. */
+  /** Finds the last height and returns the end offset of the last complete record. */
   private long scan() {
     long at = 0;
     for (Optional<LogRecords.Found> next = records.at(at);
@@ -104,7 +110,7 @@ public final class FileConsensusLog implements ConsensusLog {
     return DiskCall.run(() -> opened(disk, path));
   }
 
-  /** As {@link #open}, for the check before a start: damage is a {@link StoreDamage}. */
+  /** Like {@link #open}, but throws {@link StoreDamage} unwrapped, for the check before a start. */
   static FileConsensusLog opened(Disk disk, Path path) {
     if (!disk.exists(path)) {
       new AtomicFile(disk, path).replace(firstRecord(0, LogRecords.newSalt()));
@@ -140,7 +146,14 @@ public final class FileConsensusLog implements ConsensusLog {
                 return Optional.empty();
               }
               LogRecords.Found found =
-                  records.at(at).orElseThrow(() -> new StoreDamage(path, at, "a record is gone"));
+                  records
+                      .at(at)
+                      .orElseThrow(
+                          () ->
+                              new StoreDamage(
+                                  path,
+                                  at,
+                                  "a record that was valid when the log was opened is now unreadable"));
               at = found.end();
               return Optional.of(entry(found));
             });
@@ -222,7 +235,8 @@ public final class FileConsensusLog implements ConsensusLog {
     int length = found.content().length();
     boolean salted = found.start() == 0 && length == Long.BYTES + LogRecords.SALT_BYTES;
     if (length != Long.BYTES && !salted) {
-      throw new StoreDamage(path, found.start(), "a start has a height");
+      throw new StoreDamage(
+          path, found.start(), "the record that starts a height has an invalid length");
     }
     return ByteBuffer.wrap(found.content().toArray()).getLong();
   }
@@ -230,7 +244,7 @@ public final class FileConsensusLog implements ConsensusLog {
   private LogEntry entry(LogRecords.Found found) {
     if (found.kind() != ENTRY) {
       throw new StoreDamage(
-          path, found.start(), "found kind " + found.kind() + ", expected an entry");
+          path, found.start(), "found a record of kind " + found.kind() + ", expected an entry");
     }
     return switch (LogEntry.CODEC.decode(found.content())) {
       case Decoded.Ok<LogEntry> ok -> ok.value();

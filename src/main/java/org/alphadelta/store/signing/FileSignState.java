@@ -18,10 +18,10 @@ import org.alphadelta.store.disk.SlotFile;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * The last thing that one key signed on one chain, in {@code signing/<genesis>-<key>.state}: two
- * slots written in turn, durable before {@link #store} returns. The file is created once and never
- * deleted; a record is replaced only by one that is not lower. {@link SignRecord#judge} decides
- * what may be signed.
+ * Stores the last message that one key signed on one chain, in the {@link SlotFile} {@code
+ * signing/<genesis>-<key>.state}. A record is durable before {@link #store} returns and is never
+ * replaced by a lower one. The file is created once and never deleted. {@link SignRecord#judge}
+ * decides what may be signed.
  */
 public final class FileSignState implements SignState {
   static final int SLOT_BYTES = 4096;
@@ -41,7 +41,7 @@ public final class FileSignState implements SignState {
     this.use = new FailureLatch(path);
   }
 
-  /** Whether the file exists; a chain's directory or journal without it is a safety stop. */
+  /** Returns whether the file exists. */
   public boolean exists() {
     return disk.exists(path);
   }
@@ -50,13 +50,13 @@ public final class FileSignState implements SignState {
     return path;
   }
 
-  /** Makes the first record durable; nothing else ever creates the file. */
+  /** Creates the file with a fresh record, durably. No other method creates the file. */
   public void create() throws IOException {
     Bytes first = SignRecord.fresh(chain, key).canonical();
     slots = Optional.of(use.guarded(() -> SlotFile.create(disk, path, SLOT_BYTES, first)));
   }
 
-  /** {@link #create} unless the file exists, for steps that are repeated after a crash. */
+  /** Calls {@link #create} unless the file exists, for steps that are repeated after a crash. */
   public void ensure() throws IOException {
     if (!exists()) {
       create();
@@ -74,7 +74,11 @@ public final class FileSignState implements SignState {
     SlotFile open =
         use.guarded(this::open)
             .orElseThrow(
-                () -> new IOException(path + " is missing; it is created once, never here"));
+                () ->
+                    new IOException(
+                        path
+                            + " is missing, and signing without it could cause double signing; see "
+                            + "docs/damage.md"));
     requireNotFalling(use.guarded(() -> read(open)), record);
     use.guarded(
         () -> {
@@ -84,14 +88,17 @@ public final class FileSignState implements SignState {
   }
 
   /**
-   * Raises the watermark or sets a terminal mark for the operator, while the node's signer does not
-   * run.
+   * Applies a change such as raising the watermark or setting the last height to sign. The node's
+   * signer must not be running.
    */
   public SignRecord change(UnaryOperator<SignRecord> change) throws IOException {
     SignRecord before =
         load()
             .orElseThrow(
-                () -> new IOException(path + " is missing; it is created once, never here"));
+                () ->
+                    new IOException(
+                        path
+                            + " is missing, so the signing state cannot be changed; see docs/damage.md"));
     SignRecord after = change.apply(before);
     if (!after.equals(before)) {
       store(after);
@@ -104,7 +111,11 @@ public final class FileSignState implements SignState {
     slots = Optional.empty();
   }
 
-  /** The record in the bytes of a sign-state's file; damage is a {@link StoreDamage}. */
+  /**
+   * Reads the record from an open signing state file.
+   *
+   * @throws StoreDamage if the file is damaged
+   */
   public static SignRecord read(Path path, DiskFile file) {
     try {
       return SignRecord.CODEC.decode(SlotFile.newest(path, file, SLOT_BYTES).content()).orThrow();
@@ -131,7 +142,7 @@ public final class FileSignState implements SignState {
       throw new StoreDamage(
           path,
           0,
-          "found the record of "
+          "found the signing state of "
               + record.chain()
               + " and key "
               + record.key().brief()
@@ -151,7 +162,7 @@ public final class FileSignState implements SignState {
     boolean otherContent = order == 0 && !after.last().equals(before.last());
     if (order < 0 || markFalls || otherContent) {
       throw new IllegalStateException(
-          "a sign record never falls: found " + after + " over " + before);
+          "a signing state must not move backwards: cannot store " + after + " over " + before);
     }
   }
 }

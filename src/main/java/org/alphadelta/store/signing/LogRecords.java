@@ -11,17 +11,17 @@ import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * The records of one log file, read one at a time. {@link FileConsensusLog} defines the record and
- * the difference between torn and damaged.
+ * Reads and encodes the records of one consensus log file. {@link FileConsensusLog} describes the
+ * format and the difference between a torn write and damage.
  *
- * <p>Peers choose the bytes of bodies, so a body may look like records. Each file therefore has a
- * random salt: its first half is the magic number of every record but the first, its second half
- * goes into every checksum.
+ * <p>Peers control the content of entries and could make it look like a record. Each file therefore
+ * has a random salt. Its first half is the magic number of all records but the first, and its
+ * second half is included in their checksums.
  */
 final class LogRecords {
   static final int SALT_BYTES = 2 * Integer.BYTES;
 
-  /** A record holds at most what one frame of a peer brings. */
+  /** The maximum content size, which fits the largest frame from a peer. */
   static final int MAX_CONTENT = LogEntry.MAX_BYTES;
 
   private static final int MARK = 0xAD0106E5;
@@ -29,7 +29,7 @@ final class LogRecords {
   private static final int HEADER = COVERED_FROM + Integer.BYTES + Long.BYTES + 1;
   private static final int FRAME = HEADER + Integer.BYTES;
 
-  /** Disks write a sector whole or not at all. */
+  /** The sector size in bytes. Disks write a sector atomically. */
   private static final int SECTOR = 512;
 
   private static final int WINDOW = 64 * 1024;
@@ -42,7 +42,10 @@ final class LogRecords {
   private Bytes window = Bytes.EMPTY;
   private long windowStart;
 
-  /** {@code synced} is how much of the file was durable when the record was written. */
+  /**
+   * A valid record. {@code synced} is the number of bytes of the file that were durable when it was
+   * written.
+   */
   record Found(long start, long end, int mark, long synced, byte kind, Bytes content) {}
 
   private LogRecords(Path path, DiskFile file, int mark, Bytes seed) {
@@ -52,7 +55,9 @@ final class LogRecords {
     this.seed = seed;
   }
 
-  /** The first record of a file, and every record of a file without salt. */
+  /**
+   * Returns a reader without salt, for the first record of a file and for old files without a salt.
+   */
   static LogRecords unsalted(Path path, DiskFile file) {
     return new LogRecords(path, file, MARK, Bytes.EMPTY);
   }
@@ -62,7 +67,10 @@ final class LogRecords {
     return new LogRecords(path, file, own, salt.slice(Integer.BYTES, SALT_BYTES));
   }
 
-  /** No half is zero: a magic number of zeros would be found wherever nothing was written. */
+  /**
+   * Creates a random salt. Neither half is zero, because a zero magic number would match unwritten
+   * space.
+   */
   static Bytes newSalt() {
     int first = RANDOM.nextInt(1, Integer.MAX_VALUE);
     int second = RANDOM.nextInt(1, Integer.MAX_VALUE);
@@ -73,7 +81,7 @@ final class LogRecords {
     return !seed.isEmpty();
   }
 
-  /** The whole record that begins here, if one does. */
+  /** Returns the valid record that starts at this offset, if any. */
   Optional<Found> at(long start) {
     return covered(start).filter(found -> found.mark() == mark);
   }
@@ -82,7 +90,7 @@ final class LogRecords {
     return form(mark, seed, synced, kind, content);
   }
 
-  /** The first record of a new file. */
+  /** Encodes the first record of a new file. */
   static Bytes first(byte kind, Bytes content) {
     return form(MARK, Bytes.EMPTY, 0, kind, content);
   }
@@ -90,7 +98,10 @@ final class LogRecords {
   private static Bytes form(int mark, Bytes seed, long synced, byte kind, Bytes content) {
     if (content.length() > MAX_CONTENT) {
       throw new IllegalStateException(
-          "a record holds at most " + MAX_CONTENT + " bytes, found " + content.length());
+          "a log record can hold at most "
+              + MAX_CONTENT
+              + " bytes, but the entry has "
+              + content.length());
     }
     ByteBuffer record = ByteBuffer.allocate(FRAME + content.length());
     record.putInt(mark).putInt(0).putInt(content.length()).putLong(synced).put(kind);
@@ -102,14 +113,15 @@ final class LogRecords {
   }
 
   /**
-   * Cuts off what follows the last whole record, after checking that it was never synced.
+   * Truncates the file at an invalid record, after checking that the record was never synced.
    *
-   * @throws StoreDamage when the broken record was whole once, or a later one proves that this
-   *     offset was synced
+   * @throws StoreDamage if the record was written completely, or a later record proves that it was
+   *     synced
    */
   void cutTorn(long broken) {
-    if (broken == 0 || wasWhole(broken)) { // the first record is written with its file
-      throw new StoreDamage(path, broken, "the record changed after it was written whole");
+    if (broken == 0 || wasWhole(broken)) { // the first record is written atomically
+      throw new StoreDamage(
+          path, broken, "the record was corrupted after it had been written completely");
     }
     long size = file.size();
     for (long from = broken + 1; from + FRAME <= size; from += WINDOW) {
@@ -130,15 +142,16 @@ final class LogRecords {
       throw new StoreDamage(
           path,
           broken,
-          "the record at "
+          "the record is corrupt, although the record at byte "
               + later
-              + " says that everything before "
-              + found.get().synced()
-              + " was durable");
+              + " shows that the file had been synced up to byte "
+              + found.get().synced());
     }
   }
 
-  /** Up to so many bytes from here on; small reads are served from a window of the file. */
+  /**
+   * Reads up to {@code length} bytes. Small reads are served from a buffered window of the file.
+   */
   private Bytes near(long start, int length) {
     long from = start - windowStart;
     if (from < 0 || from + length > window.length()) {
@@ -149,7 +162,7 @@ final class LogRecords {
     return window.slice((int) from, (int) Math.min(window.length(), from + length));
   }
 
-  /** The record that its checksum covers, whatever its magic number. */
+  /** Returns the record at this offset if its checksum is valid, ignoring its magic number. */
   private Optional<Found> covered(long start) {
     Bytes head = near(start, HEADER);
     if (head.length() < HEADER) {
@@ -178,9 +191,9 @@ final class LogRecords {
   }
 
   /**
-   * Whether the broken record was written to its end: one flipped bit explains it, or it lies
-   * within one sector and its end is there. In a longer one a sector in the middle may be missing
-   * after a power loss.
+   * Returns whether an invalid record had been written completely. That is so if one flipped bit
+   * explains it, or if it fits in one sector and its trailer is present. A longer record can lose a
+   * middle sector in a power failure.
    */
   private boolean wasWhole(long at) {
     int checksum = number(at + Integer.BYTES);
@@ -191,7 +204,7 @@ final class LogRecords {
       return true;
     }
     if (checksum == 0 || number(at) != mark) {
-      return false; // only the mark was written, or not even that: both checksums are zeros
+      return false; // the write stopped at or before the magic number
     }
     if (endsHere(at, length, checksum)) {
       return at / SECTOR == (at + FRAME + length - 1) / SECTOR
@@ -206,8 +219,8 @@ final class LogRecords {
   }
 
   /**
-   * Whether a record of this length ends with its checksum and the next one begins behind it: the
-   * same checksum elsewhere may belong to an equal record.
+   * Returns whether a record of this length ends with its checksum and is followed by a record
+   * boundary. The checksum alone could belong to an identical later record.
    */
   private boolean endsHere(long at, int length, int checksum) {
     if (!fits(at, length) || number(at + HEADER + length) != checksum) {
@@ -231,7 +244,9 @@ final class LogRecords {
     return file.read(at + COVERED_FROM, HEADER - COVERED_FROM + length);
   }
 
-  /** Bytes past the end of the file count as zero, which no record begins with. */
+  /**
+   * Reads a 32-bit number. Past the end of the file it returns 0, which is never a magic number.
+   */
   private int number(long at) {
     Bytes read = file.read(at, Integer.BYTES);
     return read.length() < Integer.BYTES ? 0 : ByteBuffer.wrap(read.toArray()).getInt();

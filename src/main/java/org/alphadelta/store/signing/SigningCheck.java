@@ -31,8 +31,8 @@ import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
- * Checks the files that keep a validator from signing twice and exist nowhere else: sign-states,
- * attestation slots, certificates and logs of agreement. It changes none.
+ * Checks the files that prevent double signing and have no other copy: signing states,
+ * attestations, certificates and consensus logs. It changes no file.
  */
 public final class SigningCheck {
   private final Disk disk = new ReadOnlyDisk();
@@ -46,11 +46,12 @@ public final class SigningCheck {
   }
 
   /**
-   * Checks a home in which no node runs.
+   * Checks the home of a stopped node.
    *
-   * @param shared count as stored: a start stores them first
-   * @param found takes every damage
-   * @return the ends of logs that a crash left unfinished
+   * @param shared blocks in the validator's database, which count as stored because a start copies
+   *     them first
+   * @param found receives all damage
+   * @return the writes that a crash left incomplete at the ends of logs
    */
   public static List<LevelFiles.Torn> run(
       HomeLayout home, GenesisFiles genesis, SharedBlocks shared, Consumer<StoreDamage> found) {
@@ -60,7 +61,7 @@ public final class SigningCheck {
     return List.copyOf(check.torn);
   }
 
-  /** As {@link #run}, without the logs, to which a running node writes. */
+  /** Like {@link #run}, but skips the consensus logs, which a running node is writing. */
   public static void runBesideNode(
       HomeLayout home, GenesisFiles genesis, Consumer<StoreDamage> found) {
     new SigningCheck(home, found).running(genesis);
@@ -95,8 +96,8 @@ public final class SigningCheck {
   }
 
   /**
-   * A governor's one attestation is durable before the directory of its pair exists; that of a pair
-   * that was handed over before the earlier network has left the home.
+   * Checks that a governor has its attestation file for each pair. The file is durable before the
+   * pair's directory is created or, after a handover, before the earlier network is archived.
    */
   private void attestations(GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
     boolean handedOver =
@@ -116,7 +117,10 @@ public final class SigningCheck {
           .forEach(
               slot ->
                   found.accept(
-                      new StoreDamage(slot, 0, "no such file, though this governor has attested")));
+                      new StoreDamage(
+                          slot,
+                          0,
+                          "the file is missing, although this governor has attested the genesis")));
     }
   }
 
@@ -137,7 +141,10 @@ public final class SigningCheck {
     }
   }
 
-  /** A sign-state that lacks a signature in the newest certificate is an older one. */
+  /**
+   * Detects an outdated signing state by comparing it with this key's votes in the newest commit
+   * certificate.
+   */
   private void requireCertified(Path blocks, List<SignRecord> own) {
     if (own.isEmpty()) {
       return;
@@ -154,20 +161,20 @@ public final class SigningCheck {
                       throw new StoreDamage(
                           home.signState(record.chain(), record.key()),
                           0,
-                          "it ends at "
+                          "the signing state ends at "
                               + record.watermark()
                               + ", but block "
                               + newest
-                              + " holds another signature of this key; was an older copy"
-                              + " restored?");
+                              + " holds a later or different signature of this key; was an older copy restored?");
                     });
       }
     }
   }
 
   /**
-   * Agreement begins a height when the block before it is stored. Peers choose the bytes of blocks,
-   * so a store that lost its end looks as after a crash; what agreement has begun tells.
+   * Checks that the block store reaches the height before the one that consensus has started. This
+   * is the only way to distinguish a store that lost its last blocks from one that crashed
+   * mid-write.
    */
   private static void requireBlocks(Path blocks, long stored, long begun) {
     if (begun > stored + 1) {
@@ -175,12 +182,12 @@ public final class SigningCheck {
       throw new StoreDamage(
           end.file(),
           end.offset(),
-          "the blocks end at height "
+          "the block store ends at height "
               + stored
-              + ", though this validator has begun "
+              + ", but consensus had already started height "
               + begun
-              + "; without its chain's directory, and with a watermark raised above that height, it"
-              + " fetches them again");
+              + "; move this chain's directory away and run 'adn signer watermark raise' "
+              + "above that height, so that the node fetches the blocks again");
     }
   }
 
@@ -228,7 +235,7 @@ public final class SigningCheck {
     }
   }
 
-  /** This validator's messages of the log's last height. */
+  /** Returns this validator's messages at the log's last height. */
   private static List<OwnMessage> own(FileConsensusLog log) throws IOException {
     List<OwnMessage> own = new ArrayList<>();
     ConsensusLog.Entries entries = log.entries();
@@ -247,7 +254,7 @@ public final class SigningCheck {
         throw new StoreDamage(
             path,
             0,
-            "it holds messages that key "
+            "the consensus log holds messages that key "
                 + record.key().brief()
                 + " did not sign for "
                 + record.chain());
@@ -255,7 +262,9 @@ public final class SigningCheck {
     }
   }
 
-  /** A sign-state that lacks a signature of the log is an older one. */
+  /**
+   * Detects an outdated signing state by comparing it with this validator's messages in the log.
+   */
   private void requireNewest(SignRecord record, List<OwnMessage> own) {
     own.stream()
         .map(OwnMessage::position)
@@ -266,17 +275,17 @@ public final class SigningCheck {
               throw new StoreDamage(
                   home.signState(record.chain(), record.key()),
                   0,
-                  "it ends at "
+                  "the signing state ends at "
                       + record.watermark()
-                      + ", but this validator has signed at "
+                      + ", but the consensus log holds a signature at "
                       + position
                       + "; was an older copy restored?");
             });
   }
 
   /**
-   * A crash keeps the last message of the height that is being agreed on from the log, and no
-   * other.
+   * Checks that the log has all messages signed at the current height. A crash can lose only the
+   * last one.
    */
   private static void requireAll(Path path, SignRecord record, long height, int own) {
     int found = record.watermark().height() == height ? own : 0;
@@ -284,7 +293,7 @@ public final class SigningCheck {
       throw new StoreDamage(
           path,
           0,
-          "it holds "
+          "the consensus log holds only "
               + found
               + " of the "
               + record.ordinal()
@@ -293,13 +302,16 @@ public final class SigningCheck {
     }
   }
 
-  /** Without its log a validator may forget a lock; raising the watermark makes up for that. */
+  /**
+   * Reports a lost log. Without it the validator may have forgotten a lock, so it must skip that
+   * height.
+   */
   private static StoreDamage forgotten(Path path, SignRecord record) {
     return new StoreDamage(
         path,
         0,
-        "no content, though this validator signed at "
+        "the consensus log is missing or empty, although this validator signed at "
             + record.watermark()
-            + "; 'adn signer watermark raise' above that height lets it go on without");
+            + "; to continue without it, run 'adn signer watermark raise' above that height");
   }
 }

@@ -23,12 +23,18 @@ import org.alphadelta.store.disk.SlotFile;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
-/** Everything that keys have signed from one home, for inspection while a node may be writing. */
+/**
+ * Reads the signing states and attestations in {@code signing/}. This is safe while the node is
+ * running.
+ */
 public final class SigningFolder {
   private static final String STATE = ".state";
   private static final String SLOT = ".slot";
 
-  /** A slot that is being written is whole a moment later; a damaged one stays damaged. */
+  /**
+   * A file that is being written can look damaged for a moment, so it is read up to this many
+   * times.
+   */
   private static final int ATTEMPTS = 3;
 
   private final Disk disk = new ReadOnlyDisk();
@@ -38,7 +44,7 @@ public final class SigningFolder {
     this.home = home;
   }
 
-  /** One file in {@code signing/}, by name. */
+  /** One file in {@code signing/}. */
   public sealed interface Entry {
     Path path();
   }
@@ -47,7 +53,7 @@ public final class SigningFolder {
 
   public record Attested(Path path, SignedAttestation attestation) implements Entry {}
 
-  /** Foreign or unreadable content: a safety stop for a node that would sign with it. */
+  /** A file that is unreadable or has the wrong content. A node refuses to start with it. */
   public record Damaged(Path path, long offset, String what) implements Entry {
     static Damaged of(StoreDamage damage) {
       return new Damaged(damage.file(), damage.offset(), damage.what());
@@ -57,7 +63,7 @@ public final class SigningFolder {
       return new StoreDamage(path, offset, what);
     }
 
-    /** The place and what is wrong there. */
+    /** Returns the file, the offset and the problem as one line. */
     public String reason() {
       return String.valueOf(damage().getMessage());
     }
@@ -77,8 +83,8 @@ public final class SigningFolder {
   }
 
   /**
-   * Chains that {@code chains/current} names but for which a validator's home has no sign-state, as
-   * after a lost or restored disk.
+   * Returns an entry for each current chain that has no signing state although the home has a
+   * validator key. This happens after a disk is lost or restored.
    */
   public List<? extends Entry> lacking() {
     try {
@@ -90,7 +96,7 @@ public final class SigningFolder {
     }
   }
 
-  /** As {@link #lacking()}, for a pair that this home runs. */
+  /** Like {@link #lacking()}, for the given pair. */
   List<Damaged> lacking(GenesisPairId pair) {
     if (!disk.exists(home.validatorKey())) {
       return List.of();
@@ -113,7 +119,9 @@ public final class SigningFolder {
             new Damaged(
                 path,
                 0,
-                "found no sign-state of " + chain + ", which this home runs, expected the newest"));
+                "the signing state is missing for "
+                    + chain
+                    + ", which this home runs; see docs/damage.md"));
       }
     }
     return List.copyOf(lacking);
@@ -136,7 +144,7 @@ public final class SigningFolder {
   private Entry state(Path path) {
     SlotFile file =
         SlotFile.open(disk, path, FileSignState.SLOT_BYTES)
-            .orElseThrow(() -> new StoreDamage(path, 0, "it is gone"));
+            .orElseThrow(() -> new StoreDamage(path, 0, "the file was deleted during the check"));
     SignRecord record = decoded(path, () -> SignRecord.CODEC.decode(file.current()).orThrow());
     file.close();
     Path expected = home.signState(record.chain(), record.key());
@@ -145,7 +153,8 @@ public final class SigningFolder {
 
   private Entry slot(Path path) {
     return switch (new CheckedFile(disk, path, Limits.ATTESTATION_BYTES).read()) {
-      case CheckedFile.Absent absent -> new Damaged(path, 0, "it is gone");
+      case CheckedFile.Absent absent ->
+          new Damaged(path, 0, "the file was deleted during the check");
       case CheckedFile.Damaged damaged -> throw new StoreDamage(path, 0, damaged.reason());
       case CheckedFile.Content content -> {
         SignedAttestation signed =
@@ -160,10 +169,10 @@ public final class SigningFolder {
   }
 
   private static Entry otherPlace(Path path, Path expected) {
-    return new Damaged(path, 0, "it holds what belongs in " + expected.getFileName());
+    return new Damaged(path, 0, "the file's content belongs in " + expected.getFileName());
   }
 
-  /** Turns the exception by which {@code value} refuses impossible bytes into {@link Damaged}. */
+  /** Converts a decoding error to {@link StoreDamage}. */
   private static <T> T decoded(Path path, Supplier<T> value) {
     try {
       return value.get();

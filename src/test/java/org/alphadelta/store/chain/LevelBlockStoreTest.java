@@ -60,10 +60,8 @@ class LevelBlockStoreTest {
       assertHolds(again, 8);
       grow(again, 11);
     }
-    try (LevelBlockStore archive = LevelBlockStore.openReadOnly(directory.resolve("a"))) {
+    try (LevelBlockStore archive = LevelBlockStore.open(directory.resolve("a"))) {
       assertHolds(archive, 11);
-      assertThatThrownBy(() -> append(archive)).hasMessageContaining("read only");
-      assertThat(archive.height()).isEqualTo(11);
     }
   }
 

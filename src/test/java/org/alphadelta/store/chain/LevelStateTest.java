@@ -83,7 +83,7 @@ class LevelStateTest {
   void theRecordsThatStayAreExactlyThoseOfKeptHeights(int accounts) {
     Random random = new Random(accounts);
     List<ChainState> inMemory = new ArrayList<>(List.of(ChainState.empty(DEVNET, DELTA)));
-    try (LevelDatabase database = LevelDatabase.open(directory, true)) {
+    try (LevelDatabase database = LevelDatabase.open(directory)) {
       ChainState stored = store(database, 0, inMemory.getFirst());
       for (int height = 1; height <= HEIGHTS; height++) {
         SortedMap<PublicKey, Account> changes = changes(random, height, accounts);
@@ -110,7 +110,7 @@ class LevelStateTest {
   @Test
   void aTreeHasFewerRecordsThanAccounts() {
     SortedMap<PublicKey, Account> all = changes(new Random(1), 2_000, 1_000_000);
-    try (LevelDatabase database = LevelDatabase.open(directory, true)) {
+    try (LevelDatabase database = LevelDatabase.open(directory)) {
       store(database, 0, ChainState.of(DEVNET, DELTA, all));
       Set<Bytes> read = new HashSet<>();
 
@@ -123,7 +123,7 @@ class LevelStateTest {
   @ValueSource(ints = {2, 40, 1_000})
   void eachVersionShowsItsOwnAccountsWhateverWasReadOfOthers(int accounts) {
     Random random = new Random(accounts);
-    try (LevelDatabase database = LevelDatabase.open(directory, true)) {
+    try (LevelDatabase database = LevelDatabase.open(directory)) {
       LevelState level = new LevelState(database::get, KEPT);
       ChainState inMemory = ChainState.empty(DEVNET, DELTA);
       ChainState stored = store(database, level, 0, inMemory);
@@ -153,7 +153,7 @@ class LevelStateTest {
   @Test
   void anAccountThatWasReadIsNotReadAgainWhenItsPagesAreForgotten() {
     SortedMap<PublicKey, Account> all = changes(new Random(1), 30_000, 1_000_000);
-    try (LevelDatabase database = LevelDatabase.open(directory, true)) {
+    try (LevelDatabase database = LevelDatabase.open(directory)) {
       store(database, 0, ChainState.of(DEVNET, DELTA, all));
       Set<Bytes> read = new HashSet<>();
       StateTree tree = accounts(database, 0, read);

@@ -302,7 +302,7 @@ class LevelFilesTest {
   @Test
   void takesWhatPowerLossLeavesOfTheLastBatchForTorn() throws IOException {
     write(LevelEngine.NATIVE, directory, 0, 20);
-    try (DB db = LevelEngine.NATIVE.openExisting(directory)) {
+    try (DB db = LevelEngine.NATIVE.open(directory)) {
       db.put("small".getBytes(StandardCharsets.UTF_8), new byte[] {1});
       byte[] large = new byte[90_000];
       new Random(SEED).nextBytes(large);

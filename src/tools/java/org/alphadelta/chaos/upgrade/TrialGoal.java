@@ -77,7 +77,7 @@ public abstract class TrialGoal {
       if (Files.exists(files.resolve("CURRENT"))) {
         VictimHome.delete(scratch);
         VictimHome.copy(files, scratch);
-        try (LevelBlockStore store = LevelBlockStore.openReadOnly(scratch)) {
+        try (LevelBlockStore store = LevelBlockStore.open(scratch)) {
           for (long height = 1; height <= store.height(); height++) {
             blocks.add(store.encoded(height).orElseThrow());
           }
