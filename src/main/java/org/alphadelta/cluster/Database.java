@@ -70,7 +70,7 @@ public final class Database {
       Seat seen = seat(connection);
       requireOwn(seen, keys.validator().hex());
       ClusterKey.require(seen, home, keys.cluster());
-      new MachineSession(connection, machine(), "").requireNoTwin(home, keys.node());
+      new MachineSession(connection, machine(), "").requireUniqueNodeKey(home, keys.node());
     } catch (SQLException e) {
       OperatorError failure = failure(e);
       if (failure.exitCode() == ExitCode.USAGE) {

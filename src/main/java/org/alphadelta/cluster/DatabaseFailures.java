@@ -24,25 +24,26 @@ final class DatabaseFailures {
    * Returns a one-line error, with exit code 2 if retrying cannot help and exit code 5 otherwise.
    */
   static OperatorError of(String database, SQLException failure) {
-    String said = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+    String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     if (UNSAFE.equals(failure.getSQLState())) {
-      return new OperatorError(ExitCode.USAGE, "database " + database + ": " + said);
+      return new OperatorError(ExitCode.USAGE, "database " + database + ": " + message);
     }
-    return advice(failure, said)
+    return advice(failure, message)
         .map(
             advice ->
                 OperatorError.usage(
-                    "cannot use database " + database + ": '" + said + "'. " + advice))
+                    "cannot use database " + database + ": '" + message + "'. " + advice))
         .orElseGet(
-            () -> new OperatorError(ExitCode.UNREACHABLE, "the database is unreachable: " + said));
+            () ->
+                new OperatorError(ExitCode.UNREACHABLE, "the database is unreachable: " + message));
   }
 
-  private static Optional<String> advice(SQLException failure, String said) {
-    if (said.contains("unsupported startup parameter")) {
+  private static Optional<String> advice(SQLException failure, String message) {
+    if (message.contains("unsupported startup parameter")) {
       return Optional.of("Connect directly to PostgreSQL, not through a connection pooler.");
     }
     // The driver uses the same SQLSTATE for certificate errors and for a lost connection.
-    if (isOfCertificate(failure) || said.contains("HostnameVerifier")) {
+    if (isOfCertificate(failure) || message.contains("HostnameVerifier")) {
       return Optional.of(
           "The server needs a certificate for this host that is signed by the "
               + "configured authority.");

@@ -26,23 +26,23 @@ import org.alphadelta.store.disk.HomeLayout;
  * write.
  */
 public final class MachinePoller implements MachinePort, AutoCloseable {
-  private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final Duration LEAVING = Duration.ofSeconds(2);
 
   /** Housekeeping runs on every fourth poll of the database. */
-  private static final int LOOKS_BETWEEN_CHORES = 4;
+  private static final int POLLS_PER_HOUSEKEEPING = 4;
 
   /**
    * How long to wait for this machine's name. After a kill and restart, the old process's heartbeat
    * still claims it for a while.
    */
-  private static final Duration NAME_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration NAME_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * How long the other machines' views stay valid. This is long enough for a new coordinator to
    * report them again.
    */
-  private static final Duration VIEWS_COUNT = Duration.ofSeconds(12);
+  private static final Duration VIEW_LIFETIME = Duration.ofSeconds(12);
 
   /** After a database failover, the other machines briefly still report the old server. */
   private static final Duration SETTLING = Duration.ofSeconds(3);
@@ -57,7 +57,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private final Identity identity;
   private final HomeLayout home;
   private final SeatWatch watch;
-  private final Consumer<String> say;
+  private final Consumer<String> log;
   private final String process = UUID.randomUUID().toString();
   private final MonotonicClock clock = MonotonicClock.system();
   private final Thread thread;
@@ -73,17 +73,17 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile Others others = new Others(List.of(), 0);
 
   /**
-   * Starts polling. {@code say} receives a log line when signing becomes impossible and when it is
+   * Starts polling. {@code log} receives a log line when signing becomes impossible and when it is
    * possible again.
    */
   public MachinePoller(
-      Database database, HomeLayout home, Identity identity, Consumer<String> say) {
+      Database database, HomeLayout home, Identity identity, Consumer<String> log) {
     this.database = database;
     this.name = database.machine();
     this.identity = identity;
     this.home = home;
-    this.watch = new SeatWatch(name, new FileDisk(), home, clock, say);
-    this.say = say;
+    this.watch = new SeatWatch(name, new FileDisk(), home, clock, log);
+    this.log = log;
     this.named = clock.millis();
     this.status =
         new SeatStatus(
@@ -137,7 +137,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     Others last = others;
     MachineView own = view();
     return last.views().stream()
-        .filter(view -> clock.millis() - last.atMillis() < VIEWS_COUNT.toMillis())
+        .filter(view -> clock.millis() - last.atMillis() < VIEW_LIFETIME.toMillis())
         .filter(own::contradicts)
         .findFirst()
         .map(
@@ -152,11 +152,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     try {
       while (true) {
         try (Connection open = database.watch()) {
-          lookOn(new MachineSession(open, name, process));
+          pollIn(new MachineSession(open, name, process));
         } catch (SQLException e) {
           unreachable(String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given"));
         }
-        Thread.sleep(LOOK_EVERY);
+        Thread.sleep(POLL_INTERVAL);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -165,7 +165,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     }
   }
 
-  private void lookOn(MachineSession session) throws SQLException {
+  private void pollIn(MachineSession session) throws SQLException {
     session.listen();
     long agreed = clock.millis();
     for (long count = 0; !Thread.currentThread().isInterrupted(); count++) {
@@ -182,11 +182,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       // Write the heartbeat only after the rollback check. On a new server, the other machines
       // wait for it before they take the seat.
       boolean own = beat(session, second.orElse(""));
-      if (own && count % LOOKS_BETWEEN_CHORES == 0) {
-        doChores(session);
+      if (own && count % POLLS_PER_HOUSEKEEPING == 0) {
+        doHousekeeping(session);
       }
       found(seen.call().filter(any -> own && !contradicted), Optional.empty());
-      session.awaitChange(LOOK_EVERY);
+      session.awaitChange(POLL_INTERVAL);
     }
     session.leave();
   }
@@ -234,7 +234,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private void show(SeatStatus now) {
     boolean isFirstAnswer = status.epoch() == 0 && now.trouble().isEmpty();
     if (!now.trouble().equals(status.trouble()) && !isFirstAnswer) {
-      say.accept(
+      log.accept(
           now.trouble().map(why -> "cannot sign: " + why).orElse("the database is usable again"));
     }
     status = now;
@@ -247,7 +247,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       named = clock.millis();
       return true;
     }
-    if (clock.millis() - named > NAME_PATIENCE.toMillis()) {
+    if (clock.millis() - named > NAME_TIMEOUT.toMillis()) {
       throw OperatorError.usage(
           ClusterKeys.MACHINE.key()
               + ": another running machine is already named "
@@ -257,8 +257,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return false;
   }
 
-  private void doChores(MachineSession session) throws SQLException {
-    session.requireNoTwin(home, identity.node());
+  private void doHousekeeping(MachineSession session) throws SQLException {
+    session.requireUniqueNodeKey(home, identity.node());
     listed = session.listed();
     if (status.held()) {
       session.forgetStoredBlocks();
@@ -291,10 +291,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   public void move(long epoch, String machine) {
     try {
       database.offer(epoch, machine);
-      say.accept(
+      log.accept(
           "moved the seat to machine " + machine + ", which is connected to far more validators");
     } catch (SQLException | OperatorError e) {
-      say.accept("could not move the seat: " + e.getMessage());
+      log.accept("could not move the seat: " + e.getMessage());
     }
   }
 

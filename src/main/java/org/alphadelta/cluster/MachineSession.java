@@ -107,7 +107,7 @@ public record MachineSession(Connection open, String name, String process) imple
   }
 
   /** Fails with exit code 2 if a machine that started earlier has the same node key. */
-  void requireNoTwin(HomeLayout home, PublicKey nodeKey) throws SQLException {
+  void requireUniqueNodeKey(HomeLayout home, PublicKey nodeKey) throws SQLException {
     try (PreparedStatement query = open.prepareStatement(TWIN)) {
       query.setString(1, nodeKey.hex());
       query.setString(2, name);

@@ -25,7 +25,7 @@ public record Overview(
   private static final double SILENCE = 3;
 
   /** The largest lag in blocks that a machine can make up quickly when it takes the seat. */
-  private static final long MOST_LAG = 100;
+  private static final long MAX_LAG = 100;
 
   private static final String MACHINES =
       """
@@ -78,7 +78,7 @@ public record Overview(
                 runs && row.getBoolean(4),
                 row.getString(5),
                 row.getLong(6),
-                row.getLong(7) <= MOST_LAG));
+                row.getLong(7) <= MAX_LAG));
       }
       for (ResultSet row = query.executeQuery(SETTINGS); row.next(); ) {
         settings.put(row.getString(1), row.getString(2));

@@ -21,7 +21,7 @@ public record SeatPoll(
    * a paused or disconnected holder stops sending heartbeats. A new holder gets three seconds to
    * open its session. After a server start, the machines get three seconds to check for a rollback.
    */
-  private static final String QUESTION =
+  private static final String QUERY =
       "SELECT "
           + Seat.COLUMNS
           + """
@@ -51,7 +51,7 @@ public record SeatPoll(
 
   /** Polls on behalf of the named machine. */
   static SeatPoll at(Connection open, String machine) throws SQLException {
-    try (PreparedStatement query = open.prepareStatement(QUESTION)) {
+    try (PreparedStatement query = open.prepareStatement(QUERY)) {
       query.setString(1, machine);
       try (ResultSet row = query.executeQuery()) {
         row.next();

@@ -57,7 +57,7 @@ public final class SeatWatch {
   private final LocalCopies copies;
   private final AtomicFile memory;
   private final MonotonicClock clock;
-  private final Consumer<String> say;
+  private final Consumer<String> log;
   private Optional<RollbackDetector> remembered;
   private long rememberedAt;
 
@@ -66,15 +66,15 @@ public final class SeatWatch {
 
   private String doubt = "";
   private long doubtedAt;
-  private boolean told;
+  private boolean reported;
 
   public SeatWatch(
-      String name, Disk disk, HomeLayout home, MonotonicClock clock, Consumer<String> say) {
+      String name, Disk disk, HomeLayout home, MonotonicClock clock, Consumer<String> log) {
     this.name = name;
     this.copies = new LocalCopies(disk, home);
     this.memory = RollbackDetector.file(disk, home);
     this.clock = clock;
-    this.say = say;
+    this.log = log;
     this.remembered = RollbackDetector.read(memory);
   }
 
@@ -90,7 +90,7 @@ public final class SeatWatch {
     }
     Optional<String> forgotten = forgotten(database, look);
     if (forgotten.isPresent()) {
-      say.accept("the database was restored or rolled back: " + forgotten.get());
+      log.accept("the database was restored or rolled back: " + forgotten.get());
       database.doubt(
           seat, remembered.map(RollbackDetector::epoch).orElse(0L), forgotten.get(), machines());
       return new Seen(database.look(), Optional.empty());
@@ -119,13 +119,13 @@ public final class SeatWatch {
     // Include the server, because a second rollback can reach the same epoch again.
     String which = seat.doubt().since() + " of " + look.server();
     if (!doubt.equals(which)) {
-      told = false;
+      reported = false;
       doubt = which;
       doubtedAt = clock.millis();
     }
     // A freshly created home must not report for the lost machine whose name it has.
-    if (!told && (remembered.isPresent() || !copies.signed().isEmpty())) {
-      told = database.tell(seat.doubt().since(), copies.signed(), machines());
+    if (!reported && (remembered.isPresent() || !copies.signed().isEmpty())) {
+      reported = database.tell(seat.doubt().since(), copies.signed(), machines());
     }
     boolean needed = database.recollection().needs(name);
     return look.free()

@@ -144,7 +144,7 @@ public final class SharedHome {
    * then resumes, unless another machine has later signatures.
    */
   public void remind() throws IOException {
-    uploadForgotten();
+    uploadLost();
     SigningRecovery all = store.recollection();
     if (all.isComplete() && all.isWhole()) {
       if (!all.silent().isEmpty()) {
@@ -160,7 +160,7 @@ public final class SharedHome {
    * Uploads each log before its signing state, because recovery treats a restored signature as
    * complete, including its locks.
    */
-  private void uploadForgotten() {
+  private void uploadLost() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
     for (Path copy : copies.signStates()) {
       if (isAhead(copy, entries)) {
@@ -177,7 +177,7 @@ public final class SharedHome {
    * lost signatures are unknown.
    */
   public void forbid(PublicKey validator, Map<ChainId, Long> heights) throws IOException {
-    uploadForgotten();
+    uploadLost();
     Map<ChainId, Long> all = new LinkedHashMap<>(heights);
     copies.signStates().forEach(copy -> all.putIfAbsent(copies.record(copy).chain(), FOR_EVER));
     for (Map.Entry<ChainId, Long> last : all.entrySet()) {

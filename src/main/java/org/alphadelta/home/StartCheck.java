@@ -67,7 +67,7 @@ public final class StartCheck {
               damage -> {
                 throw damage;
               });
-      files.chains(LevelFiles::lookBeforeOpening, shared);
+      files.chains(LevelFiles::checkBeforeOpening, shared);
       journal.accept(files);
       return files;
     } catch (DiskFailure failure) {
@@ -84,7 +84,7 @@ public final class StartCheck {
   public static void runInBackground(Disk disk, HomeLayout home) {
     for (String pair : disk.list(home.chains())) {
       for (ChainKind kind : ChainKind.values()) {
-        LevelFiles.lookAtTables(home.blocks(pair, kind)).requireUndamaged();
+        LevelFiles.checkTables(home.blocks(pair, kind)).requireUndamaged();
       }
     }
   }

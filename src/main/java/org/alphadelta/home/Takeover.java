@@ -79,7 +79,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     List<GenesisPair> earlier = earlier(genesis);
     if (!earlier.isEmpty()) {
       validator.ifPresent(key -> attest(genesis, key));
-      putAside(genesis, earlier);
+      archiveEarlier(genesis, earlier);
     }
     if (disk.exists(unfinished().home())) {
       disk.rename(unfinished().home(), home.archive().home());
@@ -195,7 +195,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     return new HomeLayout(home.home().resolve("archive.new"));
   }
 
-  private void putAside(GenesisPair now, List<GenesisPair> earlier) {
+  private void archiveEarlier(GenesisPair now, List<GenesisPair> earlier) {
     HomeLayout archive = unfinished();
     GenesisPair last = earlier.get(earlier.size() - 1);
     disk.mkdirs(archive.chains());

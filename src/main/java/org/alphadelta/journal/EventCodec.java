@@ -16,7 +16,7 @@ import org.alphadelta.core.codec.Decoded;
  * @param manifest the stream, kind and version, such as {@code governor.vote-recorded.1}
  * @param codec the codec of the payload; if it yields a type other than {@code type}, the payload
  *     is malformed
- * @param teller renders the event as a sentence for users
+ * @param formatter renders the event as a sentence for users
  * @param subject returns the proposal, upgrade or join that the event belongs to
  * @param current whether new events are written in this layout
  */
@@ -24,7 +24,7 @@ public record EventCodec<E extends Canonical>(
     String manifest,
     Class<E> type,
     Codec<? super E> codec,
-    BiFunction<E, Names, String> teller,
+    BiFunction<E, Names, String> formatter,
     Function<E, Optional<Correlation>> subject,
     boolean current) {
   public EventCodec {
@@ -36,14 +36,17 @@ public record EventCodec<E extends Canonical>(
 
   /** Creates a codec for events without a subject. */
   public EventCodec(
-      String manifest, Class<E> type, Codec<? super E> codec, Function<E, String> teller) {
-    this(manifest, type, codec, (event, names) -> teller.apply(event));
+      String manifest, Class<E> type, Codec<? super E> codec, Function<E, String> formatter) {
+    this(manifest, type, codec, (event, names) -> formatter.apply(event));
   }
 
   /** Creates a codec for events without a subject whose sentences name validators. */
   EventCodec(
-      String manifest, Class<E> type, Codec<? super E> codec, BiFunction<E, Names, String> teller) {
-    this(manifest, type, codec, teller, event -> Optional.empty(), true);
+      String manifest,
+      Class<E> type,
+      Codec<? super E> codec,
+      BiFunction<E, Names, String> formatter) {
+    this(manifest, type, codec, formatter, event -> Optional.empty(), true);
   }
 
   /** Returns the codecs with a common function that finds each event's subject. */
@@ -53,12 +56,12 @@ public record EventCodec<E extends Canonical>(
   }
 
   private EventCodec<E> about(Function<? super E, Optional<Correlation>> belongs) {
-    return new EventCodec<>(manifest, type, codec, teller, belongs::apply, current);
+    return new EventCodec<>(manifest, type, codec, formatter, belongs::apply, current);
   }
 
   /** Returns a read-only codec for an earlier layout of the same event. */
   EventCodec<E> earlier(String before, Codec<E> layout) {
-    return new EventCodec<>(before, type, layout, teller, subject, false);
+    return new EventCodec<>(before, type, layout, formatter, subject, false);
   }
 
   Optional<Correlation> correlation(Object event) {
@@ -86,6 +89,6 @@ public record EventCodec<E extends Canonical>(
           "found " + value.getClass().getSimpleName() + ", expected " + type.getSimpleName());
     }
     E event = type.cast(value);
-    return new EventReading.Known(event, () -> teller.apply(event, names));
+    return new EventReading.Known(event, () -> formatter.apply(event, names));
   }
 }

@@ -15,7 +15,7 @@ import org.alphadelta.consensus.message.Offence;
  */
 final class EvidenceCodecs {
   private static final EventCodec<Offence> FOUND =
-      new EventCodec<>("evidence.found.1", Offence.class, Offence.CODEC, EvidenceCodecs::told);
+      new EventCodec<>("evidence.found.1", Offence.class, Offence.CODEC, EvidenceCodecs::sentence);
 
   static final List<EventCodec<?>> ALL =
       Stream.concat(
@@ -30,12 +30,12 @@ final class EvidenceCodecs {
 
   private EvidenceCodecs() {}
 
-  private static String told(Offence offence, Names names) {
+  private static String sentence(Offence offence, Names names) {
     Evidence evidence = offence.evidence();
     return "Validator "
         + names.of(evidence.offender())
         + " "
-        + did(evidence)
+        + action(evidence)
         + " at height "
         + evidence.height()
         + ", round "
@@ -44,7 +44,7 @@ final class EvidenceCodecs {
         + ".";
   }
 
-  private static String did(Evidence evidence) {
+  private static String action(Evidence evidence) {
     return switch (evidence) {
       case DoubleVote e -> "voted twice";
       case DoubleProposal e -> "proposed twice";

@@ -24,7 +24,7 @@ final class GovernorCodecs {
                   "governor.proposal-recorded.1",
                   ProposalRecorded.class,
                   ProposalRecorded.CODEC,
-                  GovernorCodecs::told),
+                  GovernorCodecs::sentence),
               new EventCodec<>(
                   "governor.vote-recorded.1",
                   VoteRecorded.class,
@@ -150,7 +150,7 @@ final class GovernorCodecs {
     };
   }
 
-  private static String told(ProposalRecorded event, Names names) {
+  private static String sentence(ProposalRecorded event, Names names) {
     return "Block "
         + event.proposal().createdAtHeight()
         + " recorded proposal "

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * distinct names, and matching costs more than decoding a record.
  */
 final class NamePattern {
-  private static final int MOST_REMEMBERED = 256;
+  private static final int MAX_CACHED = 256;
 
   private final Pattern pattern;
   private final Set<String> matched = ConcurrentHashMap.newKeySet();
@@ -23,7 +23,7 @@ final class NamePattern {
       return true;
     }
     boolean matches = pattern.matcher(name).matches();
-    if (matches && matched.size() < MOST_REMEMBERED) {
+    if (matches && matched.size() < MAX_CACHED) {
       matched.add(name);
     }
     return matches;

@@ -22,7 +22,8 @@ final class NodeCodecs {
                   e.before().isEmpty()
                       ? "This journal was created."
                       : "This journal replaces an earlier one, whose streams ended at: "
-                          + String.join(", ", e.before().stream().map(NodeCodecs::told).toList())
+                          + String.join(
+                              ", ", e.before().stream().map(NodeCodecs::describe).toList())
                           + "."),
           new EventCodec<>(
               "node.started.1",
@@ -105,7 +106,7 @@ final class NodeCodecs {
 
   private NodeCodecs() {}
 
-  private static String told(LinkChain position) {
+  private static String describe(LinkChain position) {
     return position.stream() + " " + position.sequence() + " " + position.link().brief();
   }
 }

@@ -22,7 +22,7 @@ final class RatifierCodecs {
           ProposalApproved.class,
           ProposalApproved.CODEC,
           e ->
-              told(e, "approved proposal ", "")
+              sentence(e, "approved proposal ", "")
                   + "; "
                   + e.stayers().size()
                   + " validators remain on the source chain.");
@@ -32,7 +32,7 @@ final class RatifierCodecs {
           "ratifier.proposal-closed.2",
           ProposalClosed.class,
           ProposalClosed.CODEC,
-          e -> told(e, "closed proposal ", " as " + e.status()) + ".");
+          e -> sentence(e, "closed proposal ", " as " + e.status()) + ".");
 
   static final List<EventCodec<?>> ALL =
       EventCodec.family(
@@ -45,13 +45,13 @@ final class RatifierCodecs {
 
   private RatifierCodecs() {}
 
-  private static String told(RatifierEvent event, String did, String as) {
+  private static String sentence(RatifierEvent event, String action, String as) {
     return "Block "
         + event.block().brief()
         + " at height "
         + event.height()
         + " "
-        + did
+        + action
         + event.proposal().brief()
         + as
         + " with these votes: governors "

@@ -171,12 +171,7 @@ class BadInputIT {
     says(
         Adn.process("start", "--home", validator().home().toString()),
         SAFETY_STOP,
-        List.of(
-            "found "
-                + validator().home()
-                + " locked by process "
-                + pid
-                + "|expected a home that no other process uses"));
+        List.of(validator().home() + " is locked by process " + pid));
     assertThat(validator().node().isAlive()).isTrue();
   }
 
@@ -312,7 +307,7 @@ class BadInputIT {
     says(
         Adn.process("start", "--home", home.toString()),
         SAFETY_STOP,
-        List.of("safety stop: |signing|found no sign-state of|expected the newest"));
+        List.of("safety stop: |signing|signing state is missing"));
     assertThat(HomeTree.of(home.resolve("chains"))).isEqualTo(before);
     assertThat(HomeTree.of(home.resolve("signing")).files().keySet())
         .noneMatch(f -> f.endsWith(".state"));

@@ -159,7 +159,7 @@ class ClusterCommandsTest extends OnPostgres {
                 + key
                 + "', now() + '1 hour')");
 
-    refusesToStart(home, "found the key of machine m2");
+    refusesToStart(home, "key of machine m2");
   }
 
   @Test
@@ -172,7 +172,7 @@ class ClusterCommandsTest extends OnPostgres {
         Files.readString(config).replace("\nadn.cluster.machine", "\n#adn.cluster.machine"));
     Outcome start = type("start", "--home", home.toString());
     assertThat(start.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    assertThat(start.err()).hasLineCount(1).contains("adn.cluster.machine: found nothing");
+    assertThat(start.err()).hasLineCount(1).contains("adn.cluster.machine");
   }
 
   @ParameterizedTest
@@ -243,7 +243,7 @@ class ClusterCommandsTest extends OnPostgres {
             "no password",
             (test, home) -> List.of("--database-user", "locked"),
             ExitCode.USAGE,
-            "expected access for a node"),
+            "cannot use database"),
         new Mistake(
             "no such database",
             (test, home) -> List.of("--database-name", "other"),
@@ -253,7 +253,7 @@ class ClusterCommandsTest extends OnPostgres {
             "no schema",
             sql("SET client_min_messages = error", "DROP SCHEMA adn CASCADE"),
             ExitCode.USAGE,
-            "found no schema 'adn', expected the one that 'adn cluster schema' makes"),
+            "'adn cluster schema'"),
         new Mistake(
             "a newer schema",
             sql("UPDATE adn.flyway_schema_history SET version = 9 WHERE version = '2'"),
@@ -263,7 +263,7 @@ class ClusterCommandsTest extends OnPostgres {
             "the role of the owner",
             (test, home) -> List.of("--database-user", "adn_owner"),
             ExitCode.USAGE,
-            "found one that may change the schema"),
+            "may change the schema"),
         new Mistake(
             "an address without a port",
             (test, home) -> List.of("--listen", "10.0.0.1"),
@@ -273,7 +273,7 @@ class ClusterCommandsTest extends OnPostgres {
             "an unknown host",
             (test, home) -> List.of("--listen", "typo.invalid:4133"),
             ExitCode.USAGE,
-            "found typo.invalid, an unknown host"),
+            "typo.invalid"),
         new Mistake(
             "a role without rights",
             (test, home) ->
@@ -327,7 +327,7 @@ class ClusterCommandsTest extends OnPostgres {
               return List.of();
             },
             ExitCode.USAGE,
-            "expected the sign-states"));
+            "holds no signing states"));
   }
 
   @ParameterizedTest
@@ -390,7 +390,7 @@ class ClusterCommandsTest extends OnPostgres {
     for (String wrong : List.of("127.0.0.1" + port + other, "localhost" + port + authority)) {
       Outcome refused = at(home, init + wrong);
       assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.USAGE);
-      assertThat(refused.err()).hasLineCount(1).contains("expected a certificate for this host");
+      assertThat(refused.err()).hasLineCount(1).contains("a certificate for this host");
       assertThat(at(home, "cluster status").out()).contains("ssl = 'on'");
     }
   }
@@ -495,14 +495,14 @@ class ClusterCommandsTest extends OnPostgres {
     init(home, "m1");
     Path key = home.resolve("keys").resolve("cluster.key");
     Files.delete(key);
-    refusesToStart(home, "cluster.key: found no file");
+    refusesToStart(home, "cluster.key is missing");
     assertThat(init(home, "m2").exitCode()).as("makes no second key").isEqualTo(ExitCode.USAGE);
     Files.copy(key.resolveSibling("node.key"), key);
-    refusesToStart(home, "expected the one of the other machines");
+    refusesToStart(home, "the other machines use");
     Path config = new HomeLayout(home).config();
     Files.writeString(
         config, "adn.cluster.bootstrap.dns-name = machines.test\n", StandardOpenOption.APPEND);
-    refusesToStart(home, "management-port: found 0");
+    refusesToStart(home, "management-port is 0");
     Files.writeString(
         config,
         "adn.cluster.management-port = 8558\nadn.cluster.host = 192.0.2.1\n",

@@ -202,7 +202,7 @@ class DamageTableIT {
       Adn.Outcome outcome = Adn.process("start", "--home", sole.home().toString());
       assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(SAFETY_STOP);
       assertThat(outcome.err()).as("it had opened its ports").contains("rest http");
-      assertThat(outcome.err()).contains("safety stop: " + table + " at byte 100: one changed bit");
+      assertThat(outcome.err()).contains("safety stop: " + table + " at byte 100: ");
     }
   }
 

@@ -286,7 +286,7 @@ class HandoverIT {
             () ->
                 takeover.run(new Pins(pins.network(), pins.generation(), others), pair, validator))
         .isInstanceOf(StoreDamage.class)
-        .hasMessageContaining("no certificates that lead from the pinned governors");
+        .hasMessageContaining("no chain of upgrade certificates");
     assertThat(HomeTree.of(home)).isEqualTo(before);
 
     for (String name : new FileDisk().list(layout.certificates())) {
@@ -298,7 +298,7 @@ class HandoverIT {
     assertThat(refused.complaints())
         .singleElement()
         .asString()
-        .contains("no certificates that lead");
+        .contains("no chain of upgrade certificates");
   }
 
   /** As a start of the mainnet build does it. */

@@ -37,9 +37,9 @@ class JournalStartIT {
       Path young = network.older();
       Path home = network.home();
 
-      refused(home, "one changed bit", h -> flip(log(h), 300));
-      refused(home, "though one follows at byte", h -> noise(log(h), 200, 64));
-      refused(home, "no such file, though the manifest names it", h -> Files.delete(log(h)));
+      refused(home, "one bit is flipped", h -> flip(log(h), 300));
+      refused(home, "a valid record follows at byte", h -> noise(log(h), 200, 64));
+      refused(home, ".log at byte 0: the file is missing", h -> Files.delete(log(h)));
       refused(home, "the journal was rolled back", h -> Files.write(log(h), new byte[0]));
       refused(home, "the journal was rolled back", h -> cutLastRecords(log(h)));
       refused(
@@ -49,7 +49,7 @@ class JournalStartIT {
       refused(home, "the journal was rolled back", h -> older(h, young));
       refused(home, "CURRENT at byte 0", h -> Files.delete(h.resolve("journal/CURRENT")));
       refused(home, "journal was rewritten", h -> Forgery.rewrite(journal(h), this::otherTime));
-      refused(home, "journal.anchor at byte 0: no such file", h -> Files.delete(anchor(h)));
+      refused(home, "journal.anchor at byte 0: the file is missing", h -> Files.delete(anchor(h)));
 
       Path damaged = refused(home, ".sst at byte", h -> flip(table(h), 100));
       assertThat(Adn.process("start", "--home", damaged.toString()).exitCode())
@@ -80,7 +80,7 @@ class JournalStartIT {
       assertThat(said.lines().filter(line -> line.startsWith("adn: ")))
           .singleElement()
           .asString()
-          .contains("cut from byte " + before, "a write that a crash left unfinished", "kept in");
+          .contains("at byte " + before, "incomplete write", "kept in");
       assertThat(home.resolve("quarantine")).isDirectoryContaining("glob:**.log.1");
 
       Path lagging = copy(network.home());

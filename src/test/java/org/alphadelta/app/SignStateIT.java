@@ -171,11 +171,11 @@ class SignStateIT {
     assertThat(watermarks(first)).as("nothing was signed").isEqualTo(before);
     assertThat(startsAndStops(first))
         .as("its peers say it again, or the blocks that it has got meanwhile")
-        .containsAnyOf("a valid signature of our own key", "holds another signature of this key");
+        .containsAnyOf("a valid signature of our own key", "different signature of this key");
 
     replace(first, newest);
     replace(first.resolve("chains"), old.resolve("chains"));
-    assertThat(startsAndStops(first)).contains("the blocks end at height", "has begun");
+    assertThat(startsAndStops(first)).contains("the block store ends at height");
     for (String chain : List.of("alpha", "delta")) {
       SoleValidator.command(
           "signer",
@@ -203,7 +203,7 @@ class SignStateIT {
     stop(node);
 
     VictimHome.delete(first.resolve("signing"));
-    assertThat(startsAndStops(first)).contains("found no sign-state of", "expected the newest");
+    assertThat(startsAndStops(first)).contains(".state at byte 0", "signing state is missing");
     assertThat(other.isAlive()).isTrue();
   }
 
@@ -216,14 +216,14 @@ class SignStateIT {
     VictimHome.copy(home, there);
     Adn.RunningNode node = start(there);
     long before = reaches(node, 3);
-    assertThat(ask(node, "/v1/node/status")).as("long before it is full").contains("fills up");
+    assertThat(ask(node, "/v1/node/status")).as("long before it is full").contains("is filling up");
     assertThat(ask(node, "/metrics"))
         .contains("adn_disk_free_bytes")
         .doesNotContain("adn_warnings 0.0");
     Path ballast = disk.resolve("ballast");
     await().atMost(PATIENCE).until(() -> fillAndLook(ballast, node), alive -> !alive);
     assertThat(node.log()).contains("adn: the disk of " + there + " is full", "MiB free, expected");
-    assertThat(node.log()).contains("the disk of " + there + " fills up");
+    assertThat(node.log()).contains("the disk of " + there + " is filling up");
     assertThat(node.exitCode()).as(node.log()).isEqualTo(NO_ROOM);
     running.remove(node);
     Adn.Outcome full = Adn.process("start", "--home", there.toString());

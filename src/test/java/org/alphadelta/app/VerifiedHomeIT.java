@@ -54,18 +54,23 @@ class VerifiedHomeIT {
       assertThat(verify(home)).isEqualTo(new Said(OK, "", ""));
 
       says(home, WRONG, "no event accepts", without("genesis.imported"));
-      says(home, WRONG, "no event tells of the attestation", without("genesis.attested"));
-      says(home, WRONG, "never cast here", without("governor.vote-cast"));
-      says(home, WRONG, "no event tells of", without("node.sign-state-created"));
-      says(home, UNKNOWN, "records a vote of", without("governor.vote-recorded", "governor.tally"));
-      says(home, WRONG, "its first event", without("node.journal-began"));
-      says(home, WRONG, "no such file, though the journal names it", this::withoutParameters);
+      says(home, WRONG, "no event records the attestation", without("genesis.attested"));
+      says(home, WRONG, "no record of casting it", without("governor.vote-cast"));
+      says(home, WRONG, "no event records the creation", without("node.sign-state-created"));
+      says(
+          home,
+          UNKNOWN,
+          "before recording the vote of",
+          without("governor.vote-recorded", "governor.tally"));
+      says(home, WRONG, "must be the first event", without("node.journal-began"));
+      says(home, WRONG, "although the journal refers to it", this::withoutParameters);
       says(home, WRONG, "other governors than the genesis", this::withOtherPins);
       says(home, WRONG, "which this home does not have", VerifiedHomeIT::withOtherPointer);
-      says(home, WRONG, "it cannot be read", h -> becomesFolder(first(h.journal(), ".log")));
-      says(home, WRONG, "it cannot be read", VerifiedHomeIT::withoutReadableBlocks);
-      says(home, WRONG, "it accepts", this::withoutItsPair);
-      says(home, WRONG, "found no sign-state", h -> Files.delete(first(h.signing(), ".state")));
+      says(home, WRONG, "cannot be read", h -> becomesFolder(first(h.journal(), ".log")));
+      says(home, WRONG, "cannot be read", VerifiedHomeIT::withoutReadableBlocks);
+      says(home, WRONG, "accepts the genesis of", this::withoutItsPair);
+      says(
+          home, WRONG, "signing state is missing", h -> Files.delete(first(h.signing(), ".state")));
       says(
           home,
           WRONG,

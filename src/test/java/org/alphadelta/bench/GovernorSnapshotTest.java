@@ -117,7 +117,7 @@ class GovernorSnapshotTest {
     GovernorSnapshot right = file.read(GovernorSnapshot::decode).orElseThrow();
     file.replace(
         new GovernorSnapshot(right.position(), right.newest(), GovernorState.EMPTY).encode());
-    assertThat(findings(home)).contains("snapshots/governor holds another state");
+    assertThat(findings(home)).contains("snapshots/governor differs");
   }
 
   @Test

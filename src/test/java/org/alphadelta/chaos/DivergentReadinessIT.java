@@ -61,7 +61,8 @@ class DivergentReadinessIT {
         List<String> explain =
             List.of(
                 "journal", "explain", "proposal", upgrade.id(), "--home", other.home().toString());
-        assertThat(OperatorCommands.run(explain)).containsOnlyOnce("computed another genesis");
+        assertThat(OperatorCommands.run(explain))
+            .containsOnlyOnce("computed a genesis that differs");
       }
     }
   }

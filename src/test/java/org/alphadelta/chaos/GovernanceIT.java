@@ -127,13 +127,14 @@ class GovernanceIT {
 
     Files.delete(file);
     ProposedUpgrade.await(
-        "warning", () -> warnings().contains("would be blocked here: parameters-missing"));
+        "warning", () -> warnings().contains("blocked on this machine: parameters-missing"));
     assertThat(node.ask("/readyz")).isPresent();
     assertThat(node.upgradeStep()).isEmpty();
 
     replace(file, right);
     vote("no");
-    ProposedUpgrade.await("end of the warning", () -> !warnings().contains("would be blocked"));
+    ProposedUpgrade.await(
+        "end of the warning", () -> !warnings().contains("blocked on this machine"));
   }
 
   @Test

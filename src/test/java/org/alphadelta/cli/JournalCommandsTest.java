@@ -74,7 +74,7 @@ class JournalCommandsTest {
     assertThat(lines).hasSize(Histories.records().size()).isSorted();
     assertThat(lines.get(0)).startsWith("1970-01-01T00:00:01.000Z");
     assertThat(journal(OK, "show", "governor", "--home", home).out())
-        .contains("governor 2", "counted yes of governor axtest1");
+        .contains("governor 2", "yes by governor axtest1");
   }
 
   @ParameterizedTest

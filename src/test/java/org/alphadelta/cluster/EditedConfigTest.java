@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class EditedConfigTest {
   @Test
-  void aKeyIsSetWhereTheFileHasItAndEveryOtherLineStays() {
+  void setsAKeyInPlaceAndKeepsOtherLines() {
     assertThat(EditedConfig.with("# a = what it is\n#a = 1\nb = 2\n", Map.of("a", "x")))
         .isEqualTo("# a = what it is\na = \"x\"\nb = 2\n");
     assertThat(EditedConfig.with("a = 1\nb = 2\na = 3\n", Map.of("a", "x")))

@@ -20,7 +20,7 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.ListenAddress;
 
-/** One machine of a validator, with a home of its own and without a node. */
+/** One machine of a clustered validator, with its own home but no running node. */
 final class Machine {
   static final PublicKey VALIDATOR = PublicKey.ofHex("ab".repeat(32));
   static final ChainId CHAIN =
@@ -43,7 +43,7 @@ final class Machine {
                 directory.resolve("authority")));
   }
 
-  /** Brings a validator that has signed nothing into the database. */
+  /** Migrates a validator that has signed nothing into the database. */
   void fill() throws SQLException {
     database.fill(VALIDATOR, seat -> {});
     try (Connection session = watch()) {
@@ -53,7 +53,7 @@ final class Machine {
     }
   }
 
-  /** Exit code of a migration that only asks whether it may begin. */
+  /** Returns the exit code of a migration's check that the database is empty. */
   int mayFill() {
     try {
       database.requireEmpty();
@@ -65,7 +65,7 @@ final class Machine {
     }
   }
 
-  /** A session without the seat. */
+  /** Opens a session without the seat. */
   Connection watch() throws SQLException {
     return database.watch();
   }
@@ -86,25 +86,25 @@ final class Machine {
     }
   }
 
-  /** The shared files, with the database's content. */
+  /** Returns the shared files after copying them from the database. */
   SharedHome shares(HeldSeat seat) {
     SharedHome shared = beside(seat);
     shared.copyHere();
     return shared;
   }
 
-  /** The validator's sign-state, with the database's content. */
+  /** Returns the validator's signing state after copying it from the database. */
   FileSignState signs(HeldSeat seat) {
     return new FileSignState(shares(seat).disk(), home, CHAIN, VALIDATOR);
   }
 
-  /** The log of agreement on the chain of that sign-state. */
+  /** Opens the consensus log for the chain of that signing state. */
   FileConsensusLog log(SharedHome shared) throws IOException {
     return FileConsensusLog.open(
         shared.disk(), home.chains().resolve("devnet-g0-00000000/alpha/consensus.log"));
   }
 
-  /** Begins to look at the seat, as a process with this node key. */
+  /** Starts polling the seat as a process with this node key. */
   MachinePoller looks(String nodeKey) {
     return new MachinePoller(
         database,
@@ -130,7 +130,7 @@ final class Machine {
     return new Position(height, 0, SigningStep.PREVOTE);
   }
 
-  /** The shared files, with the copies as they are. */
+  /** Returns the shared files without updating the local copies. */
   SharedHome beside(HeldSeat seat) {
     return new SharedHome(new FileDisk(), home, new PostgresStore(seat));
   }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real PostgreSQL that has forgotten something. */
+/** Recovery after a real PostgreSQL has lost committed writes. */
 @Tag("slow")
 class RestoredDatabaseTest extends OnPostgres {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -44,7 +44,7 @@ class RestoredDatabaseTest extends OnPostgres {
   }
 
   @Test
-  void nobodyTakesTheSeatOfADatabaseThatForgotASignature() throws Exception {
+  void noMachineTakesTheSeatAfterTheDatabaseLostASignature() throws Exception {
     Machine one = machine("m1");
     FileSignState signer = one.signs(one.take());
     signer.create();
@@ -54,14 +54,14 @@ class RestoredDatabaseTest extends OnPostgres {
     server().restore();
     assertThatThrownBy(() -> one.signs(one.take()))
         .isInstanceOf(SeatLost.class)
-        .hasMessageContaining("was it restored from an older copy?");
+        .hasMessageContaining("restored from an older copy");
     try (MachinePoller two = machine("m2").looks("02")) {
       assertThat(two.await()).isInstanceOf(SeatWatch.Doubted.class);
     }
   }
 
   @Test
-  void theMachineThatSignedLastTellsTheDatabaseWhatItForgot() throws Exception {
+  void theMachineThatSignedLastRestoresTheLostSignature() throws Exception {
     Machine one = machine("m1");
     Machine two = machine("m2");
     one.signs(one.take()).create();
@@ -82,9 +82,9 @@ class RestoredDatabaseTest extends OnPostgres {
     }
   }
 
-  /** The lost machine may have signed later than any other remembers. */
+  /** The lost machine may have signed at a later position than any other machine knows. */
   @Test
-  void aMachineThatIsLostWithTheDatabasesMemoryNeedsTheOperatorsWord() throws Exception {
+  void recoveryWithALostMachineNeedsTheOperatorsConfirmation() throws Exception {
     Machine one = machine("m1");
     Machine two = machine("m2");
     one.signs(one.take()).create();
@@ -94,7 +94,7 @@ class RestoredDatabaseTest extends OnPostgres {
       try (MachinePoller first = one.looks("01")) {
         seen(first, one);
         sign(one.signs(one.take()), 2);
-        one.take(); // a new epoch makes what they see durable
+        one.take(); // a new epoch makes the machines store their observations
         seen(first, one);
         seen(second, one);
       }
@@ -115,7 +115,7 @@ class RestoredDatabaseTest extends OnPostgres {
   }
 
   @Test
-  void whatMayHaveBeenSignedIsForbidden() throws Exception {
+  void forbidsHeightsThatMayHaveBeenSigned() throws Exception {
     Machine one = machine("m1");
     FileSignState signer = one.signs(one.take());
     signer.create();
@@ -127,9 +127,9 @@ class RestoredDatabaseTest extends OnPostgres {
         .isEqualTo(Long.MAX_VALUE - 1);
   }
 
-  /** The holder may have signed there after an upgrade that the database has forgotten. */
+  /** The holder may have signed on that chain after an upgrade that the database has lost. */
   @Test
-  void aChainOfWhichTheDatabaseNeverHeardIsForbiddenToo() throws Exception {
+  void forbidsSigningOnAChainThatTheDatabaseDoesNotKnow() throws Exception {
     Machine one = machine("m1");
     one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
     Machine two = machine("m2");
@@ -137,7 +137,7 @@ class RestoredDatabaseTest extends OnPostgres {
   }
 
   @Test
-  void whatAMachineToldOrSawAtAnotherServerDoesNotCount() throws Exception {
+  void ignoresReportsAndPollsFromAnotherServer() throws Exception {
     Machine one = machine("m1");
     one.take().doubt("restored");
     try (Connection open = one.watch()) {
@@ -152,12 +152,12 @@ class RestoredDatabaseTest extends OnPostgres {
     server().kill();
     server().begin();
     assertThatThrownBy(() -> one.database().take(Machine.VALIDATOR, before))
-        .hasMessageContaining("another server");
+        .hasMessageContaining("server has changed");
     assertThat(one.database().recollection().silent()).containsExactly("m1");
   }
 
   @Test
-  void aMachineThatHasLostItsHomeIsNoWitnessAndEndsNoDoubt() throws Exception {
+  void aMachineWithAFreshHomeCannotReportOrFinishARecovery() throws Exception {
     Machine one = machine("m1");
     one.take().doubt("restored");
     one.database().look(one.home());
@@ -167,7 +167,7 @@ class RestoredDatabaseTest extends OnPostgres {
   }
 
   @Test
-  void aPairWhoseUpgradeTheDatabaseForgotIsPlacedAgain() throws Exception {
+  void repeatsAnUpgradeThatTheDatabaseLost() throws Exception {
     Machine one = machine("m1");
     GenesisPair followed = Pairs.pair(0, Actors.committee(4, 0), 1000, Optional.empty());
     PublicKey governor = Actors.pair(1).publicKey();
@@ -185,7 +185,7 @@ class RestoredDatabaseTest extends OnPostgres {
   }
 
   @Test
-  void aMachinesSnapshotCountsWhileTheDatabaseHasItsRecord() throws Exception {
+  void aSnapshotIsUsedOnlyWhileTheDatabaseHasItsRecord() throws Exception {
     Machine machine = machine("m1");
     Path mine = machine.home().snapshots();
     try (HeldSeat seat = machine.take()) {

@@ -29,12 +29,12 @@ class RollbackDetectorTest {
 
   @ParameterizedTest
   @MethodSource("forgetful")
-  void aDatabaseThatHasLessOrAnotherHistoryWasRestored(RollbackDetector now) {
+  void detectsLessDataOrADifferentHistory(RollbackDetector now) {
     assertThat(LAST.forgotten(now)).isPresent();
   }
 
   @Test
-  void aDatabaseThatHasMoreWasNot() {
+  void acceptsADatabaseThatHasAdvanced() {
     assertThat(LAST.forgotten(LAST)).isEmpty();
     assertThat(
             LAST.forgotten(now("71", "00000001", 6, 200, "a.state 10", "b.state 07", "c.state 01")))
@@ -42,7 +42,7 @@ class RollbackDetectorTest {
   }
 
   @Test
-  void itIsTheSameWhenItWasWritten() {
+  void survivesEncodingAndDecoding() {
     assertThat(RollbackDetector.CODEC.decode(LAST.canonical()).orThrow()).isEqualTo(LAST);
   }
 }

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The seat and what it guards, on a real PostgreSQL. */
+/** The seat and the data that it protects, on a real PostgreSQL. */
 @Tag("slow")
 class SeatTest extends OnPostgres {
   private static final long SEED = 13;
@@ -68,7 +68,7 @@ class SeatTest extends OnPostgres {
   }
 
   @Test
-  void whoTakesTheSeatKnowsWhatWasSignedAndTheOneBeforeSignsNoMore() throws Exception {
+  void theNewHolderSeesAllSignaturesAndTheOldHolderCannotSign() throws Exception {
     Machine one = machine("m1");
     Machine two = machine("m2");
     FileSignState first = one.signs(one.take());
@@ -130,7 +130,7 @@ class SeatTest extends OnPostgres {
     }
   }
 
-  /** Reading the seat without a lock would find the one before. */
+  /** A read of the seat without a lock would still see the previous holder. */
   @Test
   void aWriteThatBeginsDuringATakeOverWaitsForItAndIsRefused() throws Exception {
     Machine machine = machine("m1");
@@ -153,20 +153,20 @@ class SeatTest extends OnPostgres {
   }
 
   @Test
-  void twoMachinesWithOneNodeKeyAreAMistake() throws Exception {
+  void refusesTwoMachinesWithTheSameNodeKey() throws Exception {
     try (MachinePoller first = machine("m1").looks("01")) {
       first.await();
       try (MachinePoller second = machine("m2").looks("01")) {
         assertThatThrownBy(second::await)
             .isInstanceOf(OperatorError.class)
-            .hasMessageContaining("found the key of machine m1");
+            .hasMessageContaining("key of machine m1");
         assertThat(first.await()).isInstanceOf(SeatWatch.Free.class);
       }
     }
   }
 
   @Test
-  void aDatabaseThatCannotTakeAValidatorIsAMistakeOfTheOperator() throws Exception {
+  void anUnsuitableDatabaseIsAUsageError() throws Exception {
     Postgres running = server();
     Machine machine = machine("m1");
     assertThat(machine.mayFill()).as("another validator").isEqualTo(ExitCode.USAGE);
@@ -257,7 +257,7 @@ class SeatTest extends OnPostgres {
         .hasMessageContaining("only rise");
   }
 
-  /** As after an upgrade, of which this machine has the new chains alone. */
+  /** Simulates a machine that was added after an upgrade and has only the new chains. */
   @Test
   void aChainThatTheValidatorHasLeftIsNotAwaited() throws Exception {
     Machine one = machine("m1");
@@ -299,7 +299,9 @@ class SeatTest extends OnPostgres {
     assertThat(later.hasBlocks(SharedHome::storedHeight, true)).isTrue();
   }
 
-  /** Asks quickly, because nobody waits for a lock for long. */
+  /**
+   * Waits until a session blocks on a lock. It polls quickly, because the lock timeout is short.
+   */
   private static void awaitWaiting(Connection watching) {
     await()
         .atMost(PATIENCE)
@@ -317,7 +319,7 @@ class SeatTest extends OnPostgres {
     Machine one = machine("m1");
     HeldSeat seat = one.take();
     one.signs(seat).create();
-    // Under another name its session is not ended, as one that is in the middle of its commit.
+    // With another name the session is not terminated, like a session in the middle of its commit.
     seat.run(
         session ->
             session
@@ -335,7 +337,7 @@ class SeatTest extends OnPostgres {
   }
 
   @Test
-  void aHolderThatStandsStillInsideAWriteKeepsNobodyWaiting() throws Exception {
+  void aHolderStalledInAWriteDoesNotBlockATakeOver() throws Exception {
     Machine one = machine("m1");
     HeldSeat seat = one.take();
     one.signs(seat).create();
@@ -354,7 +356,7 @@ class SeatTest extends OnPostgres {
     assertThatThrownBy(new PostgresStore(seat)::entries).isInstanceOf(SeatLost.class);
   }
 
-  /** PostgreSQL reports it as a success; it is durable there, and on no standby. */
+  /** PostgreSQL reports such a commit as a success, although no standby has it. */
   @Test
   void aCommitThatWasCancelledReleasesNoSignatureAndIsKnownAfterwards() throws Exception {
     Machine one = machine("m1");

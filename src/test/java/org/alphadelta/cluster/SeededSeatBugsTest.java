@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Makes known mistakes of a shared seat one at a time, in the schema or in the sources, and expects
- * a test that passes without them to fail.
+ * Injects known bugs into the schema or the sources, one at a time, and checks that an existing
+ * test catches each of them.
  */
 @Tag("slow")
 class SeededSeatBugsTest extends OnPostgres {
@@ -190,7 +190,7 @@ class SeededSeatBugsTest extends OnPostgres {
     }
   }
 
-  /** By an assertion, and not because the mistake breaks everything. */
+  /** Expects the test to fail on an assertion, not because the bug breaks everything. */
   private static void fails(Object story, String test) throws NoSuchMethodException {
     Method method = open(story.getClass().getDeclaredMethod(test));
     assertThatThrownBy(() -> method.invoke(story)).cause().isInstanceOf(AssertionError.class);

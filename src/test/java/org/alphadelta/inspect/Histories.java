@@ -40,7 +40,7 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.wire.Samples;
 
-/** Events of a whole upgrade as one node journals them, and ways to spoil them. */
+/** The events of a complete upgrade as one node journals them, and variations of them. */
 public final class Histories {
   public static final EventCodecs CODECS = NodeEvents.codecs();
   public static final Hash CHAIN = hash("alpha genesis");
@@ -89,7 +89,7 @@ public final class Histories {
     return all.stream().map(Linked::record).toList();
   }
 
-  /** The same, after a proposal that was rejected. */
+  /** Like {@link #records}, preceded by a rejected proposal. */
   public static List<JournalRecord> withARejection() {
     List<GovernorEvent> events = new ArrayList<>(rejected());
     events.addAll(governor());
@@ -186,7 +186,7 @@ public final class Histories {
             CHAIN, PROPOSAL, 50, hash("block 50"), GOVERNORS, PUBLICS, STAYERS));
   }
 
-  /** So many rejected proposals, as a ratifier journals them. */
+  /** Returns the ratifier's records for this many rejected proposals. */
   public static List<JournalRecord> decisions(int count) {
     List<RatifierEvent> events = new ArrayList<>();
     for (int number = 1; number <= count; number++) {
@@ -243,13 +243,13 @@ public final class Histories {
         attestation, Actors.pair(governor).sign(attestation.signingBytes()));
   }
 
-  /** A stream of these events, rightly linked. */
+  /** Returns these events as a correctly linked stream. */
   public static <E extends Canonical> List<Linked<E>> linked(
       String stream, List<? extends E> events) {
     return linked(stream, events, 1_000);
   }
 
-  /** As above, one a millisecond from a time on. */
+  /** Returns these events as a linked stream, one millisecond apart from the given time. */
   public static <E extends Canonical> List<Linked<E>> linked(
       String stream, List<? extends E> events, long firstMillis) {
     LinkChain chain = LinkChain.start(stream);

@@ -13,7 +13,7 @@ class JournalAnchorTest {
   private static final LinkChain SEVENTH = new LinkChain("governor", 7, link("seven"));
 
   @Test
-  void tellsARollbackFromARewriteAndACrashFromBoth() {
+  void distinguishesRollbackRewriteAndCrash() {
     assertThat(JournalAnchor.judge(SEVENTH, 7, Optional.of(link("seven")))).isEmpty();
     assertThat(JournalAnchor.judge(SEVENTH, 9, Optional.of(link("seven"))))
         .as("a crash came before the anchor of the last two events")
@@ -25,7 +25,7 @@ class JournalAnchorTest {
   }
 
   @Test
-  void neverFallsAndNamesEachStreamOnce() {
+  void neverMovesBackAndListsEachStreamOnce() {
     JournalAnchor anchor = JournalAnchor.EMPTY.with(SEVENTH);
     assertThat(anchor.with(new LinkChain("governor", 6, link("six")))).isEqualTo(anchor);
     LinkChain eighth = new LinkChain("governor", 8, link("eight"));
@@ -35,7 +35,7 @@ class JournalAnchorTest {
   }
 
   @Test
-  void namesTheJournalBeforeItUntilTheNewOneHasBegun() {
+  void keepsThePreviousJournalsLinksUntilTheNewOneStarts() {
     JournalAnchor retired = JournalAnchor.after(List.of(SEVENTH));
     assertThat(retired.newest()).isEmpty();
     assertThat(retired.with(new LinkChain("genesis", 1, link("one"))).before())

@@ -63,7 +63,7 @@ class LinkChainTest {
     assertThat(caused.canonical().length()).isEqualTo(229);
   }
 
-  /** Records of the first version have neither correlation nor cause, and no place for them. */
+  /** Records of the first version have neither correlation nor cause, and their links omit both. */
   @Test
   void linksRecordsOfTheFirstVersionAsTheyWere() {
     JournalRecord now = LinkChain.start("governor").next(EVENT, CODECS, 1_000).record();
@@ -77,7 +77,7 @@ class LinkChainTest {
   }
 
   @Test
-  void goesOnOnlyWithTheRecordThatFollows() {
+  void advancesOnlyWithTheNextRecord() {
     LinkChain chain = LinkChain.start("governor");
     Linked<GovernorEvent> first = chain.next(EVENT, CODECS, 5);
     LinkChain after = chain.after(first);
@@ -96,7 +96,7 @@ class LinkChainTest {
       assertThatThrownBy(() -> after.after(new Linked<>(record, EVENT)))
           .as(record.toString())
           .isInstanceOf(IllegalStateException.class)
-          .hasMessageContaining("journal broken");
+          .hasMessageContaining("hash chain is broken");
     }
     assertThat(after.after(second).sequence()).isEqualTo(2);
   }

@@ -62,7 +62,7 @@ class UpgradeIT {
       sole.until("/readyz", a -> a.status() == 200);
       assertThat(sole.get("/network/genesis/hash").body().path("generation").asInt()).isEqualTo(1);
       JsonNode steps = sole.get(SUCCESSION).body();
-      assertThat(steps.toString()).contains("is blocked: parameters-missing", "goes on after");
+      assertThat(steps.toString()).contains("is blocked: parameters-missing", "resumed after");
 
       oldChainsStayReadable(sole, id, height);
       sole.stop();

@@ -41,7 +41,9 @@ class ChainSwapStateTest {
   private static final Obstacle OBSTACLE =
       Obstacle.differs(ChainKind.ALPHA, "state_root", "aa", "bb");
 
-  /** From where, asked what, leads to which event; a missing event means: nothing happens. */
+  /**
+   * A starting step, a command, and the expected event. An empty event means that nothing happens.
+   */
   record Row(String from, String asked, Optional<Class<? extends ChainSwapEvent>> event) {
     @Override
     public String toString() {
@@ -49,7 +51,7 @@ class ChainSwapStateTest {
     }
   }
 
-  /** Each step at which an upgrade can go on, and the place before the first. */
+  /** Every step from which an upgrade can continue, plus the state before the first step. */
   private static final List<String> PLACES =
       Stream.concat(
               Stream.of("nothing"),
@@ -85,7 +87,7 @@ class ChainSwapStateTest {
     return rows.stream();
   }
 
-  /** The table of legal transitions, said a second time and by name. */
+  /** The legal transitions, restated independently of the production code. */
   private static Optional<Class<? extends ChainSwapEvent>> expected(String from, String asked) {
     return switch (from + " + " + asked) {
       case "nothing + prepare", "announced + prepare" -> Optional.of(Preflighted.class);
@@ -123,7 +125,7 @@ class ChainSwapStateTest {
 
   @ParameterizedTest
   @MethodSource("table")
-  void askingTwiceDecidesOnce(Row row) {
+  void aRepeatedCommandProducesNoEvent(Row row) {
     ChainSwapState state = at(WORLD, row.from());
     SwapCommand question = question(WORLD, row.asked());
     for (ChainSwapEvent event : ((SwapDecision.Decided) state.decide(question)).events()) {
@@ -156,7 +158,7 @@ class ChainSwapStateTest {
   }
 
   @Test
-  void theJournalSaysWhatWasOvercomeAndOnWhichOccasion() {
+  void resumedRecordsTheObstacleAndTheTrigger() {
     ChainSwapState state = decided(at(WORLD, "activated"), question(WORLD, "check obstructed"));
 
     SwapDecision decision = state.decide(question(WORLD, "check"), Occasion.PARAMETERS);
@@ -171,7 +173,7 @@ class ChainSwapStateTest {
   }
 
   @Test
-  void whatTheChainDidNotApproveIsDroppedWithItsObstacle() {
+  void anUnapprovedUpgradeIsDroppedWithItsObstacle() {
     ChainSwapState blocked = at(WORLD, "announced");
     SwapCommand none = new SwapCommand.KeepSupported(WORLD.sourceId(), List.of());
 
@@ -186,7 +188,7 @@ class ChainSwapStateTest {
   }
 
   @Test
-  void whatLapsedIsDroppedAlsoWhenTheActivationCameFirst() {
+  void aLapsedUpgradeIsDroppedEvenAfterAnotherWasActivated() {
     Hash lapsed = SwapWorld.hash("lapsed");
     ChainSwapState state =
         at(WORLD, "activated")
@@ -199,7 +201,7 @@ class ChainSwapStateTest {
   }
 
   @Test
-  void anotherObstacleIsNews() {
+  void aDifferentObstacleIsJournaled() {
     ChainSwapState state = decided(at(WORLD, "activated"), question(WORLD, "check obstructed"));
     Obstacle other = Obstacle.missing(ChainKind.DELTA, WORLD.proposal.terms().deltaParams());
 
@@ -222,7 +224,7 @@ class ChainSwapStateTest {
   }
 
   @Test
-  void aNodeWithoutAKeyIsNotMoved() {
+  void aNodeWithoutAKeyStaysOnTheSourceChain() {
     assertThat(ChainSwapState.EMPTY.decide(activate(WORLD, WORLD.certificate, Optional.empty())))
         .isEqualTo(
             SwapDecision.noOwnYes("a node without a validator key", WORLD.certificate.proposal()));

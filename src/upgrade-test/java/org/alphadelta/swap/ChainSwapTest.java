@@ -84,7 +84,7 @@ class ChainSwapTest {
   private Life life;
   private final AtomicInteger writes = new AtomicInteger();
 
-  /** One life of the node. */
+  /** One run of the node, from start to stop. */
   private final class Life implements AutoCloseable {
     final ActorTestKit kit;
     final TestProbe<Notification> node;
@@ -125,7 +125,7 @@ class ChainSwapTest {
       swap = kit.spawn(behavior, "succession", disk);
     }
 
-    /** The next order that is not progress. */
+    /** Returns the next notification that is not a progress report. */
     Notification order() {
       while (true) {
         Notification notification = node.receiveMessage(PATIENCE);
@@ -198,7 +198,7 @@ class ChainSwapTest {
     assertThat(life.order()).isEqualTo(START);
     advance(ChainKind.ALPHA, 2);
     advance(ChainKind.ALPHA, 3);
-    // The timer may have had the unanswered orders repeated.
+    // The retry timer may have resent the unanswered orders.
     List<Notification> repeated =
         List.of(new RetireSource(WORLD.sourceId(), SwapWorld.HEIGHT), START);
     assertThat(Stream.generate(life::order).dropWhile(repeated::contains).findFirst())
@@ -217,13 +217,13 @@ class ChainSwapTest {
     life.close();
     assertThat(told(0, "upgrade", "history"))
         .containsSubsequence(
-            "were rebuilt here",
+            "were rebuilt",
             "activated proposal",
-            "runs here; the old chain's files stay",
+            "started on this node",
             "finalized height 3",
             "Delta of testnet g1",
             "The old Delta closed",
-            "is carried out");
+            "is complete");
     assertThat(told(0, "upgrade", "status")).contains("completed", WORLD.targetId().directory());
     assertThat(told(0, "journal", "streams")).contains("9 events");
     assertThat(told(31, "upgrade", "preflight", WORLD.proposal.id().hex()))
@@ -251,7 +251,7 @@ class ChainSwapTest {
   }
 
   @Test
-  void aBlockedUpgradeAsksForWhatItLacksAndGoesOnByItself() throws Exception {
+  void aBlockedUpgradeFetchesItsMissingFileAndResumes() throws Exception {
     Path params = environment.home().parameters(WORLD.proposal.terms().deltaParams());
     byte[] content = Files.readAllBytes(params);
     Files.delete(params);
@@ -266,8 +266,7 @@ class ChainSwapTest {
     life.progress("alpha-started");
     life.close();
     assertThat(told(0, "upgrade", "history"))
-        .containsSubsequence(
-            "is blocked: parameters-missing", "goes on after it was tried again by itself");
+        .containsSubsequence("is blocked: parameters-missing", "resumed after an automatic retry");
   }
 
   @Test
@@ -297,7 +296,7 @@ class ChainSwapTest {
 
     Files.delete(params);
 
-    // The pause is a multiple of what the last preflight took, a stall included.
+    // The backoff is a multiple of the last preflight's duration, including any stall.
     Duration patience = PATIENCE.plus(RetryBackoff.least(Duration.ofSeconds(10)));
     life.progress("blocked", patience);
     Files.write(params, content);
@@ -343,7 +342,7 @@ class ChainSwapTest {
   }
 
   @Test
-  void aWrongClockIsFoundDaysBeforeAndNoLongerWhenItIsRight() {
+  void aWrongClockBlocksThePreflightUntilItIsCorrected() {
     clock(Duration.ofHours(1));
     life.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
     assertThat(life.progress("blocked").blocked().orElseThrow()).startsWith("clock-wrong");
@@ -354,7 +353,7 @@ class ChainSwapTest {
     life.progress("preflighted");
   }
 
-  /** As after enough blocks of others to outvote what was heard before. */
+  /** Reports enough blocks with this clock difference to replace all earlier samples. */
   private void clock(Duration ahead) {
     for (int block = 0; block < ClockComparison.LEAST; block++) {
       life.swap.tell(new ClockCompared(WORLD.sourceId(), ahead.toMillis()));
@@ -375,7 +374,7 @@ class ChainSwapTest {
   }
 
   @Test
-  void aLostSignStateStopsTheActorBeforeTheNodeHearsAnything() throws Exception {
+  void aLostSigningStateStopsTheActorBeforeItNotifiesTheNode() throws Exception {
     life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
     life.progress("alpha-started");
     life.close();

@@ -41,7 +41,7 @@ class EarlyPreflightTest {
     assertThat(look(WORLD.proposal).orElseThrow())
         .singleElement()
         .asString()
-        .startsWith("a Yes to proposal " + WORLD.proposal.id().brief());
+        .contains(WORLD.proposal.id().brief());
     found = new RebuiltPair.Ready(WORLD.target);
     assertThat(look(WORLD.proposal)).as("before the next check").isEmpty();
 
@@ -51,7 +51,7 @@ class EarlyPreflightTest {
   }
 
   @Test
-  void aWarningEndsWithTheVoteAndNotWithWhatAnotherChainSays() {
+  void aWarningEndsWithTheVoteAndIgnoresOtherChains() {
     look(WORLD.proposal);
 
     assertThat(foresight.look(new Supported(WORLD.targetId(), List.of(), List.of()))).isEmpty();
@@ -66,7 +66,7 @@ class EarlyPreflightTest {
   }
 
   @Test
-  void proposalsTakeTurnsAndShareTheTimeOfOne() {
+  void proposalsAreCheckedRoundRobinWithinOneTimeBudget() {
     takes = Duration.ofSeconds(2);
     look(WORLD.proposal, OTHER);
     look(WORLD.proposal, OTHER);

@@ -24,21 +24,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What the upgrade hears from both pairs of chains, from governance and from the assembly of
- * certificates comes in every order, twice, or not at all. Each of them says its state again later,
- * and that is enough.
+ * Delivers the upgrade's messages in every order, twice, or not at all. The upgrade must still
+ * finish, because each sender repeats its state later.
  */
 @Tag("slow")
 class EveryOrderTest {
   private static final Path HOME = Path.of("/home/v");
 
-  /** The senders repeat what is still so; a message that depended on a lost one counts then. */
+  /**
+   * How often the senders repeat their state. A message that depended on a lost one takes effect on
+   * a repetition.
+   */
   private static final int REPETITIONS = 4;
 
   enum Delivery {
     ONCE,
     TWICE,
-    /** Each message of the script in turn. */
+    /** Each message of the script is lost once. */
     ONE_LOST
   }
 
@@ -80,7 +82,7 @@ class EveryOrderTest {
     }
   }
 
-  /** One message of each kind, as its sender repeats it. */
+  /** Returns one message of each kind, as its sender would repeat it. */
   private static List<Command> said(SwapWorld world) {
     return List.of(
         new Prepare(world.sourceId(), world.proposal),

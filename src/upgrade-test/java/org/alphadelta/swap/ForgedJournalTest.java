@@ -42,8 +42,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The journal of a validator that was upgraded, written by the first version and kept for ever; and
- * what a forger makes of it who knows everything but keys, and links it anew.
+ * Verifies a stored journal of an upgraded validator from the first version, and forgeries of it by
+ * an attacker who can relink records but has no keys.
  */
 class ForgedJournalTest {
   private static final EventCodecs CODECS = NodeEvents.codecs().and(SwapCodecs.ALL);
@@ -53,11 +53,11 @@ class ForgedJournalTest {
   private static final Path WRITTEN =
       Path.of(System.getProperty("adn.basedir", "."), "src/test/resources/journal-of-layout-1");
 
-  /** Changes one event; null leaves it out. */
+  /** Replaces one event with any number of events. */
   private interface Change extends Function<Canonical, List<Canonical>> {}
 
   @Test
-  void theFirstVersionsJournalIsStillReadAndRight() {
+  void aJournalOfTheFirstVersionStillVerifies() {
     List<JournalRecord> records = Forgery.read(WRITTEN);
     assertThat(records).hasSize(21);
     assertThat(records).allSatisfy(r -> assertThat(r.link()).isEqualTo(r.expectedLink()));
@@ -72,7 +72,7 @@ class ForgedJournalTest {
     return Stream.of(
         told(
             "governor",
-            "which its signature in the certificate contradicts",
+            "contradicts the signed votes",
             on(VoteRecorded.class, e -> vote(e, Ballot.NO))),
         told(
             "governor",
@@ -82,7 +82,7 @@ class ForgedJournalTest {
                 e -> new VoteRecorded(e.chain(), e.proposal(), e.voter(), Role.PUBLIC, e.cast()))),
         told(
             "governor",
-            "but the votes before it count",
+            "the preceding votes add up to",
             on(
                 TallyRecorded.class,
                 e ->
@@ -92,18 +92,16 @@ class ForgedJournalTest {
                         e.height(),
                         new BallotCount(0, 1, 0),
                         e.publics()))),
-        told("governor", "terms that are not certified", on(ProposalRecorded.class, e -> later(e))),
+        told("governor", "terms differ", on(ProposalRecorded.class, e -> later(e))),
         told(
-            "governor",
-            "closed without the certified yes",
-            e -> e instanceof VoteRecorded ? List.of() : List.of(e)),
+            "governor", "lacks Yes votes", e -> e instanceof VoteRecorded ? List.of() : List.of(e)),
         told(
             "succession",
             "the ratifier did not approve it",
             e -> e instanceof ProposalApproved ? List.of() : List.of(e)),
         told(
             "ratifier",
-            "another block or split than certified",
+            "remaining validators differ",
             on(
                 ProposalApproved.class,
                 e ->
@@ -117,7 +115,7 @@ class ForgedJournalTest {
                         e.stayers()))),
         told(
             "succession",
-            "a certificate that proves nothing",
+            "certificate is invalid",
             on(
                 Activated.class,
                 e ->
@@ -129,7 +127,7 @@ class ForgedJournalTest {
                         unsigned(e.certificate())))),
         told(
             "succession",
-            "stable at alpha height 1, expected at least 2",
+            "stable at height 1, expected at least 2",
             on(AlphaStable.class, e -> new AlphaStable(e.proposal(), 1, e.head()))),
         told(
             "succession",
@@ -139,8 +137,7 @@ class ForgedJournalTest {
 
   @ParameterizedTest(name = "{1}")
   @MethodSource("forgeries")
-  void everyEventThatDidNotHappenIsFoundThoughAllLinksHold(
-      String stream, String what, Change change) {
+  void detectsEveryForgedEventDespiteValidLinks(String stream, String what, Change change) {
     List<JournalRecord> forged = forged(change);
     assertThat(forged).allSatisfy(r -> assertThat(r.link()).isEqualTo(r.expectedLink()));
     VerificationReport report = VERIFIER.verify(RecordSource.of(forged));
@@ -191,7 +188,7 @@ class ForgedJournalTest {
     return Records.with(c, "attestations", List.of());
   }
 
-  /** The whole journal with changed events, linked as if they had happened. */
+  /** Returns the whole journal with changed events and recomputed links. */
   private static List<JournalRecord> forged(Change change) {
     List<JournalRecord> forged = new ArrayList<>();
     LinkChain chain = LinkChain.start("none");

@@ -33,8 +33,8 @@ import org.alphadelta.journal.PairStarted;
 import org.junit.jupiter.api.Test;
 
 /**
- * A story for whatever may become of a proposal, an upgrade, a joiner or a process, word for word.
- * Run with {@code -Dadn.docs.write=true} to write them anew.
+ * Compares the explanation of every outcome of a proposal, upgrade, join or stop with a golden
+ * file. Run with {@code -Dadn.docs.write=true} to regenerate the file.
  */
 class GoldenStoriesTest {
   private static final Path GOLDEN =
@@ -48,7 +48,7 @@ class GoldenStoriesTest {
     Story tell(RecordSource source, EventCodecs codecs);
   }
 
-  /** Adds a story; each sentence rests on events that exist. */
+  /** Adds an explanation and checks that its sentences cite existing events. */
   private void tell(String title, List<JournalRecord> journal, Teller teller) {
     RecordSource source = RecordSource.of(journal);
     Story story = teller.tell(source, Story.named(CODECS, source));
@@ -79,7 +79,7 @@ class GoldenStoriesTest {
   }
 
   @Test
-  void everyOutcomeIsTold() throws IOException {
+  void everyOutcomeIsExplained() throws IOException {
     newest("completed, after an obstacle was gone", JournalBook.upgraded());
     newest("blocked", JournalBook.blocked());
     newest("handed over", JournalBook.handedOver());

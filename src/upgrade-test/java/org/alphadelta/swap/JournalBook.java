@@ -36,9 +36,9 @@ import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
 
 /**
- * Journals of two validators in one night: a proposal was rejected, the next one approved at 03:12.
- * The first validator voted yes, its disk was full, and it was upgraded; the fourth voted no, and
- * was down at that height.
+ * Sample journals of one night, in which a proposal was rejected and the next was approved at
+ * 03:12. The first validator voted Yes, had a full disk, and was then upgraded. The fourth voted No
+ * and was down at that height.
  */
 final class JournalBook {
   static final SwapWorld WORLD = new SwapWorld();
@@ -85,7 +85,7 @@ final class JournalBook {
         ProposalStatus.OPEN);
   }
 
-  /** Of the first validator, which was upgraded. */
+  /** Returns the journal of the first validator, which was upgraded. */
   static List<JournalRecord> upgraded() {
     JournalBook book = new JournalBook(WORLD);
     book.begin(1);
@@ -98,7 +98,7 @@ final class JournalBook {
     return book.records;
   }
 
-  /** Of a validator whose disk stayed full, so that its upgrade waits at the activation height. */
+  /** Returns the journal of a validator whose disk stayed full, so that its upgrade is blocked. */
   static List<JournalRecord> blocked() {
     JournalBook book = new JournalBook(WORLD);
     book.begin(1);
@@ -107,7 +107,7 @@ final class JournalBook {
     return book.records;
   }
 
-  /** Of a validator that hands over to the build of mainnet. */
+  /** Returns the journal of a validator that hands over to the mainnet build. */
   static List<JournalRecord> handedOver() {
     JournalBook book = new JournalBook(MAINNET);
     book.begin(1);
@@ -123,7 +123,7 @@ final class JournalBook {
     return book.records;
   }
 
-  /** Of a validator on whose chain the proposal ended without a decision about its votes. */
+  /** Returns the journal of a validator on whose chain the proposal was closed without a tally. */
   static List<JournalRecord> closed(ProposalStatus status) {
     JournalBook book = new JournalBook(WORLD);
     book.begin(1);
@@ -170,7 +170,7 @@ final class JournalBook {
             approved, world.sourceId(), world.targetId(), SwapWorld.HEIGHT));
   }
 
-  /** Of the fourth validator, which stays. */
+  /** Returns the journal of the fourth validator, which stays on the source chain. */
   static List<JournalRecord> stayed() {
     JournalBook book = new JournalBook(WORLD);
     book.begin(4);

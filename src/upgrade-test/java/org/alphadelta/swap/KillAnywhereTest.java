@@ -27,15 +27,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever ends the process wherever, the next one comes to the same end, and the old chain's files
- * are as they were.
+ * Kills the process at every point of an upgrade. The next process must reach the same result, and
+ * the source chain's files must be unchanged.
  */
 @Tag("slow")
 class KillAnywhereTest {
   private static final Path HOME = Path.of("/home/v");
   private static final long SEED = 20_260_728L;
 
-  /** An upgrade to make, by a validator of a part. */
+  /** An upgrade and the validator that carries it out. */
   record Case(String name, SwapWorld world, int validator, UpgradeStep end) {
     @Override
     public String toString() {
@@ -157,8 +157,8 @@ class KillAnywhereTest {
   }
 
   /**
-   * What lies on the disk of a dead process: no pointer without a directory, no directory without
-   * its sign-states.
+   * Checks a dead process's disk: a pointer needs its directory, and a directory needs its signing
+   * states.
    */
   private static void requireOrder(Case upgrade, FaultyDisk disk, String what) {
     GenesisPairId target = upgrade.world().targetId();

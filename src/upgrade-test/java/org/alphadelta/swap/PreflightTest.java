@@ -179,7 +179,7 @@ class PreflightTest {
         SwapWorld.MIN_ALPHA_BLOCKS);
   }
 
-  /** What a preflight says, after making sure that a Yes is possible only where that is OK. */
+  /** Returns the preflight's result, after checking that a Yes is possible only if it is OK. */
   private Answer agreed(ProposalTerms terms) throws Exception {
     Answer answer =
         answer(
@@ -201,7 +201,7 @@ class PreflightTest {
         .isEqualTo(Answer.FAILS);
   }
 
-  /** Terms whose accounts lie beside the genesis, and were found to be so many. */
+  /** Returns terms whose accounts are stored separately and were validated with this count. */
   private ProposalTerms withAccounts(long count) {
     StateFiles files = new StateFiles(environment.disk(), environment.home().state());
     StateOutline outline =
@@ -215,7 +215,7 @@ class PreflightTest {
   }
 
   @Test
-  void accountsThatTheDiskHasNoRoomForFailBothPreflights() throws Exception {
+  void accountsThatDoNotFitOnTheDiskFailBothPreflights() throws Exception {
     SwapFiles node = new SwapFiles(environment);
     ProposalTerms few = withAccounts(10_000);
     assertThat(node.preflight(WORLD.sourceId(), few, HEAP.getAsLong()))

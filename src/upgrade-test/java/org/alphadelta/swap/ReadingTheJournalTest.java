@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every command in {@code docs/reading-the-journal.md} prints what stands there. Run with {@code
- * -Dadn.docs.write=true} to write the outputs anew.
+ * Checks that every command in {@code docs/reading-the-journal.md} prints the output shown there.
+ * Run with {@code -Dadn.docs.write=true} to regenerate the outputs.
  */
 @Tag("slow")
 class ReadingTheJournalTest {
@@ -77,7 +77,7 @@ class ReadingTheJournalTest {
     Files.writeString(home.resolve("config/adn.conf"), "adn.network = testnet\n");
   }
 
-  /** Who changes the book writes these words into the page again, and has the outputs written. */
+  /** After changing the sample journal, put these placeholders into the page and regenerate it. */
   private static String ids(String command) {
     return command
         .replace("APPROVED", JournalBook.WORLD.proposal.id().hex())
@@ -101,10 +101,10 @@ class ReadingTheJournalTest {
       out = "";
     }
     String ended = exitCode == 0 ? "" : "exit code " + exitCode + "\n";
-    String today = "On [0-9-]{10}T[0-9:]{8}Z an operator";
+    String today = "On [0-9-]{10}T[0-9:]{8}Z the operator";
     return (out + typed.err())
             .replace(directory + "/", "")
-            .replaceAll(today, "On 2026-02-07T09:00:00Z an operator")
+            .replaceAll(today, "On 2026-02-07T09:00:00Z the operator")
         + ended;
   }
 }

@@ -46,12 +46,12 @@ final class Saga {
   private int retries;
   private boolean obeyed = true;
 
-  /** What the node was told, in order. */
+  /** The notifications sent to the node, in order. */
   final List<Notification> orders = new ArrayList<>();
 
   /**
-   * {@code journal} holds what processes before this one persisted; this one is killed once it is
-   * so long.
+   * Starts from the events in {@code journal}. The process is killed when the journal reaches the
+   * given length.
    */
   Saga(SwapWorld world, NodeEnvironment environment, List<ChainSwapEvent> journal, int killAfter) {
     this.world = world;
@@ -65,7 +65,7 @@ final class Saga {
     this(world, environment, journal, Integer.MAX_VALUE);
   }
 
-  /** From start until nothing is left to do. */
+  /** Runs from startup until no work is left. */
   Saga run() {
     for (ChainSwapEvent event : journal) {
       state = state.after(event);
@@ -81,7 +81,7 @@ final class Saga {
     return this;
   }
 
-  /** Like {@link #run}, up to the recovery, and without a node: whoever runs it plays that. */
+  /** Runs only the recovery. The caller then plays the part of the node. */
   Saga alone() {
     obeyed = false;
     journal.forEach(event -> state = state.after(event));
@@ -101,7 +101,7 @@ final class Saga {
     return state.upgrade(world.proposal.id()).orElseThrow();
   }
 
-  /** Delivers one command and all that follows. */
+  /** Delivers one command and all commands that result from it. */
   void deliver(Command command) {
     mailbox.add(command);
     drain();

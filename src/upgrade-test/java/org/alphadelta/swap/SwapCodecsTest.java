@@ -94,13 +94,13 @@ class SwapCodecsTest {
   }
 
   @Test
-  void deltaBeforeEnoughAlphaBlocksIsSeen() {
+  void reportsADeltaStartBeforeEnoughAlphaBlocks() {
     assertThat(verdicts(ChainSwapStateTest.events(WORLD, SwapWorld.MIN_ALPHA_BLOCKS - 1)))
-        .containsExactly("stable at alpha height 2, expected at least 3");
+        .containsExactly("stable at height 2, expected at least 3");
   }
 
   @Test
-  void aLeftOutStepIsSeen() {
+  void reportsASkippedStep() {
     List<ChainSwapEvent> events = new ArrayList<>(ChainSwapStateTest.events(WORLD, 3));
     for (int left = 1; left < events.size() - 1; left++) {
       List<ChainSwapEvent> story = new ArrayList<>(events);
@@ -123,7 +123,7 @@ class SwapCodecsTest {
     return wrong;
   }
 
-  /** What other streams hold when an upgrade is activated. */
+  /** Returns the events that other streams hold when an upgrade is activated. */
   private static List<Canonical> before() {
     return ChainSwapStateTest.events(WORLD, SwapWorld.MIN_ALPHA_BLOCKS).stream()
         .filter(Activated.class::isInstance)

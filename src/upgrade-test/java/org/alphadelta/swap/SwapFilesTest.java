@@ -113,9 +113,9 @@ class SwapFilesTest {
     assertThat(((RebuiltPair.Obstructed) check).obstacle().subject()).isEqualTo("delta hash");
   }
 
-  /** One that was slow would keep a blocked upgrade waiting fifty times as long, for ever. */
+  /** Otherwise one slow preflight would delay every later retry by fifty times its duration. */
   @Test
-  void noPreflightStretchesThePauseAfterTheActivation() {
+  void preflightTimeDoesNotExtendTheBackoffAfterActivation() {
     Saga saga = new Saga(WORLD, settled(WORLD, 1), journal).alone();
     saga.deliver(new UpgradeProtocol.Prepare(WORLD.sourceId(), WORLD.proposal));
     assertThat(saga.lastPreflight()).isPositive();
@@ -180,7 +180,7 @@ class SwapFilesTest {
   }
 
   @Test
-  void aGenesisThatCannotBeReadBeforeAVoteIsAWarningAndEndsNoNode() {
+  void anUnreadableGenesisBeforeAVoteIsOnlyAWarning() {
     settled(WORLD, 1);
     Disk unreadable =
         InterceptedDisk.of(
@@ -235,7 +235,7 @@ class SwapFilesTest {
         .isEqualTo(Obstacle.Kind.HEAP_TOO_SMALL);
   }
 
-  /** Whichever folder it is, the operator hears of it before the chain has decided anything. */
+  /** For every directory, the operator is warned before the chain decides. */
   @Test
   void aFolderThatCannotBeWrittenIsFoundDaysBefore() {
     settled(WORLD, 1);
@@ -296,7 +296,7 @@ class SwapFilesTest {
   }
 
   @Test
-  void aGovernorOfTheTargetGivesItsWordOnce() {
+  void aGovernorOfTheTargetAttestsOnce() {
     NodeEnvironment environment = settled(WORLD, 5);
     new Saga(WORLD, environment, journal).run();
 
@@ -306,7 +306,7 @@ class SwapFilesTest {
   }
 
   @Test
-  void aGovernorThatGaveItsWordOnAnotherPairIsBlockedBeforeAnythingIsMade() {
+  void aGovernorThatAttestedAnotherPairIsBlockedBeforeAnyWrite() {
     NodeEnvironment environment = settled(WORLD, 1);
     new AttestationSlot(disk, LAYOUT, NetworkId.TESTNET, 1, WORLD.key(1).publicKey())
         .record(WORLD.attestation(WORLD.otherTarget(), 1));
@@ -335,7 +335,7 @@ class SwapFilesTest {
     assertThat(new SigningFolder(home).lacking()).as("what stops the next start").isEmpty();
   }
 
-  /** The same files where every reader finds them. */
+  /** Copies the same files to the real disk. */
   private HomeLayout onDisk(Path real) throws IOException {
     for (Map.Entry<Path, Bytes> file : Saga.files(disk, HOME).entrySet()) {
       Path path = real.resolve(HOME.relativize(file.getKey()));
@@ -379,7 +379,7 @@ class SwapFilesTest {
 
     assertThatThrownBy(() -> new Saga(WORLD, environment, journal).run())
         .isInstanceOf(StoreDamage.class)
-        .hasMessageContaining("no sign-state");
+        .hasMessageContaining("signing state is missing");
     assertThat(disk.exists(state)).isFalse();
   }
 

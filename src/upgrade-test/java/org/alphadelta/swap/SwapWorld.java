@@ -56,9 +56,9 @@ import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * One approved upgrade, really signed, from fixed seeds: v1 to v4 are governors of testnet g0 and
- * v5 is public; v1, v2, v3 and v5 said Yes; v1, v2, v3 and v5 are to be governors of the target and
- * v6 public. v7 belongs to nobody.
+ * One approved upgrade with real signatures from fixed seeds. On testnet g0, v1 to v4 are governors
+ * and v5 is a public validator. v1, v2, v3 and v5 voted Yes and become the target's governors, with
+ * v6 as a public validator. v7 is in neither committee.
  */
 final class SwapWorld {
   static final long HEIGHT = 40;
@@ -78,7 +78,9 @@ final class SwapWorld {
     this(NetworkId.TESTNET, List.of(1, 2, 3, 5));
   }
 
-  /** {@code yes}: who voted Yes. */
+  /**
+   * @param yes the validators that voted Yes
+   */
   SwapWorld(NetworkId targetNetwork, List<Integer> yes) {
     for (int i = 1; i <= 7; i++) {
       byte[] seed = new byte[KeyPair.SEED_LENGTH];
@@ -118,7 +120,10 @@ final class SwapWorld {
     return new NodeEnvironment(disk, new HomeLayout(home), this::verify, validator, pins());
   }
 
-  /** Real verdicts, each looked for once: thousands of processes read the same certificate. */
+  /**
+   * Verifies a signature and caches the result, because thousands of runs read the same
+   * certificate.
+   */
   private boolean verify(PublicKey key, Bytes message, Signature signature) {
     return verdicts.computeIfAbsent(
         new Question(key, message, signature),
@@ -131,7 +136,7 @@ final class SwapWorld {
     return machine(disk, home, Optional.of(key(validator)));
   }
 
-  /** A home that runs the source chain as this validator and holds both parameter files. */
+  /** Sets up a home that runs the source chain as this validator and has both parameter files. */
   void settle(NodeEnvironment environment) {
     new ChainDirectory(environment.disk(), environment.home(), sourceId()).ensure(source);
     new ChainPointer(environment.disk(), environment.home()).pointAt(sourceId());
@@ -239,7 +244,9 @@ final class SwapWorld {
     return new SignedAttestation(attestation, key(validator).sign(attestation.signingBytes()));
   }
 
-  /** Another sound pair of the target's network and generation: one account is richer. */
+  /**
+   * Returns another valid pair for the target's network and generation, with one different balance.
+   */
   GenesisPair otherTarget() {
     GenesisParameters alpha = target.alpha().parameters();
     List<GenesisAccount> accounts = new ArrayList<>(alpha.accounts());

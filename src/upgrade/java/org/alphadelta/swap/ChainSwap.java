@@ -47,9 +47,9 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   private final ActorContext<Command> context;
   private final ActorRef<Notification> node;
   private final SwapWork work;
-  private final EarlyPreflight foresight;
+  private final EarlyPreflight earlyPreflight;
   private final TimerScheduler<Command> timers;
-  private final RetryBackoff pause = new RetryBackoff();
+  private final RetryBackoff backoff = new RetryBackoff();
 
   /** Returns the state before the first event. */
   public static Journaled<ChainSwapEvent, ChainSwapState> start() {
@@ -80,13 +80,13 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
     this.timers = timers;
     this.node = node;
     this.work = work;
-    this.foresight = new EarlyPreflight(work::foresee, MonotonicClock.system());
+    this.earlyPreflight = new EarlyPreflight(work::foresee, MonotonicClock.system());
   }
 
   @Override
   protected void recovered(ChainSwapState state) {
     work.afterRecovery(state).forEach(node::tell);
-    goOn(state, List.of());
+    proceed(state, List.of());
   }
 
   @Override
@@ -95,7 +95,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
     ChainSwapState state = journal.state();
     SwapDecision decision =
         work.toDecide(state, command)
-            .map(question -> state.decide(question, work.occasion()))
+            .map(toDecide -> state.decide(toDecide, work.occasion()))
             .orElseGet(SwapDecision::nothing);
     return switch (decision) {
       case SwapDecision.Refused(Rejection rejection) -> {
@@ -127,7 +127,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       }
     }
     work.after(state, events).forEach(node::tell);
-    goOn(state, events);
+    proceed(state, events);
   }
 
   /** Handles a command that produced no events by resending responses that may have been missed. */
@@ -136,13 +136,13 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       case Retry retry -> {
         work.unanswered(state).forEach(node::tell);
         work.preparations(state).forEach(context.getSelf()::tell);
-        lookAgain(state);
+        scheduleRetry(state);
       }
       case Activate activate -> SwapWork.answer(state, activate).ifPresent(node::tell);
       case Prepare prepare -> {}
       case Supported supported -> {
         node.tell(work.shown(state));
-        foresight.look(supported).ifPresent(this::warn);
+        earlyPreflight.look(supported).ifPresent(this::warn);
       }
       case ChainAdvanced advanced -> {}
       case DeltaClosed closed -> {}
@@ -155,18 +155,18 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
     node.tell(found);
   }
 
-  private void goOn(ChainSwapState state, List<ChainSwapEvent> events) {
-    pause.reset();
+  private void proceed(ChainSwapState state, List<ChainSwapEvent> events) {
+    backoff.reset();
     if (SwapWork.goesOn(state, events)) {
       context.getSelf().tell(new Retry(Occasion.TIME));
     } else {
-      lookAgain(state);
+      scheduleRetry(state);
     }
   }
 
-  private void lookAgain(ChainSwapState state) {
+  private void scheduleRetry(ChainSwapState state) {
     if (!state.unfinished().isEmpty()) {
-      timers.startSingleTimer(new Retry(Occasion.TIME), pause.next(work.lastPreflight(state)));
+      timers.startSingleTimer(new Retry(Occasion.TIME), backoff.next(work.lastPreflight(state)));
     }
   }
 

@@ -24,7 +24,7 @@ final class EarlyPreflight {
   private static final class Watched {
     final GenesisPairId source;
     final Proposal proposal;
-    final RetryBackoff pause = new RetryBackoff();
+    final RetryBackoff backoff = new RetryBackoff();
     long dueMillis;
     Optional<Obstacle> obstacle = Optional.empty();
 
@@ -56,28 +56,28 @@ final class EarlyPreflight {
     List<Hash> ids = now.undecided().stream().map(Proposal::id).toList();
     watched
         .values()
-        .removeIf(one -> one.source.equals(now.source()) && !ids.contains(one.proposal.id()));
+        .removeIf(entry -> entry.source.equals(now.source()) && !ids.contains(entry.proposal.id()));
     for (Proposal proposal : now.undecided()) {
       watched.computeIfAbsent(
           proposal.id(), id -> new Watched(now.source(), proposal, clock.millis()));
     }
     watched.values().stream()
-        .filter(one -> one.source.equals(now.source()) && now.proposals().isEmpty())
-        .min(Comparator.comparingLong(one -> one.dueMillis))
-        .filter(one -> Math.max(one.dueMillis, restsUntilMillis) <= clock.millis())
+        .filter(entry -> entry.source.equals(now.source()) && now.proposals().isEmpty())
+        .min(Comparator.comparingLong(entry -> entry.dueMillis))
+        .filter(entry -> Math.max(entry.dueMillis, restsUntilMillis) <= clock.millis())
         .ifPresent(this::check);
     return Optional.of(findings(now.source())).filter(after -> !after.equals(before));
   }
 
-  private void check(Watched one) {
+  private void check(Watched entry) {
     long began = clock.millis();
-    one.obstacle =
-        switch (preflight.apply(one.source, one.proposal)) {
+    entry.obstacle =
+        switch (preflight.apply(entry.source, entry.proposal)) {
           case RebuiltPair.Obstructed obstructed -> Optional.of(obstructed.obstacle());
           case RebuiltPair.Ready ready -> Optional.empty();
         };
     Duration took = Duration.ofMillis(clock.millis() - began);
-    one.dueMillis = clock.millis() + one.pause.next(took).toMillis();
+    entry.dueMillis = clock.millis() + entry.backoff.next(took).toMillis();
     restsUntilMillis = clock.millis() + RetryBackoff.least(took).toMillis();
   }
 
@@ -85,8 +85,8 @@ final class EarlyPreflight {
     return new Foreseen(
         source,
         watched.values().stream()
-            .filter(one -> one.source.equals(source))
-            .flatMap(one -> one.obstacle.map(why -> sentence(one.proposal, why)).stream())
+            .filter(entry -> entry.source.equals(source))
+            .flatMap(entry -> entry.obstacle.map(why -> sentence(entry.proposal, why)).stream())
             .toList());
   }
 

@@ -29,7 +29,7 @@ import org.alphadelta.swap.ChainSwapEvent.Blocked;
 public record Obstacle(Kind kind, String subject, String found, String expected)
     implements Canonical, Rejection {
   /** The maximum length of each text. {@link #of} truncates longer ones. */
-  private static final int MOST_CHARACTERS = 500;
+  private static final int MAX_CHARACTERS = 500;
 
   /** The kinds of obstacle. Their numbers are part of the journal format. */
   public enum Kind implements Numbered {
@@ -77,10 +77,10 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
 
   public Obstacle {
     for (String text : List.of(subject, found, expected)) {
-      if (text.length() > MOST_CHARACTERS) {
+      if (text.length() > MAX_CHARACTERS) {
         throw new IllegalArgumentException(
             "an obstacle's text can have at most "
-                + MOST_CHARACTERS
+                + MAX_CHARACTERS
                 + " characters, found "
                 + text.length());
       }
@@ -218,6 +218,6 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
   }
 
   private static String cut(String text) {
-    return text.length() <= MOST_CHARACTERS ? text : text.substring(0, MOST_CHARACTERS);
+    return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS);
   }
 }

@@ -104,7 +104,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
         checks.add(new Check("genesis", Answer.OK, "rebuilt as expected: " + ready.pair().id()));
         checks.add(heap(files, source, ready.pair()));
         files
-            .roomShortage(ready.pair())
+            .spaceShortage(ready.pair())
             .ifPresent(full -> checks.add(new Check("accounts", Answer.FAILS, full.sentence())));
       }
       case RebuiltPair.Obstructed(Obstacle obstacle) ->

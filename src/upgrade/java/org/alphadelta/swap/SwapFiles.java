@@ -81,7 +81,7 @@ public final class SwapFiles {
         if (shortage.isPresent()) {
           return new RebuiltPair.Obstructed(Obstacle.heap(shortage.get()));
         }
-        Optional<Obstacle> full = roomShortage(ready.pair());
+        Optional<Obstacle> full = spaceShortage(ready.pair());
         if (full.isPresent()) {
           return new RebuiltPair.Obstructed(full.get());
         }
@@ -96,7 +96,7 @@ public final class SwapFiles {
   /**
    * Estimates whether the disk can hold the genesis accounts, which are too many for a trial write.
    */
-  Optional<Obstacle> roomShortage(GenesisPair target) {
+  Optional<Obstacle> spaceShortage(GenesisPair target) {
     long stores =
         Stream.of(target.alpha(), target.delta())
             .flatMap(genesis -> genesis.parameters().stored().stream())

@@ -20,9 +20,9 @@ final class Downtime {
    * The latest node start since the story's last event. It is held back because starts after the
    * story's end are not reported.
    */
-  private Optional<Story.Sentence> untold = Optional.empty();
+  private Optional<Story.Sentence> pendingStart = Optional.empty();
 
-  private long untoldStarts;
+  private long pendingStarts;
 
   Downtime(Story.Draft draft, BlockTimes times) {
     this.draft = draft;
@@ -33,14 +33,14 @@ final class Downtime {
     if (event instanceof NodeEvent.NodeStarted started) {
       lastStart = Optional.of(record);
       if (draft.last().isPresent()) {
-        untoldStarts++;
+        pendingStarts++;
         String text =
             "The node was down before it started at "
                 + Timeline.time(record.timeMillis())
-                + (untoldStarts > 1 ? " (started " + untoldStarts + " times): " : ": ")
+                + (pendingStarts > 1 ? " (started " + pendingStarts + " times): " : ": ")
                 + started.lastEnd()
                 + ".";
-        untold =
+        pendingStart =
             Optional.of(
                 new Story.Sentence(
                     text, Stream.concat(lastOfProcess.stream(), Stream.of(record.id())).toList()));
@@ -51,10 +51,10 @@ final class Downtime {
 
   /** Adds the node starts since the story's last event. Returns whether there were any. */
   boolean tell() {
-    boolean any = untold.isPresent();
-    untold.ifPresent(sentence -> draft.say(sentence.text(), sentence.events()));
-    untold = Optional.empty();
-    untoldStarts = 0;
+    boolean any = pendingStart.isPresent();
+    pendingStart.ifPresent(sentence -> draft.say(sentence.text(), sentence.events()));
+    pendingStart = Optional.empty();
+    pendingStarts = 0;
     return any;
   }
 
@@ -63,7 +63,7 @@ final class Downtime {
    *
    * @param followsStart whether this is the proposal's first record since the last start
    */
-  void tellDecision(JournalRecord record, RatifierEvent decision, boolean followsStart) {
+  void addDecision(JournalRecord record, RatifierEvent decision, boolean followsStart) {
     if (lastStart.isEmpty()) {
       return;
     }

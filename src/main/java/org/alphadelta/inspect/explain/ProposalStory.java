@@ -145,8 +145,8 @@ public final class ProposalStory {
       governor(record, event);
     } else if (reading instanceof EventReading.Known known
         && known.event() instanceof RatifierEvent event) {
-      tellVotes();
-      downtime.tellDecision(record, event, followsStart);
+      addVotes();
+      downtime.addDecision(record, event, followsStart);
       decided(record, event);
     } else if (subject == Correlation.Subject.UPGRADE) {
       upgraded(record);
@@ -199,7 +199,8 @@ public final class ProposalStory {
               e.decision();
           case RatifierEvent.ProposalClosed e -> Optional.empty();
         };
-    rules.ifPresent(decided -> decided.rules().forEach(rule -> draft.say(told(rule), record.id())));
+    rules.ifPresent(
+        decided -> decided.rules().forEach(rule -> draft.say(describe(rule), record.id())));
     if (event instanceof RatifierEvent.ProposalClosed closed) {
       closed(record, closed.status());
     }
@@ -218,7 +219,7 @@ public final class ProposalStory {
     }
   }
 
-  private static String told(Approval.Rule rule) {
+  private static String describe(Approval.Rule rule) {
     return (rule.ok() ? "Enough " : "Not enough ")
         + RULES.getOrDefault(rule.name(), rule.name())
         + ": needed "
@@ -228,7 +229,7 @@ public final class ProposalStory {
         + ".";
   }
 
-  private void tellVotes() {
+  private void addVotes() {
     for (Role role : Role.values()) {
       for (Ballot ballot : Ballot.values()) {
         List<String> voters = new ArrayList<>();
@@ -259,7 +260,7 @@ public final class ProposalStory {
     if (decision.isEmpty() || blocked.isPresent()) {
       downtime.tell();
     }
-    tellVotes(); // a node that catches up may record them after the decision
+    addVotes(); // a node that catches up may record them after the decision
     if (decision.isEmpty()) {
       proposal.ifPresent(
           open ->

@@ -14,7 +14,7 @@ import org.alphadelta.store.leveldb.LevelFiles;
  */
 public final class EventLocator implements LevelFiles.Entries {
   private final Path file;
-  private final long place;
+  private final long target;
 
   /** The offset of the last batch or block seen so far that starts at or before the byte. */
   private long begin = -1;
@@ -40,16 +40,16 @@ public final class EventLocator implements LevelFiles.Entries {
     }
   }
 
-  private EventLocator(Path file, long place) {
+  private EventLocator(Path file, long target) {
     this.file = file;
-    this.place = place;
+    this.target = target;
   }
 
   /** Locates the byte at {@code offset} in the named file of a stopped node's journal. */
   public static Answer of(Path journal, String file, long offset) {
-    EventLocator places = new EventLocator(journal.resolve(file), offset);
-    LevelFiles.Report report = LevelFiles.look(journal, places);
-    return places.answer(report);
+    EventLocator locator = new EventLocator(journal.resolve(file), offset);
+    LevelFiles.Report report = LevelFiles.look(journal, locator);
+    return locator.answer(report);
   }
 
   @Override
@@ -57,13 +57,13 @@ public final class EventLocator implements LevelFiles.Entries {
     if (!from.equals(file)) {
       return;
     }
-    if (offset <= place && offset != begin) {
+    if (offset <= target && offset != begin) {
       before = at.isEmpty() ? before : at;
       at = new ArrayList<>();
       begin = offset;
     }
     Optional<EventId> record = value.flatMap(content -> record(key, content));
-    if (offset <= place) {
+    if (offset <= target) {
       record.ifPresent(at::add);
     } else if (record.isPresent() && (next < 0 || next == offset)) {
       next = offset;
@@ -84,7 +84,7 @@ public final class EventLocator implements LevelFiles.Entries {
     Optional<LevelFiles.Damage> damage =
         report.damages().stream()
             .filter(found -> found.file().equals(file))
-            .filter(found -> found.offset() <= place && found.offset() > begin)
+            .filter(found -> found.offset() <= target && found.offset() > begin)
             .findFirst();
     return damage.isPresent()
         ? new Answer(List.of(), damage, at.isEmpty() ? before : at, after)

@@ -28,10 +28,10 @@ final class ChainFacts {
   /** A value and the height at which the chain recorded it. */
   private record Fact(long height, Object value) {}
 
-  private record Told(EventId at, Fact fact) {}
+  private record RecordedFact(EventId at, Fact fact) {}
 
   private final Hash chain;
-  private final Map<String, Told> told = new TreeMap<>();
+  private final Map<String, RecordedFact> recordedFacts = new TreeMap<>();
   private final Map<Hash, Set<Ballot>> cast = new TreeMap<>();
   private EventId last = new EventId(Streams.GOVERNOR, 1);
 
@@ -59,15 +59,16 @@ final class ChainFacts {
     }
     last = record.id();
     switch (governor) {
-      case GovernorEvent.ProposalRecorded e -> tell(name(e.proposal()), fact(e.proposal()));
+      case GovernorEvent.ProposalRecorded e -> remember(name(e.proposal()), fact(e.proposal()));
       case GovernorEvent.VoteRecorded e ->
-          tell(vote(new VoteKey(e.proposal(), e.voter())), new Fact(e.cast().height(), e.cast()));
+          remember(
+              vote(new VoteKey(e.proposal(), e.voter())), new Fact(e.cast().height(), e.cast()));
       case GovernorEvent.ReadinessRecorded e ->
-          tell(
+          remember(
               ready(new VoteKey(e.proposal(), e.voter())),
               new Fact(e.readiness().height(), e.readiness()));
       case GovernorEvent.StatusRecorded e -> {
-        tell(end(e.proposal()), new Fact(e.height(), e.status()));
+        remember(end(e.proposal()), new Fact(e.height(), e.status()));
         if (record.sequence() <= repeated && e.status() != ProposalStatus.APPROVED) {
           pruned.add(e.proposal());
         }
@@ -79,8 +80,8 @@ final class ChainFacts {
     }
   }
 
-  private void tell(String name, Fact fact) {
-    told.put(name, new Told(last, fact));
+  private void remember(String name, Fact fact) {
+    recordedFacts.put(name, new RecordedFact(last, fact));
     observed = Math.max(observed, fact.height());
   }
 
@@ -91,11 +92,11 @@ final class ChainFacts {
   void compare(GovernanceState state, long height, SemanticCheck.Objections objections) {
     Map<String, Fact> facts = facts(state);
     facts.forEach((name, fact) -> compare(name, fact, objections));
-    told.forEach(
-        (name, said) -> {
-          if (!facts.containsKey(name) && said.fact().height() <= height) {
+    recordedFacts.forEach(
+        (name, entry) -> {
+          if (!facts.containsKey(name) && entry.fact().height() <= height) {
             objections.wrong(
-                said.at(),
+                entry.at(),
                 "the chain does not contain the " + name + " that the chain does not know");
           }
         });
@@ -122,15 +123,15 @@ final class ChainFacts {
   }
 
   private void compare(String name, Fact fact, SemanticCheck.Objections objections) {
-    Told said = told.get(name);
+    RecordedFact entry = recordedFacts.get(name);
     boolean recorded = fact.height() <= observed;
-    if (said == null && recorded) {
+    if (entry == null && recorded) {
       objections.wrong(last, "the journal lacks the " + name + " at height " + fact.height());
-    } else if (said == null) {
+    } else if (entry == null) {
       objections.unknown(
           last, "the journal ends before recording the " + name + " at height " + fact.height());
-    } else if (recorded && !said.fact().equals(fact)) {
-      objections.wrong(said.at(), "the " + name + " differs between the journal and the chain");
+    } else if (recorded && !entry.fact().equals(fact)) {
+      objections.wrong(entry.at(), "the " + name + " differs between the journal and the chain");
     }
   }
 

@@ -36,7 +36,7 @@ import org.alphadelta.journal.StreamPruned;
  * decisions, and the time and order in which a node learned of a fact, are ignored.
  */
 public final class DecidedFacts {
-  private static final int MOST_DETAILED = 200;
+  private static final int MAX_DETAILED = 200;
 
   private final EventCodecs codecs;
   private final Map<String, Fact> facts = new LinkedHashMap<>();
@@ -90,7 +90,7 @@ public final class DecidedFacts {
     DecidedFacts second = read(other, codecs, Set.of());
     Set<Hash> unequal =
         Stream.concat(first.unequal(second), second.unequal(first))
-            .limit(MOST_DETAILED)
+            .limit(MAX_DETAILED)
             .collect(Collectors.toSet());
     if (!unequal.isEmpty()) {
       first = read(one, codecs, unequal);

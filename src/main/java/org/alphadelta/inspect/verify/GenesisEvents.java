@@ -13,9 +13,9 @@ import org.alphadelta.journal.Streams;
 
 /** Compares the genesis pairs that a journal accepted and attested with those in its home. */
 final class GenesisEvents {
-  private record Told(EventId at, GenesisPairId pair) {}
+  private record AcceptedPair(EventId at, GenesisPairId pair) {}
 
-  private final List<Told> accepted = new ArrayList<>();
+  private final List<AcceptedPair> accepted = new ArrayList<>();
   private final List<SignedAttestation> attested = new ArrayList<>();
 
   void see(JournalRecord record, Canonical event) {
@@ -26,8 +26,8 @@ final class GenesisEvents {
 
   private void see(EventId at, GenesisEvent event) {
     switch (event) {
-      case GenesisEvent.GenesisImported e -> accepted.add(new Told(at, e.pair()));
-      case GenesisEvent.GenesisAccepted e -> accepted.add(new Told(at, e.pair()));
+      case GenesisEvent.GenesisImported e -> accepted.add(new AcceptedPair(at, e.pair()));
+      case GenesisEvent.GenesisAccepted e -> accepted.add(new AcceptedPair(at, e.pair()));
       case GenesisEvent.GenesisAttested e -> attested.add(e.attestation());
       case GenesisEvent.AttestedTwice e -> {}
       case GenesisEvent.CacheQuarantined e -> {}
@@ -41,14 +41,14 @@ final class GenesisEvents {
       Collection<GenesisPairId> pairs,
       List<SignedAttestation> slots,
       SemanticCheck.Objections objections) {
-    for (Told told : accepted) {
+    for (AcceptedPair entry : accepted) {
       // A joining node may follow an upgrade certificate before it has stored the accepted pair.
-      boolean passed = accepted.stream().anyMatch(later -> later.pair().isLaterThan(told.pair()));
-      if (!passed && !pairs.contains(told.pair())) {
+      boolean passed = accepted.stream().anyMatch(later -> later.pair().isLaterThan(entry.pair()));
+      if (!passed && !pairs.contains(entry.pair())) {
         objections.wrong(
-            told.at(),
+            entry.at(),
             "the journal accepts the genesis of "
-                + told.pair()
+                + entry.pair()
                 + ", which this home does not have");
       }
     }
@@ -71,6 +71,6 @@ final class GenesisEvents {
   }
 
   private boolean isAccepted(GenesisPairId pair) {
-    return accepted.stream().anyMatch(told -> told.pair().equals(pair));
+    return accepted.stream().anyMatch(entry -> entry.pair().equals(pair));
   }
 }

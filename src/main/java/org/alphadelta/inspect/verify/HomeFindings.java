@@ -29,7 +29,7 @@ public final class HomeFindings {
   public static List<Finding> ofStopped(HomeLayout home) {
     HomeFindings found = new HomeFindings(home);
     FileCheck files = new FileCheck(home, found::damaged);
-    files.chains(LevelFiles::lookAtBlocks, SharedBlocks.NONE);
+    files.chains(LevelFiles::checkBlocks, SharedBlocks.NONE);
     files.torn().forEach(torn -> found.findings.add(Finding.of(torn)));
     found.restorable(files.genesis());
     return found.findings;
@@ -42,7 +42,7 @@ public final class HomeFindings {
     SigningCheck.runBesideNode(home, genesis, found::damaged);
     for (String pair : new ReadOnlyDisk().list(home.chains())) {
       for (ChainKind kind : ChainKind.values()) {
-        LevelFiles.lookAtTables(home.blocks(pair, kind)).damages().forEach(found::damaged);
+        LevelFiles.checkTables(home.blocks(pair, kind)).damages().forEach(found::damaged);
       }
     }
     found.restorable(genesis);

@@ -14,10 +14,10 @@ import org.alphadelta.ledger.tree.StateReader;
  */
 final class AccountCache implements StateReader {
   /** The number of cache slots, a power of two. An account takes about 350 bytes. */
-  private static final int PLACES = 8_192;
+  private static final int SLOTS = 8_192;
 
   private final StateReader nodes;
-  private final AtomicReferenceArray<Found> accounts = new AtomicReferenceArray<>(PLACES);
+  private final AtomicReferenceArray<Found> accounts = new AtomicReferenceArray<>(SLOTS);
 
   AccountCache(StateReader nodes) {
     this.nodes = nodes;
@@ -30,16 +30,16 @@ final class AccountCache implements StateReader {
 
   @Override
   public void remember(Found found) {
-    accounts.setRelease(place(found.key()), found);
+    accounts.setRelease(slot(found.key()), found);
   }
 
   @Override
   public Optional<Found> recall(Bytes key) {
-    return Optional.ofNullable(accounts.getAcquire(place(key)))
+    return Optional.ofNullable(accounts.getAcquire(slot(key)))
         .filter(found -> found.key().equals(key));
   }
 
-  private static int place(Bytes key) {
-    return key.hashCode() & PLACES - 1;
+  private static int slot(Bytes key) {
+    return key.hashCode() & SLOTS - 1;
   }
 }

@@ -11,22 +11,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeCache {
   /** The number of cache slots, a power of two. A full page takes 3 to 6 KB, and most take less. */
-  private static final int PLACES = 2_048;
+  private static final int SLOTS = 2_048;
 
   private record Entry(int mapping, long number, StateNode node) {}
 
-  private final AtomicReferenceArray<Entry> entries = new AtomicReferenceArray<>(PLACES);
+  private final AtomicReferenceArray<Entry> entries = new AtomicReferenceArray<>(SLOTS);
 
   @Nullable StateNode get(int mapping, long number) {
-    Entry entry = entries.getAcquire(place(number));
+    Entry entry = entries.getAcquire(slot(number));
     return entry != null && entry.number == number && entry.mapping == mapping ? entry.node : null;
   }
 
   void put(int mapping, long number, StateNode node) {
-    entries.setRelease(place(number), new Entry(mapping, number, node));
+    entries.setRelease(slot(number), new Entry(mapping, number, node));
   }
 
-  private static int place(long number) {
-    return (int) number & PLACES - 1;
+  private static int slot(long number) {
+    return (int) number & SLOTS - 1;
   }
 }

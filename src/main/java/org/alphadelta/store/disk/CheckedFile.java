@@ -102,7 +102,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
   }
 
   public void replace(Bytes content) {
-    requireRoom(content.length());
+    requireWithinLimit(content.length());
     new AtomicFile(disk, path).replace(header(Checksum.of(content)), content);
   }
 
@@ -111,7 +111,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
    * (inclusive) to {@code to} (exclusive).
    */
   public void replace(Bytes head, DiskFile other, long from, long to) {
-    requireRoom(head.length() + to - from);
+    requireWithinLimit(head.length() + to - from);
     replace(() -> Stream.concat(Stream.of(head), stream(other, from, to)).iterator());
   }
 
@@ -128,7 +128,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
             });
   }
 
-  private void requireRoom(long length) {
+  private void requireWithinLimit(long length) {
     if (length > limit) {
       throw new IllegalStateException(
           path + " can hold at most " + limit + " bytes, but the content has " + length);

@@ -51,7 +51,7 @@ public final class GenesisCache {
   public Reading read() {
     return switch (file().read()) {
       case CheckedFile.Absent absent -> new Absent();
-      case CheckedFile.Damaged damaged -> aside(damaged.reason());
+      case CheckedFile.Damaged damaged -> moveToQuarantine(damaged.reason());
       case CheckedFile.Content content -> verified(content.bytes());
     };
   }
@@ -71,13 +71,15 @@ public final class GenesisCache {
     try {
       genesis = CachedGenesis.parse(content);
     } catch (IllegalArgumentException e) {
-      return aside(String.valueOf(e.getMessage()));
+      return moveToQuarantine(String.valueOf(e.getMessage()));
     }
     Optional<Rejection> rejection = check.apply(genesis);
-    return rejection.isPresent() ? aside(rejection.get().sentence()) : new Valid(genesis);
+    return rejection.isPresent()
+        ? moveToQuarantine(rejection.get().sentence())
+        : new Valid(genesis);
   }
 
-  private Reading aside(String reason) {
+  private Reading moveToQuarantine(String reason) {
     return new Damaged(reason, quarantine.take(file().path()));
   }
 }

@@ -94,12 +94,12 @@ public final class GenesisFiles {
           fault.missing()
               ? " is missing"
               : " was damaged: " + fault.what() + "; kept in " + quarantine.take(fault.file());
-      lines.add(fault.file() + damaged + "; " + again(writable, fault.file()));
+      lines.add(fault.file() + damaged + "; " + recreate(writable, fault.file()));
     }
     return lines;
   }
 
-  private String again(Disk writable, Path file) {
+  private String recreate(Disk writable, Path file) {
     if (file.equals(home.genesisCache())) {
       return pairs.values().stream()
           .min(Comparator.comparing(GenesisSummary::pair, GenesisPairId.BY_SUCCESSION))

@@ -36,7 +36,7 @@ public final class LevelDatabase implements AutoCloseable {
   /** Verifies and opens a database, and creates it if it does not exist. */
   public static LevelDatabase open(Path directory) {
     new FileDisk().mkdirs(directory);
-    LevelFiles.lookBeforeOpening(directory).requireUndamaged();
+    LevelFiles.checkBeforeOpening(directory).requireUndamaged();
     return new LevelDatabase(directory, LevelEngine.current().open(directory));
   }
 

@@ -77,20 +77,20 @@ public final class LevelEntries {
     walk(directory, LevelLog.Content.OWN, range, visitor);
   }
 
-  public static void walk(Path directory, LevelLog.Content whose, Range range, Visitor visitor) {
+  public static void walk(Path directory, LevelLog.Content origin, Range range, Visitor visitor) {
     LevelDirectory.live(directory)
         .ifPresent(
             live -> {
               LevelEntries entries = new LevelEntries(directory, range, live);
               entries.begin(
-                  new Run(entries.ofLogs(LevelDirectory.logs(directory, live), whose).iterator()));
+                  new Run(entries.ofLogs(LevelDirectory.logs(directory, live), origin).iterator()));
               entries.run(visitor);
             });
   }
 
   /** Returns the newest value of each given key that exists. The logs are read only once. */
   public static Map<Bytes, byte[]> values(
-      Path directory, LevelLog.Content whose, List<byte[]> keys) {
+      Path directory, LevelLog.Content origin, List<byte[]> keys) {
     Map<Bytes, byte[]> values = new HashMap<>();
     if (keys.isEmpty()) {
       return values;
@@ -104,7 +104,7 @@ public final class LevelEntries {
             live -> {
               List<Entry> logs =
                   new LevelEntries(directory, all, live)
-                      .ofLogs(LevelDirectory.logs(directory, live), whose);
+                      .ofLogs(LevelDirectory.logs(directory, live), origin);
               for (byte[] key : keys) {
                 Range one = new Range(key, behind(key));
                 LevelEntries entries = new LevelEntries(directory, one, live);
@@ -164,11 +164,11 @@ public final class LevelEntries {
     }
   }
 
-  private List<Entry> ofLogs(List<Path> logs, LevelLog.Content whose) {
+  private List<Entry> ofLogs(List<Path> logs, LevelLog.Content origin) {
     List<Entry> found = new ArrayList<>();
     for (Path log : logs.stream().filter(Files::isRegularFile).toList()) {
       try (LevelInputFile file = LevelInputFile.open(log)) {
-        LevelLog.read(file, whose, LevelFiles.BATCH_BYTES, new Batches(log, found));
+        LevelLog.read(file, origin, LevelFiles.BATCH_BYTES, new Batches(log, found));
       }
     }
     found.sort(Comparator.<Entry>comparingLong(Entry::change).reversed());

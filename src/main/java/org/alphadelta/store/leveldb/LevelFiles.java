@@ -57,19 +57,19 @@ public final class LevelFiles {
     void take(Path file, long offset, long sequence, byte[] key, Optional<byte[]> value);
   }
 
-  private static final Entries NOBODY = (file, offset, sequence, key, value) -> {};
+  private static final Entries IGNORE = (file, offset, sequence, key, value) -> {};
 
   private final Path directory;
-  private final LevelLog.Content whose;
+  private final LevelLog.Content origin;
   private final Optional<Entries> entries;
   private final LevelFindings found = new LevelFindings();
 
   /** The sequence number of the last change read so far. */
   private long last;
 
-  private LevelFiles(Path directory, LevelLog.Content whose, Optional<Entries> entries) {
+  private LevelFiles(Path directory, LevelLog.Content origin, Optional<Entries> entries) {
     this.directory = directory;
-    this.whose = whose;
+    this.origin = origin;
     this.entries = entries;
   }
 
@@ -82,20 +82,20 @@ public final class LevelFiles {
   }
 
   /** Like {@link #look(Path)}, for a block store, whose content peers can choose. */
-  public static Report lookAtBlocks(Path directory) {
-    return new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(NOBODY)).look();
+  public static Report checkBlocks(Path directory) {
+    return new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(IGNORE)).look();
   }
 
   /** Like {@link #look(Path, Entries)}, without visiting the entries. */
   public static Report look(Path directory) {
-    return look(directory, NOBODY);
+    return look(directory, IGNORE);
   }
 
   /**
    * Verifies the parts that LevelDB needs to open a block store: the manifest, the logs, and the
-   * footers and indexes of tables. {@link #lookAtTables} verifies the rest.
+   * footers and indexes of tables. {@link #checkTables} verifies the rest.
    */
-  public static Report lookBeforeOpening(Path directory) {
+  public static Report checkBeforeOpening(Path directory) {
     return new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.empty()).look();
   }
 
@@ -103,8 +103,8 @@ public final class LevelFiles {
    * Verifies every byte of the live tables. The database may be open, because tables are immutable.
    * Tables that are deleted meanwhile are ignored.
    */
-  public static Report lookAtTables(Path directory) {
-    LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(NOBODY));
+  public static Report checkTables(Path directory) {
+    LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(IGNORE));
     LevelDirectory.live(directory)
         .ifPresent(live -> live.tables().values().forEach(checked::table));
     checked.found.forgetDeleted();
@@ -189,7 +189,7 @@ public final class LevelFiles {
     private void read(Path path) {
       found.readLog(
           path,
-          whose,
+          origin,
           entries.isPresent() ? BATCH_BYTES : LevelBatch.HEADER,
           (offset, bytes) -> take(path, offset, bytes));
     }

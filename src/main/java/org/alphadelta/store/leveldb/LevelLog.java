@@ -104,7 +104,7 @@ public final class LevelLog {
       } else if (isValid(at) && follows(type(at))) {
         take();
       } else {
-        goOnAfter(broken());
+        resumeAfter(broken());
       }
     }
     if (open) {
@@ -140,7 +140,7 @@ public final class LevelLog {
     return open ? type == MIDDLE || type == LAST : type == FULL || type == FIRST;
   }
 
-  private void goOnAfter(Fault fault) {
+  private void resumeAfter(Fault fault) {
     records.broken(fault);
     at = fault.torn() ? file.size() : nextRecord(Content.OWN).orElse(file.size());
     open = false;
@@ -231,8 +231,8 @@ public final class LevelLog {
    * Finds the next valid record after the invalid position. Such a record proves that writing
    * continued.
    */
-  private OptionalLong nextRecord(Content whose) {
-    return switch (whose) {
+  private OptionalLong nextRecord(Content origin) {
+    return switch (origin) {
       case OWN -> anywhere();
       case OF_PEERS -> whereRecordsBegin();
     };

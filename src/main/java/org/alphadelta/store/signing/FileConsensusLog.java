@@ -166,7 +166,7 @@ public final class FileConsensusLog implements ConsensusLog {
     use.guarded(
         () -> {
           if (end >= COMPACT_BYTES || !records.isSalted()) {
-            beginNewFile(next);
+            startNewFile(next);
           } else {
             write(START, content(next));
           }
@@ -211,7 +211,7 @@ public final class FileConsensusLog implements ConsensusLog {
     end += record.length();
   }
 
-  private void beginNewFile(long next) {
+  private void startNewFile(long next) {
     Bytes salt = LogRecords.newSalt();
     Bytes start = firstRecord(next, salt);
     new AtomicFile(disk, path).replace(start);

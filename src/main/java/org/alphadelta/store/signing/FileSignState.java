@@ -79,7 +79,7 @@ public final class FileSignState implements SignState {
                         path
                             + " is missing, and signing without it could cause double signing; see "
                             + "docs/damage.md"));
-    requireNotFalling(use.guarded(() -> read(open)), record);
+    requireNotBackwards(use.guarded(() -> read(open)), record);
     use.guarded(
         () -> {
           open.replace(record.canonical());
@@ -154,7 +154,7 @@ public final class FileSignState implements SignState {
     return record;
   }
 
-  private static void requireNotFalling(SignRecord before, SignRecord after) {
+  private static void requireNotBackwards(SignRecord before, SignRecord after) {
     int order = after.watermark().compareTo(before.watermark());
     boolean markFalls =
         before.lastHeight().isPresent()

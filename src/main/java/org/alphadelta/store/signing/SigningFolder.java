@@ -74,9 +74,9 @@ public final class SigningFolder {
     for (String name : disk.list(home.signing())) {
       Path path = home.signing().resolve(name);
       if (name.endsWith(STATE)) {
-        entries.add(patiently(path, () -> state(path)));
+        entries.add(withRetries(path, () -> state(path)));
       } else if (name.endsWith(SLOT)) {
-        entries.add(patiently(path, () -> slot(path)));
+        entries.add(withRetries(path, () -> slot(path)));
       }
     }
     return List.copyOf(entries);
@@ -127,7 +127,7 @@ public final class SigningFolder {
     return List.copyOf(lacking);
   }
 
-  private static Entry patiently(Path path, Supplier<Entry> reading) {
+  private static Entry withRetries(Path path, Supplier<Entry> reading) {
     Entry read = new Damaged(path, 0, "");
     for (int attempt = 0; attempt < ATTEMPTS && read instanceof Damaged; attempt++) {
       try {
@@ -148,7 +148,7 @@ public final class SigningFolder {
     SignRecord record = decoded(path, () -> SignRecord.CODEC.decode(file.current()).orThrow());
     file.close();
     Path expected = home.signState(record.chain(), record.key());
-    return expected.equals(path) ? new State(path, record) : otherPlace(path, expected);
+    return expected.equals(path) ? new State(path, record) : misplaced(path, expected);
   }
 
   private Entry slot(Path path) {
@@ -163,12 +163,12 @@ public final class SigningFolder {
         PublicKey governor = said.governor();
         Path expected =
             home.attestation(said.pair().network().number(), said.pair().generation(), governor);
-        yield expected.equals(path) ? new Attested(path, signed) : otherPlace(path, expected);
+        yield expected.equals(path) ? new Attested(path, signed) : misplaced(path, expected);
       }
     };
   }
 
-  private static Entry otherPlace(Path path, Path expected) {
+  private static Entry misplaced(Path path, Path expected) {
     return new Damaged(path, 0, "the file's content belongs in " + expected.getFileName());
   }
 

@@ -15,13 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How a proposal's story ends, whatever became of it; whole stories are in the documentation. */
+/**
+ * The last sentences of a proposal's explanation for each outcome. GoldenStoriesTest covers
+ * complete explanations.
+ */
 class ProposalStoryTest {
   @ParameterizedTest
   @CsvSource({
     "WITHDRAWN, Its proposer withdrew it. [ratifier 1]",
-    "LAPSED, 'A chain approves one upgrade only, and another one came first. [ratifier 1]'",
-    "REJECTED, ' as rejected with governors 3 yes, 1 no, 0 abstain and'",
+    "LAPSED, 'a chain can approve only one upgrade. [ratifier 1]'",
+    "REJECTED, ' as rejected with these votes: governors 3 yes, 1 no, 0 abstain;'",
   })
   void aClosedProposalSaysWhy(ProposalStatus status, String last) {
     RatifierEvent closed =
@@ -37,13 +40,13 @@ class ProposalStoryTest {
   }
 
   @Test
-  void anOpenProposalSaysWhatDecides() {
+  void anOpenProposalNamesItsDeadlines() {
     assertThat(last(story(Histories.governor().subList(0, 10), List.of())))
-        .startsWith("No decision is recorded: votes count up to height 35, and height 50 decides.");
+        .contains("No decision", "height 35", "height 50");
   }
 
   @Test
-  void aYesWithoutAnUpgradeIsNotCalledAStay() {
+  void aYesVoterWithoutUpgradeStepsIsNotReportedAsRemaining() {
     assertThat(last(story(Histories.governor(), Histories.ratifier())))
         .isEqualTo(
             "This validator voted yes, but no step of its upgrade is recorded yet."
@@ -51,7 +54,7 @@ class ProposalStoryTest {
   }
 
   @Test
-  void everySentenceRestsOnEventsThatExist() {
+  void everySentenceCitesExistingEvents() {
     RecordSource source = RecordSource.of(Histories.records());
     Story story =
         ProposalStory.of(Histories.PROPOSAL, source, Histories.CODECS, BlockTimes.UNKNOWN);

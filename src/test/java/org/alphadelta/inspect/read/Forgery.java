@@ -21,11 +21,11 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * A journal rewritten by somebody who knows everything but keys: any records, rightly linked, in a
- * fresh database without a trace of the old one.
+ * Rewrites a journal as an attacker without keys could: any records, correctly linked, in a fresh
+ * database.
  */
 public final class Forgery {
-  /** Akka's number of the first stream; below it Akka finds none. */
+  /** The number of Akka's first stream. Akka ignores lower numbers. */
   static final int FIRST = 10;
 
   private Forgery() {}
@@ -97,7 +97,7 @@ public final class Forgery {
     }
   }
 
-  /** The same events as a whole stream of their own. */
+  /** Returns the same events, renumbered and relinked as a complete stream. */
   public static List<JournalRecord> relinked(List<JournalRecord> records) {
     List<JournalRecord> linked = new ArrayList<>();
     Hash previous = JournalRecord.NOTHING_BEFORE;
@@ -120,7 +120,7 @@ public final class Forgery {
     return linked;
   }
 
-  /** The journal's files as they are now, to be put back later. */
+  /** Copies the journal's files, so that they can be restored later. */
   public static void copy(Path journal, Path to) {
     try {
       Files.createDirectories(to);

@@ -97,7 +97,7 @@ public class StoppedJournalTest {
   }
 
   @Test
-  void placesOneChangedBitWhereverItIs() throws IOException {
+  void locatesAnyFlippedBit() throws IOException {
     Random random = new Random(3);
     int flips = 0;
     for (Path file : dataFiles(written)) {
@@ -121,7 +121,7 @@ public class StoppedJournalTest {
     assertThat(flips).isGreaterThanOrEqualTo(75);
   }
 
-  /** It has no checksum, and a number that takes in the padding behind it keeps its value. */
+  /** The footer has no checksum, and a varint that runs into the zero padding keeps its value. */
   @Test
   void findsEachChangedBitInTheFooterOfATable() throws IOException {
     Path table =
@@ -175,7 +175,9 @@ public class StoppedJournalTest {
     assertThat(report.findings().get(0).sentence()).contains("an event of serializer");
   }
 
-  /** Nothing is ever deleted: neither by the journal's own mark nor in its database. */
+  /**
+   * Both Akka's deletion marks and LevelDB deletions are reported, because the node never deletes.
+   */
   @Test
   void findsWhatWasDeleted() throws IOException {
     for (boolean marked : List.of(true, false)) {
@@ -194,7 +196,7 @@ public class StoppedJournalTest {
   }
 
   @Test
-  void findsAStreamThatNoNodeHas() throws IOException {
+  void reportsAnUnknownStream() throws IOException {
     HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("stranger")));
     List<JournalRecord> records = new ArrayList<>();
     Histories.linked("stranger", Histories.genesis()).forEach(l -> records.add(l.record()));
@@ -326,7 +328,7 @@ public class StoppedJournalTest {
     return ((StoppedJournal.Read) outcome).journal();
   }
 
-  /** These homes have no anchor, which is a finding of its own. */
+  /** Verifies without the anchor, which these homes do not have. */
   private static VerificationReport verify(HomeLayout home) {
     StoppedJournal journal = read(home);
     return VERIFIER.verify(

@@ -22,7 +22,7 @@ class CheckpointTest {
 
   /** The example of the reference implementation, golang.org/x/mod/sumdb/note. */
   @Test
-  void aNoteIsSignedAsEverybodySignsNotes() {
+  void signsNotesLikeTheReferenceImplementation() {
     byte[] typeAndSeed = Base64.getDecoder().decode("AYEKFALVFGyNhPJEMzD1QIDr+Y7hfZx09iUvxdXHKDFz");
     KeyPair key = KeyPair.ofSeed(Bytes.of(typeAndSeed).slice(1, typeAndSeed.length));
     String text =
@@ -42,7 +42,7 @@ class CheckpointTest {
   }
 
   @Test
-  void everyStreamHasOneThatItsTextAndNoteKeep() {
+  void everyStreamsCheckpointSurvivesFormattingAndSigning() {
     assertThat(ALL)
         .extracting(Checkpoint::stream)
         .containsExactly("evidence-alpha", "genesis", "governor", "ratifier");
@@ -55,7 +55,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aJournalMayGrowAndNothingElse() {
+  void aCheckpointAllowsOnlyAppending() {
     Checkpoint governor = ALL.get(2);
     assertThat(governor.size()).isEqualTo(14);
     assertThat(missing(governor, RECORDS)).isEmpty();
@@ -74,7 +74,7 @@ class CheckpointTest {
   }
 
   /**
-   * A journal whose later records were linked anew without one of them, and one more at its end.
+   * Returns a forged journal with one record removed, the rest relinked, and one record appended.
    */
   private static List<JournalRecord> without(int sequence) {
     List<JournalRecord> governor = new ArrayList<>();

@@ -44,8 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A home whose Alpha approved an upgrade, and a journal in which one event is forged: the blocks,
- * the certificate and the pins contradict it, each by itself.
+ * Forges single events in the journal of a home that approved an upgrade. The blocks, the
+ * certificate and the pin file must each expose the forgery.
  */
 class HomeComparisonTest {
   private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
@@ -114,7 +114,7 @@ class HomeComparisonTest {
         chains.alpha.committee());
   }
 
-  /** What is wrong with a journal of these events. */
+  /** Returns the findings for a journal with these events. */
   private List<String> found(
       GenesisAccepted accepted, List<GovernorEvent> governor, ProposalApproved approved) {
     List<String> found = new ArrayList<>();
@@ -164,37 +164,39 @@ class HomeComparisonTest {
   }
 
   @Test
-  void whatHappenedIsRight() {
+  void acceptsAGenuineJournal() {
     assertThat(found(accepted(3), governor(), approved())).isEmpty();
   }
 
   @Test
-  void aVoteThatNoBlockHolds() {
+  void reportsAVoteThatNoBlockContains() {
     List<GovernorEvent> forged = withFirstVote(cast -> Records.with(cast, "transaction", CHAIN));
     assertThat(found(accepted(3), forged, approved()))
-        .anyMatch(what -> what.startsWith("a vote that block "));
+        .anyMatch(what -> what.contains("does not contain the recorded vote"));
   }
 
   @Test
-  void anApprovalThatItsBlockDoesNotHold() {
+  void reportsAnApprovalThatItsBlockDoesNotContain() {
     ProposalApproved forged = Records.with(approved(), "stayers", Actors.committee(4, 0));
     assertThat(found(accepted(3), governor(), forged))
-        .containsExactly("an approval that block " + ACTIVATION + " does not hold");
+        .singleElement()
+        .asString()
+        .contains("block " + ACTIVATION, "recorded approval");
   }
 
   @Test
-  void aVoteThatTheCertificateContradicts() {
+  void reportsAVoteThatTheCertificateContradicts() {
     new CertificateStore(new FileDisk(), home)
         .keep(Pairs.certificate(SOURCE, TARGET, ACTIVATION, YES));
     assertThat(found(accepted(3), governor(), approved())).isEmpty();
     List<GovernorEvent> forged = withFirstVote(cast -> Records.with(cast, "ballot", Ballot.NO));
     assertThat(found(accepted(3), forged, approved()))
-        .anyMatch(what -> what.endsWith("which its signature in the certificate contradicts"));
+        .anyMatch(what -> what.endsWith("contradicts the signed votes"));
   }
 
   @Test
-  void aGenesisThatTooFewOfThePinnedGovernorsAttested() {
+  void reportsAGenesisAttestedByTooFewPinnedGovernors() {
     assertThat(found(accepted(2), governor(), approved()))
-        .containsExactly("accepted on the word of 2 of the 4 governors in the pin file");
+        .containsExactly("only 2 of the 4 governors in the pin file");
   }
 }

@@ -41,7 +41,7 @@ class JournalVerifierTest {
   private static final JournalVerifier VERIFIER =
       new JournalVerifier(Histories.CODECS, Ed25519.verifier(), List.of());
 
-  /** Four streams that a test may spoil before they are linked. */
+  /** Four streams that a test can modify before they are linked. */
   private static final class History {
     final List<Canonical> genesis = new ArrayList<>(Histories.genesis());
     final List<Canonical> governor = new ArrayList<>(Histories.governor());
@@ -72,7 +72,7 @@ class JournalVerifierTest {
     return Stream.of(
         told("a second decision", "ratifier", h -> h.ratifier.add(h.ratifier.get(0))),
         told(
-            "a second approved upgrade",
+            "a second upgrade is approved",
             "ratifier",
             h ->
                 h.ratifier.add(
@@ -85,12 +85,12 @@ class JournalVerifierTest {
                         Histories.PUBLICS,
                         Histories.STAYERS))),
         told(
-            "but the governor's last tally is",
+            "the last tally in stream governor",
             "ratifier",
             h ->
                 h.ratifier.set(0, approved(50, Histories.hash("block"), new BallotCount(4, 0, 0)))),
         told(
-            "but the governor recorded",
+            "but stream governor records",
             "ratifier",
             h ->
                 h.ratifier.set(
@@ -121,7 +121,7 @@ class JournalVerifierTest {
                       Actors.committee(List.of(3, 4), List.of())));
             }),
         told(
-            "which stays",
+            "among the remaining validators",
             "governor",
             h -> h.governor.set(6, Histories.vote(4, Role.GOVERNOR, Ballot.YES, 12))),
         told(
@@ -129,11 +129,11 @@ class JournalVerifierTest {
             "governor",
             h -> h.governor.add(7, Histories.vote(6, Role.GOVERNOR, Ballot.ABSTAIN, 12))),
         told(
-            "an approval at height 49, expected 50",
+            "approved at height 49, expected 50",
             "ratifier",
             h -> h.ratifier.set(0, approved(49, Histories.hash("block 50"), Histories.GOVERNORS))),
         told(
-            "after its yes, which is final",
+            "follows a Yes",
             "governor",
             h -> h.governor.add(Histories.vote(1, Role.GOVERNOR, Ballot.NO, 20))),
         told(
@@ -141,22 +141,22 @@ class JournalVerifierTest {
             "governor",
             h -> h.governor.add(Histories.vote(6, Role.PUBLIC, Ballot.NO, 36))),
         told(
-            "but the votes before it count",
+            "the preceding votes add up to",
             "governor",
             h ->
                 h.governor.set(3, Histories.tally(11, new BallotCount(2, 0, 0), BallotCount.NONE))),
         told("which was not recorded before", "governor", h -> h.governor.remove(0)),
         told("is recorded a second time", "governor", h -> h.governor.add(h.governor.get(0))),
         told("is closed a second time", "governor", h -> h.governor.add(h.governor.get(13))),
-        told("a second readiness", "governor", h -> h.governor.add(h.governor.get(8))),
+        told("the readiness of", "governor", h -> h.governor.add(h.governor.get(8))),
         told(
-            "after an own yes, which is final",
+            "after voting Yes",
             "governor",
             h ->
                 h.governor.add(
                     new GovernorEvent.VoteCast(Histories.CHAIN, Histories.PROPOSAL, Ballot.NO))),
         told(
-            "recorded that the genesis matches",
+            "the event says matches=",
             "governor",
             h ->
                 h.governor.set(
@@ -168,7 +168,7 @@ class JournalVerifierTest {
                         Histories.hash("y"),
                         true))),
         told(
-            "accepted with attestations of 2 of 4 governors",
+            "only 2 of 4 governors",
             "genesis",
             h ->
                 h.genesis.set(
@@ -181,7 +181,7 @@ class JournalVerifierTest {
                             Histories.attestation(2),
                             Histories.attestation(2))))),
         told(
-            "with a wrong signature",
+            "invalid signature",
             "genesis",
             h ->
                 h.genesis.set(
@@ -192,7 +192,7 @@ class JournalVerifierTest {
                             Histories.attestation(4).attestation(),
                             Histories.attestation(1).signature())))),
         told(
-            "two attestations that do not contradict each other",
+            "two attestations in the evidence do not contradict",
             "genesis",
             h ->
                 h.genesis.set(
@@ -200,9 +200,9 @@ class JournalVerifierTest {
                     new GenesisEvent.AttestedTwice(
                         new DoubleAttestation(
                             Histories.attestation(1), Histories.attestation(1))))),
-        told("which had attested twice", "genesis", h -> h.genesis.add(0, h.genesis.remove(3))),
+        told("known to have attested two", "genesis", h -> h.genesis.add(0, h.genesis.remove(3))),
         told(
-            "a second contradiction",
+            "double attestation is recorded twice",
             "genesis",
             h ->
                 h.genesis.add(
@@ -217,15 +217,14 @@ class JournalVerifierTest {
                 h.evidence.set(
                     0, Histories.offence(Histories.signed("one"), Histories.signed("one")))),
         told(
-            "the same evidence a second time",
+            "the same evidence is recorded twice",
             "evidence-alpha",
             h -> h.evidence.add(h.evidence.get(0))));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("impossibleHistories")
-  void findsAndPlacesWhatCannotHaveHappened(
-      String sentence, String stream, Consumer<History> spoil) {
+  void locatesImpossibleEvents(String sentence, String stream, Consumer<History> spoil) {
     History history = new History();
     spoil.accept(history);
     VerificationReport report = VERIFIER.verify(RecordSource.of(history.records()));
@@ -283,7 +282,8 @@ class JournalVerifierTest {
     List<JournalRecord> rewritten = history.records();
     assertThat(VERIFIER.verify(RecordSource.of(rewritten)).verdict())
         .isEqualTo(VerificationReport.Verdict.OK);
-    // Only a link that somebody else kept tells: it stands for all records before it.
+    // Only a link that was stored elsewhere reveals the rewrite, because it commits to all earlier
+    // records.
     assertThat(lastLink(before)).isNotEqualTo(lastLink(rewritten));
   }
 
@@ -301,7 +301,7 @@ class JournalVerifierTest {
   }
 
   @Test
-  void asksTheRulesThatABuildBrings() {
+  void runsTheAdditionalChecksOfABuild() {
     JournalVerifier verifier =
         new JournalVerifier(
             Histories.CODECS,

@@ -36,7 +36,7 @@ class ChainPointerTest {
   }
 
   @Test
-  void isOldOrNewAtEachCrashPointAndNewOnceItSaidSo() {
+  void isOldOrNewAfterAnyCrashAndNewOnceAcknowledged() {
     boolean[] said = new boolean[1];
     int checks =
         Faults.everywhere(
@@ -58,7 +58,7 @@ class ChainPointerTest {
   }
 
   @Test
-  void refusesAPointerThatNobodyWrote() {
+  void refusesAMalformedPointer() {
     var disk = new org.alphadelta.chaos.sim.FaultyDisk();
     new AtomicFile(disk, Faults.HOME.current()).replace(Bytes.utf8("testnet 0 abc def\n"));
     assertThatThrownBy(() -> new ChainPointer(disk, Faults.HOME).read())

@@ -93,9 +93,9 @@ class ChainStartTest {
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
   }
 
-  /** A joiner would refuse the genesis that names them otherwise. */
+  /** A joining node would reject a genesis that describes the accounts differently. */
   @Test
-  void accountsAreThereOnlyAsTheyWereChecked() {
+  void accountsCountOnlyForTheValidatedNetworkAndCount() {
     StateOutline accounts = accounts();
     AccountsRoot right = new AccountsRoot(accounts.root(), ACCOUNTS);
     files().checked(NetworkId.TESTNET, right);
@@ -111,7 +111,7 @@ class ChainStartTest {
     files().remove(accounts.parts().getLast());
     assertThatThrownBy(() -> open(genesis))
         .isInstanceOf(StoreDamage.class)
-        .hasMessageContaining("found no chunk of a state with hash");
+        .hasMessageContaining("state chunk is missing");
     accounts();
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
   }

@@ -66,7 +66,7 @@ class LevelBlockStoreTest {
   }
 
   @Test
-  void isKilledAfterAnyBlockAndGoesOnFromThere() throws IOException {
+  void resumesAfterAKillAtAnyBlock() throws IOException {
     List<Path> killed = new ArrayList<>();
     try (LevelBlockStore store = open("running")) {
       store.initialize(chains.alpha.origin());
@@ -100,7 +100,7 @@ class LevelBlockStoreTest {
           cut += 97) {
         Path torn = copy("running", "torn-" + cut);
         Files.write(log(torn), java.util.Arrays.copyOf(log, cut));
-        assertThat(LevelFiles.lookBeforeOpening(torn).torn()).as("cut at " + cut).hasSize(1);
+        assertThat(LevelFiles.checkBeforeOpening(torn).torn()).as("cut at " + cut).hasSize(1);
         try (LevelBlockStore found = LevelBlockStore.open(torn)) {
           assertThat(found.height()).as("cut at " + cut).isEqualTo(3);
           assertThat(ChainHead.restore(chains.alpha.origin(), found))
@@ -137,7 +137,7 @@ class LevelBlockStoreTest {
       assertThatThrownBy(
               () -> store.append(chains.alphaBlocks.get(3), COMMITTEE, chains.alpha.state()))
           .isInstanceOf(IllegalStateException.class)
-          .hasMessageContaining("found block 4")
+          .hasMessageContaining("found height 4")
           .hasMessageContaining("expected 3");
       assertThatThrownBy(
               () ->
@@ -151,7 +151,7 @@ class LevelBlockStoreTest {
   /** Every block changes two accounts, so each replaces as many nodes as it writes. */
   @Test
   @Tag("slow")
-  void deletesWhatBlocksReplacedOnceNoKeptHeightHasIt() {
+  void deletesReplacedNodesThatNoRetainedHeightNeeds() {
     int kept = (int) Retention.STANDARD.states();
     try (LevelBlockStore store = open("a")) {
       grow(store, kept + 5);
@@ -272,7 +272,7 @@ class LevelBlockStoreTest {
     }
   }
 
-  /** Where the preallocated zeros begin. */
+  /** Returns the offset at which the preallocated zeros begin. */
   private static int endOf(byte[] log) {
     int end = log.length;
     while (end > 0 && log[end - 1] == 0) {

@@ -151,7 +151,7 @@ class LevelStateTest {
   }
 
   @Test
-  void anAccountThatWasReadIsNotReadAgainWhenItsPagesAreForgotten() {
+  void aCachedAccountSurvivesTheEvictionOfItsPages() {
     SortedMap<PublicKey, Account> all = changes(new Random(1), 30_000, 1_000_000);
     try (LevelDatabase database = LevelDatabase.open(directory)) {
       store(database, 0, ChainState.of(DEVNET, DELTA, all));

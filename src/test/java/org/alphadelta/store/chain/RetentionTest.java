@@ -55,7 +55,7 @@ class RetentionTest {
   }
 
   @Test
-  void whatProvesAnUpgradeIsKeptAndOtherOldBlocksAreNot() {
+  void prunesOldBlocksExceptThoseThatProveAnUpgrade() {
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
       chains.storeAlpha(store);
       assertThat(kept(store)).hasSizeLessThan((int) store.height() / 2).contains((long) ACTIVATION);
@@ -72,7 +72,7 @@ class RetentionTest {
   }
 
   @Test
-  void blocksAreKeptForWhoBeginsWithTheNewestSnapshot() {
+  void keepsTheBlocksAfterTheNewestSnapshot() {
     Retention snapshots = new Retention(3, 5, 10);
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), snapshots)) {
       chains.storeAlpha(store);
@@ -89,9 +89,9 @@ class RetentionTest {
     assertThat(Retention.of(1_000, 0, 10_000)).isEqualTo(new Retention(1_000, 0, 10_000));
   }
 
-  /** A copy of the files is what a killed process leaves. */
+  /** A copy of the open files equals the state that a killed process leaves. */
   @Test
-  void aChainThatIsKilledWhileItDeletesGoesOnFromThere() throws IOException {
+  void resumesPruningAfterAKill() throws IOException {
     ChainOrigin origin = chains.alpha.origin();
     Path running = directory.resolve("running");
     Set<Long> expected;

@@ -15,7 +15,10 @@ class StateNodesTest {
   private static final Leaf LEAF = Leaf.of(Bytes.utf8("key"), Bytes.utf8("value"));
   private static final Stored STORED_LEAF = new Stored(7, LEAF.hash());
 
-  /** Numbers of children are no part of a hash; a wrong one leads to a node with another hash. */
+  /**
+   * Child numbers are not hashed. A wrong number is detected later, because it leads to a node with
+   * another hash.
+   */
   private static boolean isNumber(StateNode node, int index) {
     return node instanceof Branch branch
         && branch.zero() instanceof Stored
@@ -23,7 +26,7 @@ class StateNodesTest {
   }
 
   @Test
-  void aNodeComesBackAndNoChangedBitIsTakenForIt() {
+  void decodesANodeAndRejectsAnyFlippedBit() {
     for (StateNode node :
         List.of(
             LEAF,

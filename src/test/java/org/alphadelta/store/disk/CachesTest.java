@@ -68,7 +68,7 @@ class CachesTest {
   }
 
   @Test
-  void genesisCacheMovesAsideWhatItsCheckRefuses() {
+  void genesisCacheQuarantinesAGenesisThatFailsItsCheck() {
     FaultyDisk disk = new FaultyDisk();
     SignedAttestation forged =
         new SignedAttestation(attestation(PAIR, 1).attestation(), attestation(PAIR, 2).signature());

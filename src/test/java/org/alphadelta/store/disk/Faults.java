@@ -10,8 +10,8 @@ import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.chaos.sim.FaultyDisk.Fault;
 
 /**
- * Runs work on a fresh disk once per changing operation and kind of crash, and shows what the next
- * process finds.
+ * Runs work on a fresh disk for every write operation and every kind of crash, then checks what the
+ * next process finds.
  */
 public final class Faults {
   public static final HomeLayout HOME = new HomeLayout(Path.of("/home"));
@@ -23,18 +23,18 @@ public final class Faults {
   private Faults() {}
 
   public interface Work {
-    /** Made anew for every crash: does its work on the disk, remembering what it was told. */
+    /** Does the work on a fresh disk and remembers which writes were acknowledged. */
     void run(FaultyDisk disk);
   }
 
-  /** What is expected of a disk after the work on it was cut off. */
+  /** Checks the disk after the work was interrupted. */
   public interface Check {
     void found(String how, FaultyDisk disk);
   }
 
   /**
-   * {@code prepare} runs unharmed; then {@code work} is cut off at each of its operations in each
-   * way.
+   * Runs {@code prepare} without faults, then interrupts {@code work} at each operation with each
+   * kind of crash.
    */
   public static int everywhere(Consumer<FaultyDisk> prepare, Work work, Check check) {
     FaultyDisk whole = new FaultyDisk();

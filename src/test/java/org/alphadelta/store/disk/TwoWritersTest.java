@@ -24,7 +24,7 @@ import org.alphadelta.store.signing.CertificateStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that two actors write: the second comes while the first is not done. */
+/** Files that two actors write, where the second starts before the first has finished. */
 class TwoWritersTest {
   @TempDir private Path directory;
 
@@ -51,7 +51,7 @@ class TwoWritersTest {
   }
 
   @Test
-  void aDamagedParameterFileIsPutAsideOnce() throws Exception {
+  void aDamagedParameterFileIsQuarantinedOnce() throws Exception {
     HomeLayout home = new HomeLayout(directory);
     Cid cid = new ParameterStore(new FileDisk(), home).write(Bytes.utf8("parameters"));
     Files.writeString(home.parameters(cid), "damaged");
@@ -63,7 +63,7 @@ class TwoWritersTest {
   }
 
   @Test
-  void anOutlineIsWrittenByOneAfterTheOther() throws Exception {
+  void writesOfOneOutlineAreSerialised() throws Exception {
     StateOutline outline =
         StatePartitioner.divide(Collections.emptyIterator(), (part, chunk) -> {});
     Consumer<Disk> write = disk -> new StateFiles(disk, directory).write(outline);

@@ -24,7 +24,7 @@ class AttestationFileTest {
       new GenesisPairId(
           NetworkId.TESTNET, 0, Sha256.plain(Bytes.utf8("alpha")), Sha256.plain(Bytes.utf8("d")));
 
-  /** Those of the largest committee on the largest genesis. */
+  /** The attestations of the largest committee for the largest genesis. */
   private static final List<SignedAttestation> ALL =
       IntStream.range(0, Committee.MAX_MEMBERS).mapToObj(AttestationFileTest::largest).toList();
 
@@ -40,14 +40,14 @@ class AttestationFileTest {
   }
 
   @Test
-  void hasRoomForAWholeCommittee() {
+  void holdsTheAttestationsOfTheLargestCommittee() {
     assertThat(file.read()).isEmpty();
     file.replace(ALL);
     assertThat(file.read()).isEqualTo(ALL);
   }
 
   @Test
-  void costsAskingPeersAgainWhenItIsDamaged() {
+  void damageOnlyLosesAttestationsThatPeersCanResend() {
     file.replace(ALL.subList(0, 5));
     disk.flip(Faults.HOME.attestations(PAIR), 0, 7);
     assertThat(file.read()).isEmpty();

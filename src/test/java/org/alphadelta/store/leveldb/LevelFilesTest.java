@@ -43,7 +43,7 @@ class LevelFilesTest {
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  void placesOneChangedBitInEveryLiveFile(LevelEngine engine) throws IOException {
+  void locatesAFlippedBitInEveryLiveFile(LevelEngine engine) throws IOException {
     write(engine, directory, 0, 300);
     write(engine, directory, 300, 330);
     Random random = new Random(SEED);
@@ -71,7 +71,7 @@ class LevelFilesTest {
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  void saysTheByteOfAChangedBitInTheLog(LevelEngine engine) throws IOException {
+  void reportsTheOffsetOfAFlippedBitInTheLog(LevelEngine engine) throws IOException {
     write(engine, directory, 0, 50);
     Path log = names(".log").get(0);
     byte[] bytes = Files.readAllBytes(log);
@@ -80,17 +80,20 @@ class LevelFilesTest {
       changed[at] ^= 4;
       Files.write(log, changed);
       assertThat(LevelFiles.look(directory).damages())
-          .containsExactly(new LevelFiles.Damage(log, at, "one changed bit"));
-      assertThatThrownBy(() -> LevelFiles.lookBeforeOpening(directory).requireUndamaged())
+          .containsExactly(new LevelFiles.Damage(log, at, "one bit is flipped"));
+      assertThatThrownBy(() -> LevelFiles.checkBeforeOpening(directory).requireUndamaged())
           .isInstanceOf(StoreDamage.class)
           .hasMessageContaining("at byte " + at);
     }
   }
 
-  /** In a block the byte itself; in the footer, which has no checksum, where it begins or ends. */
+  /**
+   * In a block the exact byte is reported. The footer has no checksum, so its start or end is
+   * reported.
+   */
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  void saysTheByteOfAChangedBitInATable(LevelEngine engine) throws IOException {
+  void reportsTheOffsetOfAFlippedBitInATable(LevelEngine engine) throws IOException {
     write(engine, directory, 0, 300);
     write(engine, directory, 300, 330);
     Path table = names(".sst").get(0);
@@ -111,7 +114,7 @@ class LevelFilesTest {
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  void callsAWriteThatWasCutOffTornWhereverItWasCut(LevelEngine engine) throws IOException {
+  void reportsAWriteTruncatedAtAnyByteAsTorn(LevelEngine engine) throws IOException {
     write(engine, directory, 0, 20);
     Path log = names(".log").get(0);
     byte[] whole = Files.readAllBytes(log);
@@ -129,7 +132,7 @@ class LevelFilesTest {
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  void takesPreallocatedZerosForNothing(LevelEngine engine) throws IOException {
+  void ignoresPreallocatedZeros(LevelEngine engine) throws IOException {
     write(engine, directory, 0, 20);
     Path log = names(".log").get(0);
     Files.write(log, new byte[70_000], StandardOpenOption.APPEND);
@@ -138,23 +141,23 @@ class LevelFilesTest {
     bytes[bytes.length - 12_345] = 8;
     Files.write(log, bytes);
     assertThat(LevelFiles.look(directory).damages())
-        .containsExactly(new LevelFiles.Damage(log, bytes.length - 12_345, "one changed bit"));
+        .containsExactly(new LevelFiles.Damage(log, bytes.length - 12_345, "one bit is flipped"));
   }
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  void missesAFileThatTheManifestNames(LevelEngine engine) throws IOException {
+  void reportsAMissingFileThatTheManifestLists(LevelEngine engine) throws IOException {
     write(engine, directory, 0, 300);
     write(engine, directory, 300, 330);
     Path table = names(".sst").get(0);
     Files.delete(table);
     assertThat(LevelFiles.look(directory).damages()).hasSize(1);
-    assertThat(LevelFiles.look(directory).damages().get(0).what()).contains("no such file");
+    assertThat(LevelFiles.look(directory).damages().get(0).what()).contains("the file is missing");
   }
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  void callsNothingTornThatALaterRecordFollows(LevelEngine engine) throws IOException {
+  void aFaultBeforeAValidRecordIsNeverTorn(LevelEngine engine) throws IOException {
     write(engine, directory, 0, 60);
     Path log = names(".log").get(0);
     byte[] whole = Files.readAllBytes(log);
@@ -212,14 +215,13 @@ class LevelFilesTest {
         .as("as a database that was just opened")
         .isEqualTo(SOUND);
     Files.delete(log);
-    assertThat(LevelFiles.look(directory).damages().get(0).what()).contains("no such file");
-    assertThat(LevelFiles.lookBeforeOpening(directory).damages()).hasSize(1);
+    assertThat(LevelFiles.look(directory).damages().get(0).what()).contains("the file is missing");
+    assertThat(LevelFiles.checkBeforeOpening(directory).damages()).hasSize(1);
   }
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  void findsAnOlderOrEmptyFileInPlaceOfEachThatRemembersOthers(LevelEngine engine)
-      throws IOException {
+  void detectsOutdatedOrEmptiedMetadataFiles(LevelEngine engine) throws IOException {
     write(engine, directory, 0, 300);
     byte[] olderManifest = Files.readAllBytes(manifest());
     byte[] olderCurrent = Files.readAllBytes(current());
@@ -268,7 +270,7 @@ class LevelFilesTest {
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
-  void neverCallsDamageWhatAKilledWriterLeaves(LevelEngine engine) throws Exception {
+  void reportsNoDamageAfterAWriterIsKilled(LevelEngine engine) throws Exception {
     Random random = new Random(SEED);
     for (int round = 0; round < 12; round++) {
       Process writer =
@@ -292,15 +294,15 @@ class LevelFilesTest {
       }
       LevelFiles.Report found = LevelFiles.look(directory);
       assertThat(found.damages()).as("round " + round).isEmpty();
-      assertThat(LevelFiles.lookBeforeOpening(directory).damages()).isEmpty();
-      assertThat(LevelFiles.lookAtTables(directory)).isEqualTo(SOUND);
+      assertThat(LevelFiles.checkBeforeOpening(directory).damages()).isEmpty();
+      assertThat(LevelFiles.checkTables(directory)).isEqualTo(SOUND);
     }
     assertThat(names(".sst")).hasSizeGreaterThan(2);
   }
 
-  /** The part of a log that power loss leaves of its last write: some sectors never came. */
+  /** Simulates a power loss in which some sectors of the last write never reached the disk. */
   @Test
-  void takesWhatPowerLossLeavesOfTheLastBatchForTorn() throws IOException {
+  void reportsALastBatchWithLostSectorsAsTorn() throws IOException {
     write(LevelEngine.NATIVE, directory, 0, 20);
     try (DB db = LevelEngine.NATIVE.open(directory)) {
       db.put("small".getBytes(StandardCharsets.UTF_8), new byte[] {1});

@@ -151,7 +151,8 @@ class FileConsensusLogTest {
         refused++;
       }
     }
-    // What is not refused is the repeated checksum of a record that is whole by the first one.
+    // The only tolerated flips are in the trailing checksums, because the leading ones still prove
+    // the records intact.
     assertThat(refused).isEqualTo(size * 8 - 6 * Integer.SIZE);
   }
 
@@ -167,12 +168,12 @@ class FileConsensusLogTest {
   }
 
   /**
-   * Otherwise a peer could make a power loss look like damage, which keeps the node from starting.
-   * It knows the salt of its own log.
+   * Otherwise a peer could make a power loss look like damage and keep the node from starting. The
+   * peer knows only the salt of its own log.
    */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void believesNoRecordInsideABodyThatAPeerSent(boolean salted) throws IOException {
+  void ignoresARecordEmbeddedInAPeersData(boolean salted) throws IOException {
     FaultyDisk disk = new FaultyDisk();
     FileConsensusLog log = withOneEntry(disk);
     long end = disk.open(LOG).size();
@@ -254,7 +255,7 @@ class FileConsensusLogTest {
     assertThat(entries(open(disk))).containsExactly(entry(2, 0));
   }
 
-  /** What a start reads does not depend on how long the node ran. */
+  /** The amount read on start must not depend on how long the node has run. */
   @Test
   @Tag("slow")
   void aMillionHeightsLeaveASmallFile() throws IOException {
@@ -293,7 +294,7 @@ class FileConsensusLogTest {
   }
 
   @Test
-  void isOutOfUseAfterAFailedSync() throws IOException {
+  void refusesAccessAfterAFailedSync() throws IOException {
     FaultyDisk disk = new FaultyDisk();
     FileConsensusLog log = open(disk);
     log.startHeight(1);
@@ -302,7 +303,7 @@ class FileConsensusLogTest {
     assertThatThrownBy(log::sync).isInstanceOf(IOException.class);
     assertThatThrownBy(log::sync)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("out of use");
+        .hasMessageContaining("after an earlier I/O failure");
     assertThatThrownBy(() -> log.append(entry(1, 1))).isInstanceOf(IOException.class);
   }
 

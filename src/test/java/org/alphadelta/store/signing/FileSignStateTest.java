@@ -133,7 +133,7 @@ class FileSignStateTest {
   }
 
   @Test
-  void isOutOfUseAfterAFailedSync() throws IOException {
+  void refusesAccessAfterAFailedSync() throws IOException {
     FaultyDisk disk = new FaultyDisk();
     state(disk).create();
     FileSignState state = state(disk);
@@ -144,12 +144,12 @@ class FileSignStateTest {
         .hasMessageContaining("Input/output error");
     assertThatThrownBy(() -> state.store(signed(2).get(1)))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("out of use");
+        .hasMessageContaining("after an earlier I/O failure");
     assertThatThrownBy(state::load).isInstanceOf(IOException.class);
   }
 
   @Test
-  void isOutOfUseAfterAFullDisk() throws IOException {
+  void refusesAccessAfterAFullDisk() throws IOException {
     FaultyDisk disk = new FaultyDisk();
     state(disk).create();
     FileSignState state = state(disk);
@@ -161,7 +161,7 @@ class FileSignStateTest {
   }
 
   @Test
-  void refusesARecordThatFalls() throws IOException {
+  void refusesARecordThatMovesBackwards() throws IOException {
     FaultyDisk disk = new FaultyDisk();
     state(disk).create();
     FileSignState state = state(disk);

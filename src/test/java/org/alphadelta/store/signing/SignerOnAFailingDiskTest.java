@@ -46,9 +46,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A validator that agrees with itself, height after height, over a real log and sign-state on a
- * disk that is full or fails to sync at each of its operations: it stops, signs nothing after that,
- * and its next life signs nothing twice.
+ * Runs a single validator with a real log and signing state on a disk that fills up or fails to
+ * sync at each operation in turn. The validator must stop, sign nothing more, and not sign twice
+ * after a restart.
  */
 class SignerOnAFailingDiskTest {
   private static final KeyPair KEY = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH]));
@@ -61,12 +61,15 @@ class SignerOnAFailingDiskTest {
   private static final long LAST_HEIGHT = 3;
   private static final int POWER_LOSSES = 3;
 
-  /** What left the process in all lives; two contents for one position are a double signature. */
+  /**
+   * The messages released across all restarts. Two different messages for one position are a double
+   * signature.
+   */
   private final Map<Position, OwnMessage> said = new TreeMap<>();
 
   private long decided;
 
-  /** Counts what it signs, whether or not that is ever released. */
+  /** A signer that counts its signatures, whether or not they are released. */
   private static final class CountingSigner implements Signer {
     private int signatures;
 
@@ -142,7 +145,7 @@ class SignerOnAFailingDiskTest {
       }
     }
 
-    /** The same inputs again, and more of them: nothing comes of it any more. */
+    /** Feeds the same and further inputs, and checks that nothing is signed. */
     void staysSilent() {
       int before = signer.signatures;
       inputs.add(new EngineInput.StartHeight(decided + 2, COMMITTEE));
@@ -186,7 +189,10 @@ class SignerOnAFailingDiskTest {
     return disk;
   }
 
-  /** A life on a disk that fails somewhere in it; empty when the log could not even be opened. */
+  /**
+   * Runs one process on a disk that fails at some point. Returns empty if the log could not be
+   * opened.
+   */
   private Optional<Life> lives(FaultyDisk disk, String proposes) {
     try {
       return Optional.of(new Life(disk, proposes).run());
@@ -196,7 +202,7 @@ class SignerOnAFailingDiskTest {
   }
 
   @Test
-  void agreesWithItselfOnAGoodDisk() {
+  void decidesBlocksOnAHealthyDisk() {
     Life life = lives(prepared(), "first").orElseThrow();
     assertThat(life.stopped).isEmpty();
     assertThat(decided).isEqualTo(LAST_HEIGHT);

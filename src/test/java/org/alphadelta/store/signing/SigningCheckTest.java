@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A chain of one validator that ends at height 4: each test damages, on a real disk, one file that
- * keeps this validator from signing twice.
+ * Uses a single-validator chain that ends at height 4. Each test damages one of the files that
+ * prevent double signing, on a real disk.
  */
 class SigningCheckTest {
   private static final KeyPair VALIDATOR = Actors.pair(1);
@@ -89,7 +89,7 @@ class SigningCheckTest {
     return new OwnMessage.OfVote(new SignedVote(vote, VALIDATOR.sign(vote.signingBytes(chain))));
   }
 
-  /** What the sign-state holds after these messages. */
+  /** Writes the signing state that results from these messages. */
   private void hasSigned(OwnMessage... messages) throws IOException {
     SignRecord record = SignRecord.fresh(ALPHA, KEY);
     for (OwnMessage message : messages) {
@@ -98,7 +98,7 @@ class SigningCheckTest {
     signState(ChainKind.ALPHA).store(record);
   }
 
-  /** What the log of agreement holds of a height. */
+  /** Writes the consensus log of one height. */
   private void logs(long height, OwnMessage... messages) throws IOException {
     Path path = home.consensusLog(PAIR.id(), ChainKind.ALPHA);
     FileConsensusLog log = FileConsensusLog.open(disk, path);
@@ -125,7 +125,7 @@ class SigningCheckTest {
   }
 
   @Test
-  void whatACrashLeavesIsNoDamage() throws IOException {
+  void acceptsTheFilesLeftByACrash() throws IOException {
     assertThat(damages()).isEmpty();
     OwnMessage logged = vote(VoteType.PREVOTE, 5, Optional.empty());
     hasSigned(logged, vote(VoteType.PRECOMMIT, 5, Optional.empty()));
@@ -134,7 +134,7 @@ class SigningCheckTest {
   }
 
   @Test
-  void aSignStateOlderThanTheNewestCertificate() throws IOException {
+  void reportsASigningStateOlderThanTheNewestCertificate() throws IOException {
     OwnMessage older =
         vote(VoteType.PRECOMMIT, 3, Optional.of(CHAINS.alphaBlocks.get(2).block().hash()));
     Files.delete(signState(ChainKind.ALPHA).path());
@@ -142,18 +142,18 @@ class SigningCheckTest {
     hasSigned(older);
     Files.delete(home.consensusLog(PAIR.id(), ChainKind.ALPHA));
     logs(3, older);
-    assertDamage("block 4 holds another signature of this key");
+    assertDamage("block 4 holds a later or different signature");
   }
 
   @Test
-  void aSignStateOlderThanTheLog() throws IOException {
+  void reportsASigningStateOlderThanTheLog() throws IOException {
     OwnMessage newest = vote(VoteType.PREVOTE, 5, Optional.empty());
     logs(5, newest);
-    assertDamage("this validator has signed at " + newest.position());
+    assertDamage("holds a signature at " + newest.position());
   }
 
   @Test
-  void aLogOfAnotherChain() throws IOException {
+  void reportsALogOfAnotherChain() throws IOException {
     ChainId delta = PAIR.id().chain(ChainKind.DELTA);
     hasSigned(vote(VoteType.PREVOTE, 5, Optional.empty()));
     logs(5, vote(delta, VoteType.PREVOTE, 5, Optional.empty()));
@@ -161,41 +161,41 @@ class SigningCheckTest {
   }
 
   @Test
-  void aLogThatLacksMoreThanItsLastMessage() throws IOException {
+  void reportsALogThatLacksMoreThanItsLastMessage() throws IOException {
     hasSigned(
         vote(VoteType.PREVOTE, 5, Optional.empty()), vote(VoteType.PRECOMMIT, 5, Optional.empty()));
     logs(5);
-    assertDamage("it holds 0 of the 2 messages");
+    assertDamage("0 of the 2 messages");
   }
 
   @Test
   void aLogThatIsGone() throws IOException {
     Files.delete(home.consensusLog(PAIR.id(), ChainKind.ALPHA));
-    assertDamage("no content, though this validator signed at");
+    assertDamage("the consensus log is missing or empty");
   }
 
   @Test
-  void blocksThatEndBelowTheHeightThatWasBegun() throws IOException {
+  void reportsABlockStoreThatIsBehindConsensus() throws IOException {
     OwnMessage newest = vote(VoteType.PREVOTE, 6, Optional.empty());
     hasSigned(newest);
     logs(6, newest);
-    assertDamage("the blocks end at height 4, though this validator has begun 6");
+    assertDamage("ends at height 4, but consensus had already started height 6");
   }
 
   @Test
-  void anAttestationThatIsGone() throws IOException {
+  void reportsAMissingAttestation() throws IOException {
     Files.delete(home.attestation(NetworkId.DEVNET.number(), 0, KEY));
     assertDamage("though this governor has attested");
   }
 
   @Test
-  void aSignStateThatIsGone() throws IOException {
+  void reportsAMissingSigningState() throws IOException {
     Files.delete(signState(ChainKind.DELTA).path());
-    assertDamage("found no sign-state of " + PAIR.id().chain(ChainKind.DELTA));
+    assertDamage("signing state is missing for " + PAIR.id().chain(ChainKind.DELTA));
   }
 
   @Test
-  void aCertificateThatIsDamaged() throws IOException {
+  void reportsADamagedCertificate() throws IOException {
     Files.createDirectories(home.certificates());
     Files.write(home.certificates().resolve("any.certificate"), new byte[100]);
     assertDamage("any.certificate");

@@ -76,7 +76,7 @@ public final class FaultyNode {
         codec.manifest(),
         codec.type(),
         codec.codec(),
-        codec.teller(),
+        codec.formatter(),
         event -> {
           before.accept(codec.manifest());
           return codec.subject().apply(event);
