@@ -11,9 +11,9 @@ import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
- * Keeps the journal's anchor right behind the journal: takes the position of every stream after its
- * records are durable and writes the newest ones from a thread of its own, so that no actor waits
- * for a second sync. Events that come meanwhile share the next write.
+ * Writes the journal anchor, a file that holds the newest durable position of every journal stream.
+ * The write runs on a separate thread, so that no actor waits for a second fsync. Positions that
+ * arrive during a write are batched into the next write.
  */
 public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   private static final long PATIENCE_SECONDS = 10;
@@ -27,9 +27,9 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   private boolean due;
 
   /**
-   * Goes on with an anchor that was checked.
+   * Continues from an anchor file that has already been verified.
    *
-   * @param failed told when a write fails; later ones are refused
+   * @param failed called when a write fails; the file refuses later writes
    */
   public AnchorWriter(AnchorFile file, Consumer<RuntimeException> failed) {
     this.file = file;
@@ -37,12 +37,14 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
     this.anchor = JournalAnchor.CODEC.decode(file.content()).orThrow();
   }
 
-  /** The last links of the journal before this one, while this one has not named them. */
+  /**
+   * Returns the last links of the previous journal, until the current journal has recorded them.
+   */
   public synchronized List<LinkChain> before() {
     return anchor.before();
   }
 
-  /** A stream of the journal has durably reached this position. */
+  /** Records that a journal stream has durably reached this position. */
   @Override
   public synchronized void accept(LinkChain position) {
     JournalAnchor next = anchor.with(position);
@@ -68,7 +70,7 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
     return anchor.canonical();
   }
 
-  /** Returns when the newest positions are durable, or the disk does not answer. */
+  /** Waits up to ten seconds for the newest positions to become durable. */
   @Override
   public void close() {
     thread.shutdown();

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A map of at most a fixed number of entries: one more takes the place of the one that was put
- * longest ago. For what an actor only remembers to save work, and can do without.
+ * A map with a size limit that evicts its oldest entry when it is full. Use it only for data that
+ * an actor can afford to forget.
  */
 public final class BoundedMap<K, V> {
   private final int most;
@@ -17,7 +17,7 @@ public final class BoundedMap<K, V> {
     this.most = most;
   }
 
-  /** Puts an entry, as the newest even if its key was there. */
+  /** Adds an entry as the newest, even if the key was already present. */
   public void put(K key, V value) {
     entries.remove(key);
     if (entries.size() == most) {
@@ -30,7 +30,7 @@ public final class BoundedMap<K, V> {
     return Optional.ofNullable(entries.get(key));
   }
 
-  /** The values, the one put longest ago first. */
+  /** Returns the values, oldest first. */
   public List<V> values() {
     return List.copyOf(entries.values());
   }

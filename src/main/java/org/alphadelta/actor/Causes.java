@@ -6,22 +6,22 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * The newest record of every proposal, upgrade and joined network in this node's journal, whatever
- * its stream: a new record names it as its cause. Any thread may use it.
+ * Tracks the newest journal record about each subject (a proposal, an upgrade or a joined network)
+ * across all streams. The next record about that subject names it as its cause. Thread-safe.
  */
 public final class Causes {
   public static final int MAX_SUBJECTS = 1_024;
 
   private final BoundedMap<Hash, Latest> newest = new BoundedMap<>(MAX_SUBJECTS);
 
-  /** A record and its time, by which records of different streams are compared. */
+  /** A record's id and timestamp. The timestamp orders records of different streams. */
   private record Latest(long timeMillis, EventId event) {}
 
   synchronized Optional<EventId> of(Hash subject) {
     return newest.get(subject).map(Latest::event);
   }
 
-  /** Takes a durable record; of one stream in order, of several in any. */
+  /** Adds a durable record. Records of the same stream must be added in order. */
   synchronized void add(JournalRecord record) {
     if (record.correlation().isPresent()) {
       Hash subject = record.correlation().get().id();

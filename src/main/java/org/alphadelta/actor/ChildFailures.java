@@ -5,13 +5,13 @@ import akka.actor.typed.ChildFailed;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.Behaviors;
 
-/** Passes the failure of a watched child up to the guardian, which ends the node. */
+/** Passes the failure of a watched child actor up to the root actor, which stops the node. */
 public final class ChildFailures {
   private ChildFailures() {}
 
   /**
-   * Fails the parent with the child's own cause, which decides the exit code. Other signals stay
-   * unhandled.
+   * Rethrows a failed child's exception in its parent, because the exception decides the exit code.
+   * Other signals stay unhandled.
    */
   public static <T> Behavior<T> escalate(Signal signal) {
     if (!(signal instanceof ChildFailed failed)) {

@@ -1,4 +1,6 @@
 package org.alphadelta.actor;
 
-/** Marks messages between the machines of one validator, which our own serializer handles. */
+/**
+ * Marks messages between the machines of a clustered validator. adn's own serializer encodes them.
+ */
 public interface ClusterMessage {}

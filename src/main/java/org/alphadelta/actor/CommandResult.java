@@ -3,12 +3,18 @@ package org.alphadelta.actor;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 
-/** Result of a command, which another machine of this validator may have carried out. */
+/**
+ * The result of an operator's command. In a clustered validator it may come from another machine.
+ */
 public sealed interface CommandResult extends ClusterMessage {
-  /** Accepted, with the hash of the resulting transaction (or content). */
+  /**
+   * The command was accepted. {@code id} is the hash of the resulting transaction or stored file.
+   */
   record Accepted(Hash id) implements CommandResult {}
 
-  /** Refused, without any change. */
+  /**
+   * The command was refused and changed nothing. The components are those of a {@link Rejection}.
+   */
   record Refused(String code, String found, String expected) implements CommandResult {
     public Refused(Rejection why) {
       this(why.code(), why.found(), why.expected());

@@ -16,20 +16,21 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.StreamPruned;
 
 /**
- * State of an event-sourced shell: the position of its stream, and the domain state that its events
- * led to.
+ * The state of an event-sourced actor: the position of its journal stream and the domain state that
+ * its events produced.
  */
 public record Journaled<E extends Canonical, B>(
     LinkChain chain, B state, BiFunction<B, E, B> turn) {
-  /** The state before the first event of a stream. */
+  /** Returns the state before the first event of a stream. */
   public static <E extends Canonical, B> Journaled<E, B> start(
       String stream, B empty, BiFunction<B, E, B> turn) {
     return new Journaled<>(LinkChain.start(stream), empty, turn);
   }
 
   /**
-   * Links the events as the next records of the stream, in order. {@code causes}: the newest record
-   * of a subject in the whole journal.
+   * Wraps the events as the next hash-linked records of the stream, in order.
+   *
+   * @param causes supplies the earlier record that each new record names as its cause
    */
   public List<Linked<E>> link(
       List<? extends E> events, EventCodecs codecs, long timeMillis, Causes causes) {
@@ -53,16 +54,19 @@ public record Journaled<E extends Canonical, B>(
   }
 
   /**
-   * As {@link #after}, for an event that was read from this stream's journal.
+   * Applies an event that was read back from this stream, like {@link #after}.
    *
-   * @throws IllegalStateException when the record does not follow
+   * @throws IllegalStateException if the record does not link to the previous record
    */
-  @SuppressWarnings("unchecked") // a stream holds events of its actor alone
+  @SuppressWarnings("unchecked") // a stream holds only its own actor's events
   public Journaled<E, B> replay(JournalRecord record, Canonical event) {
     return after(new Linked<>(record, (E) event));
   }
 
-  /** Where a stream was pruned, the events that still count follow. */
+  /**
+   * Returns the state after an event. A {@link StreamPruned} marker leaves the domain state
+   * unchanged, because the events that still matter are written again after it.
+   */
   public Journaled<E, B> after(Linked<E> linked) {
     Canonical event = linked.event();
     return new Journaled<>(

@@ -15,12 +15,12 @@ import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 
 /**
- * Base of the event-sourced shells: its state is {@link Journaled}, its events are records of one
- * stream, each linked to the previous one.
+ * The base class of event-sourced actors. Each actor writes one journal stream, in which every
+ * record is hash-linked to the previous record.
  *
- * @param <C> commands
- * @param <E> events
- * @param <S> the state that the events lead to
+ * @param <C> the command type
+ * @param <E> the event type
+ * @param <S> the domain state that the events produce
  */
 public abstract class JournaledBehavior<C, E extends Canonical, S>
     extends EventSourcedBehavior<C, Linked<E>, Journaled<E, S>> {
@@ -28,21 +28,21 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   private final Journaling journaling;
   private boolean isRecovered;
 
-  /** {@code empty}: the state before the first event of its stream. */
+  /** Creates the behavior. {@code empty} is the state before the first event of the stream. */
   protected JournaledBehavior(Journaled<E, S> empty, Journaling journaling) {
     super(PersistenceId.ofUniqueId(empty.chain().stream()));
     this.empty = empty;
     this.journaling = journaling;
   }
 
-  /** Handles one command; side effects only after the decision is persisted. */
+  /** Handles a command. Side effects must run only after the resulting events are persisted. */
   protected abstract Effect<Linked<E>, Journaled<E, S>> onCommand(
       Journaled<E, S> journal, C command);
 
-  /** Called when the journal is replayed, before the first command. */
+  /** Called after the journal has been replayed, before the first command. */
   protected abstract void recovered(S state);
 
-  /** Persists these events, if any, and then acts on the state they lead to. */
+  /** Persists the events, if there are any, and then passes the resulting state to {@code then}. */
   protected final Effect<Linked<E>, Journaled<E, S>> persist(
       Journaled<E, S> journal, List<? extends E> events, Consumer<S> then) {
     List<Linked<E>> linked =
@@ -56,7 +56,8 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
                   linked.forEach(next -> journaling.causes().add(next.record()));
                   JournalRecord first = linked.getFirst().record();
                   if (first.sequence() == 1) {
-                    // The anchor names a journal by a first link, also when more came with it.
+                    // The anchor file identifies a journal by a stream's first link, so report
+                    // that link even if it was written in a batch.
                     journaling.anchor().accept(new LinkChain(first.stream(), 1, first.link()));
                   }
                   durable(after);
@@ -89,7 +90,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     return journal.after(linked);
   }
 
-  /** Sees each record that goes into the state; a new one is not durable yet. */
+  /** Called for each record that is applied to the state. A new record is not durable yet. */
   protected void applied(JournalRecord record) {
     if (!isRecovered) {
       journaling.causes().add(record);

@@ -6,9 +6,11 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.LinkChain;
 
 /**
- * Codecs and clock, which turn an event into a record of a journal, and who is told the position of
- * a stream once its records are durable. {@code causes} and {@code states} are shared by all
- * streams.
+ * The dependencies that all event-sourced actors of a node share.
+ *
+ * @param codecs encode events as journal records
+ * @param clock timestamps the records
+ * @param anchor receives a stream's position once its records are durable
  */
 public record Journaling(
     EventCodecs codecs,

@@ -3,7 +3,7 @@ package org.alphadelta.actor;
 import akka.actor.NoSerializationVerificationNeeded;
 
 /**
- * Marks messages that never leave their machine, because they hold connections, ledger views or
- * bytes of any size. They must not have a codec, and Akka is told not to check for one.
+ * Marks messages that never leave this machine, because they hold connections, ledger views or
+ * large byte arrays. They have no codec, and Akka skips its serialization check for them.
  */
 public interface LocalMessage extends NoSerializationVerificationNeeded {}

@@ -9,8 +9,12 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Shared by every shell on this machine: the disk, the home, the verifier, which remembers what is
- * valid, the checks of what peers send unasked, and the validator's key if it has one.
+ * The resources that all actors of a node share.
+ *
+ * @param verifier verifies signatures and caches the valid ones
+ * @param checks verifies the signatures of gossip in the background
+ * @param validator the validator key, or empty on an observer
+ * @param pins the network, generation and governors that the operator trusts
  */
 public record NodeEnvironment(
     Disk disk,

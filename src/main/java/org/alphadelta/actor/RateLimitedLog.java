@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.core.MonotonicClock;
 
-/** A log line that others can cause as often as they like, and that is written once a minute. */
+/** Limits a log line to once a minute, for lines that peers can trigger at will. */
 public final class RateLimitedLog {
   private static final Duration EVERY = Duration.ofMinutes(1);
 
@@ -16,7 +16,7 @@ public final class RateLimitedLog {
     this.next = new AtomicLong(clock.nanos());
   }
 
-  /** True for the first caller of a minute. */
+  /** Returns true if the line may be logged now, which happens at most once a minute. */
   public boolean isDue() {
     long now = clock.nanos();
     long due = next.get();

@@ -11,21 +11,21 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Checks the signatures of what peers send unasked (transactions, attestations, addresses) on one
- * thread of its own, so that no actor spends its time on strangers' claims. Agreement does not wait
- * here; it checks its members' signatures itself.
+ * Verifies the signatures of gossip (transactions, attestations and addresses) on a dedicated
+ * thread, so that untrusted peers cannot keep an actor busy. Consensus messages are not verified
+ * here.
  *
- * <p>Peers take turns, one signature each, and a class of peers has a share of a processor ({@link
- * FairQueue}). A valid signature is then known to the node's verifier, so verifying it again costs
- * nothing.
+ * <p>Peers are served round-robin, one signature at a time, and each peer class has a CPU budget
+ * (see {@link FairQueue}). The node's verifier caches valid signatures, so verifying them again is
+ * free.
  *
- * <p>What waits is bounded by its askers: they acknowledge a peer's message only after its check,
- * and a peer is read on only while little of what it sent is unacknowledged.
+ * <p>Backpressure bounds the queue. Callers acknowledge a peer's message only after it is verified,
+ * and the node stops reading from a peer that has too many unacknowledged messages.
  */
 public final class SignatureChecks {
   /**
-   * The valid claims up to the first forged one, after which nothing is checked. Honest nodes check
-   * before they pass on, so the sender of a forged one can be disconnected.
+   * The valid items up to the first forged item, where verification stops. Honest nodes verify
+   * before they forward, so the sender of a forged item can be disconnected.
    */
   public record Checked<T>(List<T> valid, Optional<T> forged) {
     public Checked {
@@ -33,10 +33,10 @@ public final class SignatureChecks {
     }
   }
 
-  /** Enough for thousands of transactions a second. */
+  /** The CPU budget in percent of one core. It allows thousands of transactions a second. */
   private static final int PERCENT = 40;
 
-  /** How long the thread waits for more before it ends. */
+  /** How long the idle thread waits for more work before it exits. */
   private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final SignatureVerifier verifier;
@@ -44,7 +44,7 @@ public final class SignatureChecks {
   private final FairQueue<Work<?>> queue;
   private boolean running;
 
-  /** {@code verifier}: the node's, which remembers what is valid. */
+  /** Creates the service. {@code verifier} must be the node's shared, caching verifier. */
   public SignatureChecks(SignatureVerifier verifier, MonotonicClock clock) {
     this.verifier = verifier;
     this.clock = clock;
@@ -52,8 +52,11 @@ public final class SignatureChecks {
   }
 
   /**
-   * Checks claims of one peer in order, by a rule such as {@code SignedTransaction::verify}. {@code
-   * then} always runs, also when the peer is gone, on another thread, and only sends a message.
+   * Queues signed items of one peer for verification, in order.
+   *
+   * @param rule verifies an item, for example {@code SignedTransaction::verify}
+   * @param then receives the result on another thread, even if the peer has disconnected; it must
+   *     do nothing but send a message
    */
   public synchronized <T> void check(
       PeerClass from,
@@ -89,7 +92,7 @@ public final class SignatureChecks {
     }
   }
 
-  /** Waits for the next turn; empty when nothing came for long. */
+  /** Waits for the next piece of work. Returns empty after the idle timeout. */
   private synchronized Optional<FairQueue.Turn<Work<?>>> next() throws InterruptedException {
     long idleFrom = clock.nanos();
     long now = idleFrom;
@@ -111,7 +114,7 @@ public final class SignatureChecks {
     }
   }
 
-  /** Work may have come while the thread was ending, or a bug has ended it. */
+  /** Restarts the thread if work arrived while it was exiting, or if an exception killed it. */
   private synchronized void ended() {
     running = false;
     if (queue.pauseNanos(clock.nanos()).isPresent()) {
@@ -119,7 +122,7 @@ public final class SignatureChecks {
     }
   }
 
-  /** The claims of one message; each step checks one. */
+  /** The signatures of one message, verified one at a time so that peers interleave. */
   private static final class Work<T> {
     private final List<T> claims;
     private final BiPredicate<T, SignatureVerifier> rule;
@@ -132,7 +135,7 @@ public final class SignatureChecks {
       this.then = then;
     }
 
-    /** Checks the next claim; false when the result has been told. */
+    /** Verifies the next signature. Returns false once the result has been delivered. */
     boolean step(SignatureVerifier verifier) {
       Optional<T> forged = Optional.empty();
       if (valid.size() < claims.size()) {

@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The state of every event-sourced actor of this process after its newest durable event. Any thread
- * may use it.
- */
+/** Holds the state of every event-sourced actor as of its newest durable event. Thread-safe. */
 public final class StreamStates {
   private final Map<String, Journaled<?, ?>> newest = new ConcurrentHashMap<>();
 
@@ -16,7 +13,7 @@ public final class StreamStates {
     newest.put(journal.chain().stream(), journal);
   }
 
-  /** By the names of their streams. */
+  /** Returns all states, sorted by stream name. */
   public List<Journaled<?, ?>> all() {
     return newest.values().stream()
         .sorted(Comparator.comparing((Journaled<?, ?> journal) -> journal.chain().stream()))

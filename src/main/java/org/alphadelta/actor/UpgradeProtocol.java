@@ -17,29 +17,30 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Proposal;
 
 /**
- * Protocol between a node and the code that carries out an approved upgrade, which some builds do
- * not have.
+ * The messages between a node and the actor that carries out an approved upgrade. Some builds do
+ * not contain that actor.
  *
- * <p>Any message may be repeated. Every command and every notification names a state, not a change,
- * and is repeated by whoever owns that state until its effect is seen; each may come late, twice,
- * or before one that was sent earlier.
+ * <p>Every message describes a state, not a change, and its sender repeats it until it takes
+ * effect. Receivers must therefore tolerate late, duplicate and reordered messages.
  */
 public final class UpgradeProtocol {
   private UpgradeProtocol() {}
 
-  /** Commands of the node to the upgrade. */
+  /** Commands from the node to the upgrade actor. */
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * This validator voted Yes on an open proposal and both parameter files are pinned: prepare and
-   * check both genesis blocks long before activation. Repeated with every observation of the chain.
+   * Asks the upgrade actor to build and check both genesis blocks well before activation. Sent on
+   * every chain update once this validator has voted Yes and both parameter files are stored.
    */
   public record Prepare(GenesisPairId source, Proposal proposal) implements Command {}
 
   /**
-   * All proposals of a source that may still be approved and have this validator's Yes: what was
-   * prepared for another one is dropped. {@code undecided}: those that may still be approved and on
-   * which its operator may yet vote Yes. Repeated with every observation of the chain.
+   * Lists the proposals of the source chain that can still be approved. The upgrade actor discards
+   * its preparations for proposals that are not in {@code proposals}. Sent on every chain update.
+   *
+   * @param proposals the proposals on which this validator has voted Yes
+   * @param undecided the proposals on which the operator may still vote Yes
    */
   public record Supported(GenesisPairId source, List<Hash> proposals, List<Proposal> undecided)
       implements Command {
@@ -50,80 +51,85 @@ public final class UpgradeProtocol {
   }
 
   /**
-   * The source chain approved a proposal on which this validator voted Yes; {@code certificate}
-   * proves it. Repeated until {@link RetireSource} answers.
+   * The source chain has approved a proposal on which this validator voted Yes, as {@code
+   * certificate} proves. Repeated until the upgrade actor responds with {@link RetireSource}.
    */
   public record Activate(GenesisPairId source, UpgradeCertificate certificate) implements Command {}
 
   /**
-   * A chain of the pair has executed block {@code head} at {@code height}. Delivered for every pair
-   * of this node, at least once per height.
+   * A chain has executed block {@code head} at {@code height}. Sent at least once per height, for
+   * every chain pair of this node.
    */
   public record ChainAdvanced(GenesisPairId pair, ChainKind kind, long height, Hash head)
       implements Command {}
 
   /**
-   * The source's closing Delta block is final on this machine. Repeated as long as the pair is
-   * open.
+   * The closing block of the source's Delta chain is final on this machine. Repeated as long as the
+   * chain pair is open.
    */
   public record DeltaClosed(GenesisPairId source, long height, Hash block) implements Command {}
 
   /**
-   * How far this machine's clock is ahead of the time that another validator gave a new block of
-   * the source. Comes with every such block.
+   * Reports how far the local clock is ahead of the timestamp of a new block that another validator
+   * proposed. Sent for each such Alpha block.
    */
   public record ClockCompared(GenesisPairId source, long aheadMillis) implements Command {}
 
-  /** Look at everything that is not finished again, above all at what was blocked. */
+  /** Retries all unfinished upgrade steps, in particular the blocked ones. */
   public record Retry(Occasion occasion) implements Command {}
 
-  /** Why a blocked upgrade is tried again. Numbers are part of the journal's format. */
+  /** The reason for retrying a blocked upgrade. The numbers are part of the journal format. */
   public enum Occasion implements Numbered, Labeled {
-    /** Time has passed; the pause between two attempts grows. */
+    /** The retry timer fired. The backoff grows with each attempt. */
     TIME,
     OPERATOR,
     /** A missing parameter file was fetched. */
     PARAMETERS;
 
-    /** As a field of a value. */
+    /** The codec for a field of this type. */
     public static final FieldType<Occasion> TYPE = Numbered.type("occasion", Occasion.class);
   }
 
   /**
-   * Notifications of the upgrade to the node on its machine. Each is idempotent and may be repeated
-   * after a restart.
+   * Notifications from the upgrade actor to its node. Each is idempotent and may be repeated after
+   * a restart.
    */
   public sealed interface Notification extends LocalMessage {}
 
   /**
-   * The journal is recovered and this disk has everything decided so far. {@code current}: the pair
-   * this node runs because of a finished or started upgrade; empty: the one of its genesis
-   * acceptance.
+   * The upgrade actor has replayed its journal, and all journaled decisions are applied on disk.
+   *
+   * @param current the chain pair that an upgrade has started, or empty if the node should run the
+   *     genesis that it accepted itself
    */
   public record Recovered(Optional<GenesisPairId> current) implements Notification {}
 
   /**
-   * This validator has left Alpha of {@code source} at {@code height}: sign nothing above, serve,
-   * close Delta.
+   * This validator has left the source's Alpha chain at {@code height}. The node must sign nothing
+   * above that height, keep serving the blocks, and help to close Delta.
    */
   public record RetireSource(GenesisPairId source, long height) implements Notification {}
 
   /**
-   * Run Alpha of the new pair; its directory, sign-state and the pointer are durable. {@code
-   * attestation}: this validator's, if it is a governor of the pair.
+   * Tells the node to run the new Alpha chain. Its directory, signing state and the current-chain
+   * pointer are already durable.
+   *
+   * @param attestation this validator's attestation, if it is a governor of the new pair
    */
   public record StartAlpha(GenesisPair pair, Optional<SignedAttestation> attestation)
       implements Notification {}
 
-  /** Run Delta of the new pair beside it. */
+  /** Tells the node to run the new Delta chain as well. */
   public record StartDelta(GenesisPairId pair) implements Notification {}
 
-  /** The upgrade lacks this parameter file: fetch it from peers, then {@link Retry}. */
+  /** Asks the node to fetch a missing parameter file from peers and then to send {@link Retry}. */
   public record FetchParameters(Cid cid) implements Notification {}
 
   /**
-   * The upgrade's newest step, for status; {@code blocked}: why it waits for the operator. {@code
-   * others}: the earlier upgrades, and those that are prepared beside it.
+   * Reports the latest step of an upgrade, for the node's status.
+   *
+   * @param blocked the reason why the upgrade waits for the operator, if it does
+   * @param others earlier upgrades, and upgrades that are being prepared at the same time
    */
   public record Progress(
       Hash proposal,
@@ -138,26 +144,29 @@ public final class UpgradeProtocol {
     }
   }
 
-  /** What would block each undecided proposal of a source after a Yes, as sentences. */
+  /**
+   * Lists, as warnings, the problems that would block an upgrade if the operator voted Yes on an
+   * undecided proposal.
+   */
   public record Foreseen(GenesisPairId source, List<String> obstacles) implements Notification {
     public Foreseen {
       obstacles = List.copyOf(obstacles);
     }
   }
 
-  /** No upgrade is prepared or was carried out, so there is none to show. */
+  /** No upgrade is prepared or completed, so the status shows none. */
   public record NoUpgrade() implements Notification {}
 
-  /** Another build continues: stop with exit code 20. */
+  /** Tells the node to exit with code 20, so that the other build can continue the upgrade. */
   public record HandOver(Hash proposal) implements Notification {}
 
   /**
-   * Port to the upgrade code of this build. {@code node} receives the notifications.
-   * Implementations journal under the persistence id {@code succession}.
+   * Creates the upgrade actor of this build. Implementations journal under the persistence id
+   * {@code succession} and send their notifications to {@code node}.
    */
   @FunctionalInterface
   public interface Upgrades {
-    /** The actor that carries out upgrades; empty in a build without that code. */
+    /** Returns the upgrade actor, or empty in a build without upgrade code. */
     Optional<Behavior<Command>> behavior(ActorRef<Notification> node, NodeEnvironment environment);
   }
 }

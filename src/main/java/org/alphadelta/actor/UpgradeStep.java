@@ -3,22 +3,23 @@ package org.alphadelta.actor;
 import org.alphadelta.core.Labeled;
 
 /**
- * Progress of one upgrade, in order.
+ * The steps of an upgrade, in order. The legal transitions are:
  *
  * <pre>
- * (nothing)              -> ANNOUNCED by Blocked, PREFLIGHTED, ACTIVATED
- * ANNOUNCED, PREFLIGHTED -> PREFLIGHTED, ACTIVATED
+ * (none)                 -> ANNOUNCED (a preflight failed), PREFLIGHTED or ACTIVATED
+ * ANNOUNCED, PREFLIGHTED -> PREFLIGHTED or ACTIVATED
  * ACTIVATED              -> ALPHA_GENESIS_VERIFIED
- * ALPHA_GENESIS_VERIFIED -> ALPHA_STARTED, or HANDED_OVER when another build runs the target and the source is closed
+ * ALPHA_GENESIS_VERIFIED -> ALPHA_STARTED
+ *                        -> HANDED_OVER (the source is closed; another build runs the target)
  * ALPHA_STARTED          -> ALPHA_STABLE -> DELTA_GENESIS_VERIFIED -> DELTA_STARTED -> COMPLETED
  * </pre>
  *
- * Blocked keeps the step, is possible before ALPHA_STARTED only, and is lifted by the next step,
- * which Resumed precedes. Dropped is possible before ACTIVATED only; the upgrade is forgotten.
- * SourceClosed keeps the step too, and occurs once, at ACTIVATED or later.
+ * <p>Three journal events do not advance the step. {@code Blocked} can occur before ALPHA_STARTED,
+ * and {@code Resumed} lifts it just before the next step. {@code Dropped} can occur before
+ * ACTIVATED and discards the upgrade. {@code SourceClosed} occurs once, at ACTIVATED or later.
  */
 public enum UpgradeStep implements Labeled {
-  /** A preflight failed and none succeeded. */
+  /** A preflight check has failed, and none has passed yet. */
   ANNOUNCED,
   PREFLIGHTED,
   ACTIVATED,
@@ -30,12 +31,12 @@ public enum UpgradeStep implements Labeled {
   COMPLETED,
   HANDED_OVER;
 
-  /** From here on this validator has left the source's Alpha. */
+  /** Returns whether this validator has left the source's Alpha chain. */
   public boolean isActivated() {
     return compareTo(ACTIVATED) >= 0;
   }
 
-  /** From here on this build runs the new pair. */
+  /** Returns whether this build has started the target chain pair. */
   public boolean isStarted() {
     return isActivated() && this != HANDED_OVER && compareTo(ALPHA_STARTED) >= 0;
   }

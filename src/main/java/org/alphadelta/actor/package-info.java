@@ -1,20 +1,22 @@
 /**
- * Shared by the packages of actor shells below: the marks of their messages, the base of the
- * event-sourced shells ({@link org.alphadelta.actor.JournaledBehavior}), the environment of every
- * shell on this machine ({@link org.alphadelta.actor.NodeEnvironment}), and the protocol between a
- * node and the upgrade ({@link org.alphadelta.actor.UpgradeProtocol}). The packages, each importing
- * only from rows above it:
+ * The Akka actors that run a node. Actors are thin: they turn messages into calls to pure classes,
+ * and turn the results into messages, timers and journal writes.
  *
- * <p>{@code peer}; then {@code chain} and {@code genesis}, which do not know each other; then
- * {@code governance}; then {@code node}.
+ * <p>This package holds their shared parts, such as {@link org.alphadelta.actor.JournaledBehavior}
+ * (the base class of event-sourced actors), {@link org.alphadelta.actor.NodeEnvironment} and {@link
+ * org.alphadelta.actor.UpgradeProtocol}. Each subpackage imports only those listed before it:
  *
- * <p>A shell turns messages into inputs of a pure package, and its outputs into sends, timers and
- * journal writes. Decisions of a shell are in values and plain collaborators beside it, without an
- * actor's context. Messages enter at {@code onMessage}, one exhaustive switch.
+ * <ol>
+ *   <li>{@code peer}: connections to other nodes
+ *   <li>{@code chain} (running chains) and {@code genesis} (finding and serving a genesis), which
+ *       are independent of each other
+ *   <li>{@code governance}: votes and upgrade certificates
+ *   <li>{@code node}: the root actor
+ *   <li>{@code machine}: the Akka Cluster of a clustered validator
+ * </ol>
  *
- * <p>Must not know: any package below, HTTP, JSON, the command line, the upgrade code. Read first:
- * {@code actor.node.Node}, then {@code actor.chain.ChainPair}, then {@code
- * actor.governance.Governor}.
+ * <p>None of them may depend on HTTP, JSON, the command line or the upgrade code. Start reading at
+ * {@code actor.node.Node}, then {@code actor.chain.ChainPair}.
  */
 @NullMarked
 package org.alphadelta.actor;

@@ -2,17 +2,20 @@ package org.alphadelta.actor.chain;
 
 import org.alphadelta.core.Labeled;
 
-/** Activity of a node on one chain of a pair. */
+/**
+ * The way in which a node currently takes part in a chain. {@link PairLifecycle} lists the
+ * transitions.
+ */
 public enum Activity implements Labeled {
-  /** Its validator takes part in agreement on the next height. */
+  /** The validator takes part in consensus on the next height. */
   AGREEING,
-  /** It follows; its validator, if any, is not in the next committee. */
+  /** The node only follows the chain, because it is not in the next committee. */
   SYNCING,
-  /** Its validator has left Alpha and votes on Delta until the closing block is final. */
+  /** The validator has left Alpha and still votes on Delta until the closing block is final. */
   CLOSING,
-  /** Its validator has left this chain, or the chain makes no more blocks. */
+  /** The validator has left this chain, or the chain produces no more blocks. */
   STOPPED,
-  /** Its validator has left both chains; the pair is only served. */
+  /** The validator has left both chains, and the node only serves their blocks. */
   ARCHIVED;
 
   @Override

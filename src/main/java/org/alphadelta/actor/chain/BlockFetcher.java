@@ -26,8 +26,8 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Shell of one chain's {@link BlockSync}: tells peers the newest height, fetches missing blocks
- * from them, and gives the ledger those that are certified, one at a time.
+ * Runs {@link BlockSync} for one chain. It announces the local height to peers, fetches missing
+ * blocks, verifies their commit certificates and passes the blocks to the ledger one at a time.
  */
 public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.Command> {
 
@@ -35,13 +35,15 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   record Event(PeerConnection.Event event) implements Command {}
 
-  /** The ledger has a new block, wherever it came from. */
+  /** The ledger has stored a new block, from consensus or from sync. */
   record Advanced(ChainHead head) implements Command {}
 
-  /** Agreement decided this block here, and the ledger cannot apply it yet. */
+  /** Holds a block that local consensus decided but that the ledger cannot apply yet. */
   record Keep(CertifiedBlock decided) implements Command {}
 
-  /** Delta only: Alpha has executed another block, for which one of ours may have waited. */
+  /**
+   * Alpha has executed a block, which a Delta block may have been waiting for. Sent only on Delta.
+   */
   record AlphaAdvanced() implements Command {}
 
   private record Taken(ChainLedger.Taken result) implements Command {}
@@ -51,8 +53,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private static final Duration LOOK_EVERY = Duration.ofMillis(150);
 
   /**
-   * A chain without new blocks repeats its height: a peer that opens the chain after the connection
-   * has not heard it, and the next block may need that peer, or never come.
+   * The interval at which an idle chain repeats its height. A peer that opened the chain after
+   * connecting has missed the last announcement, and the next block may need that peer's vote.
    */
   private static final long REPEAT_MILLIS = 1_000;
 
@@ -67,10 +69,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private ChainHead head;
   private long announcedMillis;
 
-  /** Whether members have not heard of the newest block. */
+  /** Whether the newest block still has to be announced to committee members. */
   private boolean unannounced;
 
-  /** Whether the ledger has a block of ours. */
+  /** Whether the ledger is applying a block from this actor. */
   private boolean taking;
 
   static Behavior<Command> create(
@@ -157,8 +159,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   /**
-   * Members decide blocks themselves, and one that has missed a block asks for it at its next look.
-   * So of blocks that come faster they hear once a look, which saves a third of their frames.
+   * Announces a new block. Committee members decide blocks themselves, so they get at most one
+   * announcement per poll interval. On a fast chain this saves a third of their frames.
    */
   private void announceNew() {
     if (clock.millis() - announcedMillis >= LOOK_EVERY.toMillis()) {
@@ -211,7 +213,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     ask();
   }
 
-  /** A peer that is ahead and has no block to send has deleted it, or began after it. */
+  /**
+   * Warns that a peer that is ahead could not send a block. It has pruned the block or started from
+   * a later snapshot.
+   */
   private void lacks(PeerConnection peer) {
     if (peer.peerClass() != PeerClass.STRANGER && lacking.isDue()) {
       getContext()
@@ -242,7 +247,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  /** After a block that could be applied the next one follows at once; others wait. */
+  /**
+   * Handles the ledger's reply. The next block follows immediately only if this block was applied.
+   */
   private void taken(ChainHead newest) {
     taking = false;
     boolean applied = newest.height() > head.height();
@@ -253,7 +260,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  /** Gives the ledger the next block, if its certificate is good. */
+  /** Passes the next block to the ledger if its commit certificate is valid. */
   private void give() {
     Optional<CertifiedBlock> next = taking ? Optional.empty() : sync.next(head);
     next.ifPresent(

@@ -24,11 +24,11 @@ import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
 
 /**
- * Serves one chain's final blocks to peers, which take turns. A peer's next request is answered
- * when the answer before has left, and acknowledged when its own has: a peer that asks faster than
- * it is served, or does not read, is not read on.
+ * Serves one chain's final blocks to peers, round-robin.
  *
- * <p>It shares nothing with agreement but the store, of which it reads finished blocks.
+ * <p>Each peer has at most one response in flight, and a request is acknowledged only when its
+ * response has been written. The node therefore stops reading from a peer that asks too fast or
+ * does not read. This actor shares only the block store with consensus.
  */
 public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Command> {
 
@@ -36,7 +36,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
 
   record Event(PeerConnection.Event event) implements Command {}
 
-  /** An answer has left for the socket. */
+  /** A response has been written to the socket. */
   private record Sent(PeerConnection to) implements Command {}
 
   private record TurnDue() implements Command {}
@@ -44,8 +44,8 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private static final int PERCENT = 4;
 
   /**
-   * What an answer costs besides reading: encoding and encrypting it, and the way to the socket. A
-   * class without members gets 20 answers a second, of up to 50 blocks each.
+   * The estimated cost of encoding, encrypting and writing a response. It limits each class of
+   * non-members to 20 responses a second, of up to 50 blocks each.
    */
   private static final long ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -56,7 +56,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private final MonotonicClock clock;
   private final TimerScheduler<Command> timers;
 
-  /** Of each open connection; the first request is being answered. */
+  /** The queued requests of each open connection. The first request is being served. */
   private final Map<PeerConnection, Deque<PeerConnection.Received>> requests = new HashMap<>();
 
   private final FairQueue<PeerConnection.Received> turns;
@@ -111,7 +111,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     }
   }
 
-  /** A peer that had to leave may still have sent something; nobody would take the answer. */
+  /** Queues a request. Requests from a connection that has already closed are dropped. */
   private void asked(PeerConnection.Received request) {
     Deque<PeerConnection.Received> own = requests.get(request.connection());
     if (own == null) {
@@ -140,7 +140,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     }
   }
 
-  /** One turn a message, so that what arrives meanwhile is seen. */
+  /** Schedules the next response as a message to self, so that new requests are seen in between. */
   private void goOn() {
     Optional<Long> pause = turns.pauseNanos(clock.nanos());
     if (!working && pause.isPresent()) {
@@ -153,7 +153,9 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     }
   }
 
-  /** The time is charged before the answer leaves, so that whoever has it finds it charged. */
+  /**
+   * Serves a request. The cost is charged before sending, so it applies to the peer's next request.
+   */
   private void serve(FairQueue.Turn<PeerConnection.Received> turn) {
     long begun = clock.nanos();
     List<Bytes> blocks =

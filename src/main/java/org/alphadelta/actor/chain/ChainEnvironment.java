@@ -7,19 +7,19 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 
-/** The node's environment, with the operator's settings for its chains. */
+/** The node's shared resources together with the operator's chain settings. */
 public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
-  /** For block times. */
+  /** Returns the wall clock, for block timestamps. */
   InstantSource clock() {
     return settings.clock();
   }
 
-  /** For intervals. */
+  /** Returns the monotonic clock, for intervals. */
   MonotonicClock monotonic() {
     return settings.monotonic();
   }
 
-  /** The key of this machine's validator, if it has one. */
+  /** Returns this node's validator key, or empty on an observer. */
   Optional<PublicKey> self() {
     return node.validator().map(Signer::publicKey);
   }

@@ -37,57 +37,59 @@ import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * One chain's blocks and state on this machine: validates and builds blocks for agreement, executes
- * and stores final blocks. It hears nothing of peers; {@link BlockFetcher} and {@link BlockServer}
- * talk to them.
+ * Owns one chain's blocks and state. It builds and validates blocks for consensus, and executes and
+ * stores final blocks. It never talks to peers; {@link BlockFetcher} and {@link BlockServer} do
+ * that.
  */
 public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * Validate this candidate for the next block; {@link Judged} answers, late when an anchor is
-   * missing.
+   * Validates a candidate for the next block. The reply is {@link Judged}. For a Delta block it is
+   * delayed until the Alpha block that it references has been executed.
    */
   record Judge(BlockExecutor.Candidate candidate, ActorRef<Answer> replyTo) implements Command {}
 
-  /** Build the next block from these candidates; {@link Built} answers. */
+  /** Builds the next block from candidate transactions. The reply is {@link Built}. */
   record Build(long height, int round, List<SignedTransaction> candidates, ActorRef<Answer> replyTo)
       implements Command {}
 
-  /** Answers to agreement. */
+  /** Replies to the consensus actor. */
   sealed interface Answer extends LocalMessage {}
 
-  /** Result of validating a block; {@code refusal} tells why it is invalid. */
+  /** The result of validating a block. {@code refusal} is empty if the block is valid. */
   record Judged(long height, Hash id, Optional<Rejection> refusal) implements Answer {}
 
   record Built(long height, int round, Hash id, Bytes body) implements Answer {}
 
-  /** Agreement decided this block. */
+  /** Consensus has decided this block. */
   record Decided(Bytes body, CommitCertificate certificate) implements Command {}
 
-  /** Delta only: Alpha has executed another block. */
+  /** Alpha has executed another block. Sent only on Delta. */
   record AlphaAdvanced() implements Command {}
 
-  /** Apply a block that a peer served and that is certified; {@link Taken} answers. */
+  /** Applies a fetched block whose commit certificate is verified. The reply is {@link Taken}. */
   record Take(CertifiedBlock block, ActorRef<Taken> replyTo) implements Command {}
 
-  /** The newest head, which is the one before if the block cannot be applied now. */
+  /** The chain head after a {@link Take}. It is unchanged if the block cannot be applied yet. */
   record Taken(ChainHead head) implements LocalMessage {}
 
   private record RetryDue() implements Command {}
 
-  /** More signatures of this block are to be checked. */
+  /** Continues verifying the transaction signatures of a proposed block. */
   private record CheckDue(ProposedBlock block) implements Command {}
 
-  /** Notifications of the ledger to its pair. */
+  /** Notifications from the ledger to its {@link ChainPair}. */
   sealed interface Notification extends LocalMessage {}
 
   /**
-   * A block was executed and stored, or the chain was opened. {@code next} is the context of
-   * transactions sent now, {@code included} what the block held. {@code own}: this validator's
-   * signatures in a certificate; agreement compares them with its sign-state before it signs
-   * anything more.
+   * A block has been executed and stored, or the chain has just been opened.
+   *
+   * @param next the context in which new transactions are checked
+   * @param included the transactions of the block
+   * @param own this validator's signatures in the commit certificate, which consensus compares with
+   *     its signing state before it signs again
    */
   record Advanced(
       ChainKind kind,
@@ -97,20 +99,20 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       List<SignedVote> own)
       implements Notification {}
 
-  /** A block that agreement decided here waits for Alpha. */
+  /** A decided Delta block must wait until Alpha has caught up. */
   record Postponed(ChainKind kind, CertifiedBlock decided) implements Notification {}
 
-  /** How far this machine's clock is ahead of that of another validator, who proposed a block. */
+  /** Reports how far the local clock is ahead of the timestamp of another validator's block. */
   record ClockCompared(long aheadMillis) implements Notification {}
 
-  /** The committee certified what our rules refuse; the node must stop. */
+  /** The committee has certified a block that this node finds invalid. The node must stop. */
   record Contradicted(ChainKind kind, String reason) implements Notification {}
 
-  /** The newest state, with its store. */
+  /** The chain's newest state together with its block store. */
   public record View(Genesis genesis, ChainHead head, BlockStore store, long signedHeight)
       implements HeadView {}
 
-  /** How often candidates are validated again that could not be before. */
+  /** The interval at which postponed candidates are validated again. */
   private static final Duration RETRY_EVERY = Duration.ofMillis(150);
 
   private final SignatureVerifier verifier;
@@ -124,7 +126,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private final BlockExecutor executor;
   private final OwnSignatures own;
 
-  /** Agreement, the last sender of a validation request; delayed results go there. */
+  /** The consensus actor, which receives the results of validation. */
   private Optional<ActorRef<Answer>> agreement = Optional.empty();
 
   private ChainHead head;
@@ -183,7 +185,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     return this;
   }
 
-  /** Other work has its turn between two steps. */
+  /** Verifies a few signatures per message, so that other work can run in between. */
   private void check(ProposedBlock block) {
     if (block.candidate().height() != head.nextHeight()) {
       return;
@@ -234,7 +236,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
           getContext()
               .getLog()
               .info("{} waits for alpha height {}", head.chain(), gate.alphaHeight());
-      case BuiltBlock.Refused refused -> warn("no block: " + refused.rejection().sentence());
+      case BuiltBlock.Refused refused ->
+          warn("cannot build a block: " + refused.rejection().sentence());
     }
   }
 
@@ -262,7 +265,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
   }
 
-  /** Only of blocks that are agreed on now: those that are fetched are old. */
+  /** Reports the clock difference to the proposer. Not called for fetched blocks, which are old. */
   private void compareClock(Block block) {
     if (kind() == ChainKind.ALPHA && !self.equals(Optional.of(block.header().proposer()))) {
       pair.tell(new ClockCompared(clock.millis() - block.header().timeMillis()));
@@ -273,12 +276,13 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     if (block.block().height() != head.nextHeight()) {
       return;
     }
-    // A certified block, whose signatures are rarely known here; execution finds them checked.
+    // Verify the signatures in parallel first, so that execution finds them in the cache.
     ProposedBlock.areSigned(block.block().transactions(), verifier);
     switch (Ledger.apply(head, block, alpha, verifier)) {
       case LedgerStep.Applied applied -> advance(applied, own.in(block.certificate()));
       case LedgerStep.Refused refused ->
-          throw new IllegalStateException("not certified: " + refused.rejection().sentence());
+          throw new IllegalStateException(
+              "the block's commit certificate is invalid: " + refused.rejection().sentence());
       case LedgerStep.Waits waits -> {}
       case LedgerStep.Contradicted contradicted ->
           contradicted(contradicted.rejection().sentence());

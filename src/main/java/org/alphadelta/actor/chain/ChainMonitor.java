@@ -12,19 +12,21 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Watches one chain from look to look: when its newest block came, and when each member of its
- * committee was last heard. Times are monotonic milliseconds of the caller.
+ * Detects a stalled chain and absent validators from periodic samples. Times are monotonic
+ * milliseconds.
  *
- * <p>A member that takes part is heard at least once in the longer of two timers of its round: the
- * propose timer, which includes the block interval, and the repair timer, which repeats messages. A
- * silence of two of them is an absence, three without a block are a standstill, so that the
- * standstill is reported with the validators that cause it. Those that were never heard have the
- * longer of both, because a network may be starting.
+ * <p>An active validator sends a message at least once per period, which is the longer of the
+ * round's propose timeout and repair (resend) timeout. A validator is absent after two silent
+ * periods. The chain is stalled after three periods without a block, so the absent validators are
+ * known by then. A validator that has never been seen gets three periods, because the network may
+ * be starting.
  */
 final class ChainMonitor {
   /**
-   * One look at the chain. {@code committee}: of the next height, empty when no block is due;
-   * {@code heard}: validators heard since the look before.
+   * A sample of the chain's progress.
+   *
+   * @param committee the committee of the next height; empty if no block is expected
+   * @param heard the validators that have sent a message since the previous sample
    */
   record Look(long millis, long height, Committee committee, int round, Set<PublicKey> heard) {}
 
@@ -33,7 +35,7 @@ final class ChainMonitor {
 
   private final Timeouts timeouts;
 
-  /** By member; a chain's committee gains none. */
+  /** The time of each member's last message. It is bounded because a committee never grows. */
   private final Map<PublicKey, Long> heard = new LinkedHashMap<>();
 
   private boolean watching;

@@ -35,23 +35,24 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.Scope;
 
 /**
- * Alpha and Delta of one genesis pair on this machine: opens their stores, and starts agreement on
- * a height once the previous one is executed and this validator is in its committee.
+ * Runs the Alpha and Delta chains of one genesis pair. It opens their stores and starts their
+ * actors. After each block it starts consensus on the next height, if this validator is in the
+ * committee.
  *
- * <p>A validator that has left (it voted for the approved upgrade) starts neither Alpha H+1 nor
- * Delta D+1, because it is in no later committee. Until D is final it votes on Delta; then the pair
- * is only served.
+ * <p>A validator that voted for an approved upgrade leaves Alpha at the activation height. It keeps
+ * voting on Delta until the closing block is final. After that the node only serves the pair's
+ * blocks. {@link PairLifecycle} lists these transitions.
  */
 public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
-  /** Delta may run, beside Alpha. */
+  /** Starts the Delta chain in addition to Alpha. */
   public record StartDelta() implements Command {}
 
   /**
-   * This validator leaves Alpha after this height, which the chain may not have reached here yet:
-   * make the terminal mark durable and notify by {@link AlphaMarked}.
+   * Persists Alpha's terminal mark, so that this validator never signs above {@code height}. The
+   * local chain may not have reached that height yet. {@link AlphaMarked} confirms the write.
    */
   public record LeaveAlpha(long height) implements Command {}
 
@@ -63,14 +64,14 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   public record Look(ChainKind kind, ActorRef<Optional<LedgerView>> replyTo) implements Command {}
 
-  /** Assemble the certificate of the approved upgrade. */
+  /** Assembles the certificate of an approved upgrade from the Alpha chain. */
   public record Certify(
       Hash proposal,
       List<SignedAttestation> attestations,
       ActorRef<Optional<UpgradeCertificate>> replyTo)
       implements Command {}
 
-  /** Delta's store is open, or cannot be opened. */
+  /** Opening Delta's store has succeeded or failed. */
   private record DeltaLoaded() implements Command {}
 
   private record Ledgers(ChainLedger.Notification notification) implements Command {}
@@ -81,12 +82,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private record Looked(ChainKind kind, Optional<Consensus.Standing> standing) implements Command {}
 
-  /** Notifications of the pair to its node. */
+  /** Notifications from the chain pair to the node. */
   public sealed interface Notification extends LocalMessage {
     GenesisPairId pair();
   }
 
-  /** Sent after every block, after opening, and after every look at agreement. */
+  /** The status of a chain. Sent when the chain opens, after every block and once a second. */
   public record Advanced(
       GenesisPairId pair,
       ChainKind kind,
@@ -96,10 +97,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       Liveness liveness)
       implements Notification {}
 
-  /** The terminal mark of Alpha is durable. */
+  /** Alpha's terminal mark, the height above which this validator never signs, is durable. */
   public record AlphaMarked(GenesisPairId pair) implements Notification {}
 
-  /** This validator has left and D is final; the terminal marks of both chains are durable. */
+  /**
+   * This validator has left both chains. Delta's closing block is final and both terminal marks are
+   * durable.
+   */
   public record Closed(GenesisPairId pair) implements Notification {}
 
   public record Unsafe(GenesisPairId pair, String reason) implements Notification {}
@@ -215,7 +219,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     return this;
   }
 
-  /** A ledger that was started is about to report; an empty answer would say that there is none. */
+  /**
+   * Replies with a chain's view. If the ledger has started but not reported yet, the request waits,
+   * because an empty reply would mean that the chain is not open.
+   */
   private void show(Look look) {
     if (chains.containsKey(look.kind())
         && view(look.kind()).isEmpty()
@@ -234,7 +241,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
   }
 
-  /** A pair on which this validator still works is served with full scope and dialed for. */
+  /**
+   * Registers the pair with {@link Peers}. Once this validator has left the pair, it is served
+   * read-only and takes no transactions.
+   */
   private void serve() {
     chains.forEach(
         (kind, chain) -> {

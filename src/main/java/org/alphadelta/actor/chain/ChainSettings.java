@@ -11,9 +11,12 @@ import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.chain.Retention;
 
 /**
- * The operator's settings for agreement on this machine, the clocks of block times and of
- * intervals, who hears where the other validators are, and the blocks of the validator's other
- * machines.
+ * The operator's settings and the shared services for running chains.
+ *
+ * @param clock supplies block timestamps
+ * @param monotonic measures intervals
+ * @param heights records the heights that other validators announce
+ * @param shared exchanges blocks with the other machines of a clustered validator
  */
 public record ChainSettings(
     Timeouts timeouts,
@@ -25,12 +28,12 @@ public record ChainSettings(
     MemberHeights heights,
     SharedBlocks shared) {
   /**
-   * Delta makes no more empty blocks than one in this time: each costs as much as a block of Alpha,
-   * and nobody waits for it.
+   * The minimum interval between empty Delta blocks. They cost as much as Alpha blocks, and nothing
+   * depends on them.
    */
   static final Duration LEAST_REST_OF_DELTA = Duration.ofSeconds(1);
 
-  /** How long a proposer waits for a transaction before it builds an empty block. */
+  /** Returns how long a proposer waits for a transaction before it builds an empty block. */
   static Duration rest(ChainKind kind, ChainParameters parameters) {
     Duration interval = Duration.ofMillis(parameters.blockIntervalMillis());
     return switch (kind) {
@@ -39,7 +42,10 @@ public record ChainSettings(
     };
   }
 
-  /** The other validators' propose timeout is longer by the time for which a proposer may wait. */
+  /**
+   * Returns the consensus timeouts. The propose timeout is extended by the time that a proposer may
+   * wait for a transaction.
+   */
   Timeouts timeouts(ChainKind kind, ChainParameters parameters) {
     return new Timeouts(
         timeouts.proposeMillis() + rest(kind, parameters).toMillis(),

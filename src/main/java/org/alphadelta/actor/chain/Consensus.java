@@ -35,36 +35,49 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Shell of one chain's {@link Engine}: messages, timers and validation results in; sends, timers
- * and decided blocks out.
+ * Runs the consensus {@link Engine} of one chain. It feeds peer messages, timeouts and validation
+ * results to the engine and performs the engine's effects.
+ *
+ * <pre>
+ * idle          -> deciding  {@link Start} names a higher height
+ * deciding      -> idle      the engine decides a block, or sync delivers it ({@link Settled})
+ * any           -> left      the height of {@link StopAfter} is passed; nothing more is signed
+ * any           -> halted    the engine demands a {@link SafetyStop}; the node exits
+ * </pre>
+ *
+ * <p>The Tendermint steps within a height are in the package {@code consensus.round}.
  */
 public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
-  /** The previous block is executed and stored: agree on this height. */
+  /** Starts consensus on a height. The previous block has been executed and stored. */
   record Start(long height, Committee committee) implements Command {}
 
-  /** This validator has left the chain: sign nothing above this height, ever. */
+  /** This validator leaves the chain and must never sign above this height. */
   record StopAfter(long height) implements Command {}
 
-  /** The block of this height is executed, from agreement or sync. */
+  /** The block at this height has been executed, whether it came from consensus or from sync. */
   record Settled(long height) implements Command {}
 
-  /** A verified signature of this validator's own key, in a certificate. */
+  /** A commit certificate contains this verified vote, signed with this validator's own key. */
   record OwnSeen(SignedVote vote) implements Command {}
 
-  /** Block {@code height} of this chain was its split, and these keys have left it. */
+  /**
+   * The committee split at this height because of an upgrade, and the given validators have left.
+   */
   record CommitteeSplit(long height, SortedSet<PublicKey> departed) implements Command {}
 
   record Event(PeerConnection.Event event) implements Command {}
 
-  /** The progress of agreement, for status. */
+  /** Asks for the progress of consensus, for the node's status. */
   record Where(ActorRef<Standing> replyTo) implements Command {}
 
   /**
-   * The round of agreement, 0 when it is idle and -1 before the first, and the validators that were
-   * heard since the last question.
+   * The progress of consensus.
+   *
+   * @param round the current round; 0 when idle and -1 before the first round starts
+   * @param heard the validators that have sent a message since the previous request
    */
   record Standing(int round, Set<PublicKey> heard) {
     static final Standing UNKNOWN = new Standing(0, Set.of());
@@ -76,21 +89,24 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private record Answered(ChainLedger.Answer answer) implements Command {}
 
-  /** Notifications of agreement to its pair. */
+  /** Notifications from consensus to its {@link ChainPair}. */
   sealed interface Notification extends LocalMessage {}
 
   record EvidenceFound(ChainKind kind, Evidence evidence) implements Notification {}
 
-  /** The terminal mark of this chain is durable. */
+  /** The terminal mark, the height above which this validator never signs, is durable. */
   record Marked(ChainKind kind) implements Notification {}
 
-  /** Nothing more may be signed: exit 10. */
+  /** Signing is no longer safe. The node must exit with code 10. */
   record SafetyStop(ChainKind kind, String reason) implements Notification {}
 
   /** The ledger that validates and stores blocks, and the mempool that supplies candidates. */
   record Blocks(ActorRef<ChainLedger.Command> ledger, ActorRef<Mempool.Command> mempool) {}
 
-  /** Strangers that see votes, the first to come: listening costs them nothing. */
+  /**
+   * The maximum number of untrusted peers that receive votes, in order of arrival. The limit is
+   * needed because listening is free for them.
+   */
   static final int MOST_OBSERVERS = 8;
 
   private final ChainKind kind;
@@ -100,7 +116,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private final TimerScheduler<Command> timers;
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
 
-  /** Names of open connections that brought a message since the last look. */
+  /**
+   * The names of the open connections that have delivered a message since the last status request.
+   */
   private final Set<String> heard = new LinkedHashSet<>();
 
   private final ActorRef<Mempool.Gathered> gathered;
@@ -180,7 +198,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
                 getContext()
                     .getLog()
                     .warn(
-                        "{} at height {}: refuses block {}: {}",
+                        "{} at height {}: rejected the proposed block {}: {}",
                         kind,
                         judged.height(),
                         judged.id().brief(),
@@ -263,7 +281,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       case Effect.EvidenceFound found -> pair.tell(new EvidenceFound(kind, found.evidence()));
       case Effect.PeerRefused refused -> refused(refused);
       case Effect.SigningRefused refused ->
-          getContext().getLog().warn("not signed: {}", refused.reason().sentence());
+          getContext().getLog().warn("refused to sign: {}", refused.reason().sentence());
       case Effect.SafetyStop stop -> pair.tell(new SafetyStop(kind, stop.reason()));
     }
   }
@@ -277,7 +295,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   }
 
   /**
-   * Whoever is no member sees what is signed, without blocks: it fetches them when they are final.
+   * Sends a message to all peers. Non-members get proposals without the block, which they fetch
+   * once it is final.
    */
   private void broadcast(ConsensusMessage message) {
     send(of(PeerClass.MEMBER).toList(), message);
@@ -292,7 +311,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     return connections.values().stream().filter(peer -> peer.peerClass() == peerClass);
   }
 
-  /** A block may wait for every peer that reads slowly, but only once in memory. */
+  /**
+   * Sends a message to several peers. It is encoded once, so slow peers share one copy of a block.
+   */
   private void send(Collection<PeerConnection> to, ConsensusMessage message) {
     PeerConnection.broadcast(to, PeerMessage.ConsensusFrame.fitting(kind, message));
   }

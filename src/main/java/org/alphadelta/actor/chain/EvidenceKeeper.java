@@ -27,21 +27,24 @@ import org.alphadelta.journal.Streams;
 import org.slf4j.Logger;
 
 /**
- * Journals valid evidence on one kind of chain: each offence once, up to limits per offender and in
- * all. Nobody is punished.
+ * Verifies and journals evidence of misbehaviour on Alpha or on Delta. Each offence is stored once,
+ * up to a limit per offender and a total limit. There is no slashing.
  */
 public final class EvidenceKeeper
     extends JournaledBehavior<EvidenceKeeper.Command, Offence, EvidenceKeeper.State> {
 
   public sealed interface Command extends LocalMessage {}
 
-  /** Evidence found on this chain, unverified. */
+  /** Submits evidence that has not been verified yet. */
   public record Keep(ChainId chain, Evidence evidence) implements Command {}
 
-  /** All evidence of a kind of chain: sent once after recovery and then after every addition. */
+  /** All stored evidence for Alpha or Delta. Sent after recovery and after every addition. */
   public record Notification(ChainKind kind, List<Evidence> evidence) implements LocalMessage {}
 
-  /** All evidence in order, its essences, and the count per offender. */
+  /**
+   * The stored evidence in order, its signature-free forms for detecting duplicates, and the count
+   * per offender.
+   */
   public record State(
       List<Evidence> evidence, SortedSet<Bytes> essences, Map<PublicKey, Integer> offenders) {
     static final State EMPTY = new State(List.of(), new TreeSet<>(), Map.of());
@@ -71,7 +74,7 @@ public final class EvidenceKeeper
   private final ActorRef<Notification> node;
   private final SignatureVerifier verifier;
 
-  /** The state before the first event. */
+  /** Returns the state before the first event. */
   public static Journaled<Offence, State> start(ChainKind kind) {
     return Journaled.start(Streams.evidence(kind), State.EMPTY, State::after);
   }
@@ -109,7 +112,7 @@ public final class EvidenceKeeper
                   List.of(new Offence(Optional.of(chain), found)),
                   after -> {
                     log.warn(
-                        "evidence journaled: an offence of {} at height {} of {}",
+                        "evidence journaled: validator {} misbehaved at height {} of {}",
                         found.offender(),
                         found.height(),
                         chain);

@@ -11,7 +11,7 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.TransactionLocation;
 
-/** A view of a head and the store of its chain. */
+/** A {@link LedgerView} that is backed by a chain head and its block store. */
 public interface HeadView extends LedgerView {
   ChainHead head();
 

@@ -9,7 +9,10 @@ import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
 
-/** A snapshot of one chain; immutable, except that look-ups of blocks may find more later. */
+/**
+ * A read-only snapshot of a chain. It is immutable, except that lookups by hash may find blocks
+ * that were stored later.
+ */
 public interface LedgerView {
   Genesis genesis();
 
@@ -17,40 +20,43 @@ public interface LedgerView {
     return genesis().header().chain();
   }
 
-  /** Height of the newest executed block; 0 before the first. */
+  /** Returns the height of the newest executed block, or 0 before the first block. */
   long height();
 
-  /** Hash of the newest executed block's header; the genesis hash before the first. */
+  /** Returns the header hash of the newest executed block, or the genesis hash at height 0. */
   Hash headHash();
 
-  /** State after the newest executed block. */
+  /** Returns the state after the newest executed block. */
   ChainState state();
 
-  /** State after the block at a height; empty when that is not executed or not kept. */
+  /** Returns the state after the block at a height, or empty if that state is not available. */
   default Optional<ChainState> state(long height) {
     return height == height() ? Optional.of(state()) : Optional.empty();
   }
 
-  /** The hash of the block at a height, whose header stays when the block is deleted. */
+  /**
+   * Returns the hash of the block at a height. This also works for pruned blocks, whose headers are
+   * kept.
+   */
   default Optional<Hash> hash(long height) {
     return height == height() ? Optional.of(headHash()) : Optional.empty();
   }
 
-  /** Committee of the next height; empty when the chain is concluded. */
+  /** Returns the committee of the next height, which is empty if the chain has ended. */
   Committee nextCommittee();
 
   Optional<CertifiedBlock> block(long height);
 
   Optional<CertifiedBlock> block(Hash hash);
 
-  /** The canonical bytes of a block with its certificate. */
+  /** Returns the canonical encoding of a block with its commit certificate. */
   default Optional<Bytes> encoded(long height) {
     return block(height).map(CertifiedBlock::canonical);
   }
 
-  /** Height of the block that holds a transaction. */
+  /** Returns the height of the block that contains a transaction. */
   Optional<Long> heightOf(Hash transaction);
 
-  /** The committee with that hash, if it is or was one of this chain. */
+  /** Returns the current or former committee of this chain that has the given hash. */
   Optional<Committee> committee(Hash hash);
 }

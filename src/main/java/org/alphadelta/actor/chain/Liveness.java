@@ -10,27 +10,35 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Whether a chain can go on, as one node sees it. {@code idleMillis}: since its newest block came;
- * {@code late}: that is too long; {@code committee}: size of the committee of the next height, 0
- * when no block is due; {@code missing}: its members that this node does not hear.
+ * This node's view of whether a chain is making progress.
+ *
+ * @param idleMillis the time since the last block
+ * @param late whether the next block is overdue
+ * @param committee the size of the next height's committee; 0 if no block is expected
+ * @param missing the committee members from which this node receives no messages
  */
 public record Liveness(long idleMillis, boolean late, int committee, List<Missing> missing) {
-  /** {@code silentMillis}: since it was last heard; empty when it was not since this node began. */
+  /**
+   * An absent validator. {@code silentMillis} is the time since its last message, or empty if it
+   * has sent none since this node started.
+   */
   public record Missing(PublicKey validator, Optional<Long> silentMillis) {}
 
-  /** No block is due: the chain is concluded, closed, or has not begun. */
+  /**
+   * The value for a chain that expects no block, because it has not started, has ended or was left.
+   */
   public static final Liveness IDLE = new Liveness(0, false, 0, List.of());
 
   public Liveness {
     missing = List.copyOf(missing);
   }
 
-  /** Members that this node hears, itself included. */
+  /** Returns the number of active committee members, including this validator. */
   public int inSight() {
     return committee - missing.size();
   }
 
-  /** Whether blocks are overdue, or too few members are there to make one. */
+  /** Returns whether a block is overdue or too few members are active for a quorum. */
   public boolean stalled() {
     return late || lacksQuorum();
   }
@@ -39,29 +47,31 @@ public record Liveness(long idleMillis, boolean late, int committee, List<Missin
     return committee > 0 && !Quorum.agreement(inSight(), committee);
   }
 
-  /** Whether a standstill has begun since then, or has turned out to be for want of a quorum. */
+  /** Returns whether the chain has stalled or lost its quorum since {@code before}. */
   boolean isWorseThan(Liveness before) {
     return (stalled() && !before.stalled()) || (lacksQuorum() && !before.lacksQuorum());
   }
 
-  /** The warning to operators, in status and log. */
+  /** Returns the warning for the status and the log. */
   public String warning(GenesisPairId pair, ChainKind kind, long height) {
     return kind
         + " g"
         + pair.generation()
-        + " stands still at height "
+        + " is stalled at height "
         + height
         + ": "
         + sentence(pair.network());
   }
 
-  /** For people: what is wrong, and which validators are missing since when. */
+  /**
+   * Describes the problem for the operator, including which validators are missing and since when.
+   */
   public String sentence(NetworkId network) {
     StringBuilder text = new StringBuilder();
     if (late) {
       text.append("no block for ").append(seconds(idleMillis)).append(", ");
     }
-    text.append(inSight()).append(" of ").append(committee).append(" validators in sight, ");
+    text.append(inSight()).append(" of ").append(committee).append(" validators online, ");
     text.append(Quorum.agreementNeeded(committee)).append(" needed");
     for (Missing one : missing) {
       text.append(one.equals(missing.getFirst()) ? "; missing: " : ", ")
@@ -69,7 +79,7 @@ public record Liveness(long idleMillis, boolean late, int committee, List<Missin
           .append(
               one.silentMillis()
                   .map(silent -> " (last seen " + seconds(silent) + " ago)")
-                  .orElse(" (not seen since this node began)"));
+                  .orElse(" (not seen since this node started)"));
     }
     return text.toString();
   }

@@ -3,9 +3,12 @@ package org.alphadelta.actor.chain;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** A chain whose store another thread opens, because its first state may have many accounts. */
+/**
+ * A chain whose store is being opened on another thread, because building a large genesis state
+ * takes time.
+ */
 record LoadingChain(CompletableFuture<OpenChain.Loaded> loading) {
-  /** The opened store; throws what kept it from being opened. */
+  /** Returns the opened store, or throws the exception that prevented opening it. */
   OpenChain.Loaded get() {
     try {
       return loading.join();
@@ -14,12 +17,12 @@ record LoadingChain(CompletableFuture<OpenChain.Loaded> loading) {
     }
   }
 
-  /** Waits until the store is open, because nobody else closes it then. */
+  /** Waits until the store is open and then closes it, so that it does not leak. */
   void close() {
     try {
       loading.join().store().close();
     } catch (CompletionException failed) {
-      // There is none.
+      // The store was never opened.
     }
   }
 }

@@ -15,12 +15,12 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Where this node's chains are, and the heights that the other validators have told it since it
- * began. A validator whose database forgot what it signed learns from them where that may have
- * been. Safe for many threads.
+ * Tracks the local height of each chain and the heights that other validators have announced since
+ * this node started. After a database rollback, a clustered validator uses them to bound the
+ * heights at which it may already have signed. Thread-safe.
  */
 public final class MemberHeights {
-  /** A peer tells its height every second at least. */
+  /** Peers announce their height at least once a second, so a longer silence means lost contact. */
   private static final Duration SILENCE = Duration.ofSeconds(3);
 
   private record Told(long height, long atMillis) {}
@@ -42,7 +42,10 @@ public final class MemberHeights {
     this.clock = clock;
   }
 
-  /** This node stores the block at a height; {@code next}: the committee after it. */
+  /**
+   * Records that this node has stored the block at a height. {@code next} is the committee of the
+   * following height.
+   */
   public synchronized void stored(ChainId id, Committee next, long height) {
     Heard chain = chains.computeIfAbsent(id, unknown -> new Heard());
     chain.committee = next;
@@ -57,7 +60,7 @@ public final class MemberHeights {
     gapMillis = gap;
   }
 
-  /** A validator has told the height of its newest block. */
+  /** Records the height that a validator has announced. */
   public synchronized void heard(ChainId id, PublicKey member, long height) {
     Heard chain = chains.get(id);
     if (chain != null && chain.committee.contains(member)) {
@@ -67,10 +70,12 @@ public final class MemberHeights {
   }
 
   /**
-   * Members of more than two thirds of the weight have told their newest block, and this node
-   * stores it. One of them is honest and was there when the block before this validator's last
-   * signature was certified, so that signature is not above the height after the one they work on.
-   * A member that tells of blocks that nobody has does not count.
+   * Fixes an upper bound for the height of this validator's last signature, once more than two
+   * thirds of the committee have announced heights that this node has stored.
+   *
+   * <p>The announcers include an honest validator that helped to certify the block before that
+   * signature. The signature is therefore at most one above the highest height that they are
+   * working on. Announcements of blocks that this node does not have are ignored.
    */
   private static void bound(Heard chain) {
     if (chain.lastSigned != Long.MAX_VALUE || chain.committee.isEmpty()) {
@@ -89,11 +94,14 @@ public final class MemberHeights {
   }
 
   /**
-   * For each chain, a height above which a validator has signed nothing before this node began.
-   * Empty until the others have decided that height without it: it could sign nothing sooner, and
-   * only these blocks show that it has not left for a successor.
+   * Returns, for each chain, a height above which the validator signed nothing before this node
+   * started.
    *
-   * @param newest the chains that have no successor as far as this node knows
+   * <p>The result is empty until the other validators have decided that height. The validator could
+   * not sign earlier anyway, and only those blocks prove that it has not left for a successor
+   * chain.
+   *
+   * @param newest the chains that have no known successor
    */
   public synchronized Optional<Map<ChainId, Long>> lastSigned(
       PublicKey validator, List<ChainId> newest) {
@@ -111,14 +119,17 @@ public final class MemberHeights {
         : Optional.empty();
   }
 
-  /** The height of each open chain. */
+  /** Returns the height of each open chain. */
   public synchronized Map<ChainId, Long> heights() {
     Map<ChainId, Long> heights = new LinkedHashMap<>();
     chains.forEach((id, chain) -> heights.put(id, chain.stored));
     return heights;
   }
 
-  /** How many others this node hears on the chains of a validator; empty while none is open. */
+  /**
+   * Returns how many other validators have recently announced a height on this validator's chains,
+   * or empty if none of those chains is open.
+   */
   public synchronized Optional<Integer> hears(PublicKey validator) {
     long since = clock.millis() - SILENCE.toMillis();
     List<Heard> own =
@@ -134,8 +145,8 @@ public final class MemberHeights {
   }
 
   /**
-   * Completes when the longest time without votes is likely to begin. The blocks of two chains
-   * alternate, so the longer gap follows the shorter one.
+   * Returns a future that completes when the longest gap between votes is likely to start. Alpha
+   * and Delta blocks alternate, so the longer gap follows the shorter gap.
    */
   public synchronized CompletableFuture<Boolean> nextLull() {
     return lull.copy();

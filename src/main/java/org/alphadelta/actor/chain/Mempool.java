@@ -29,40 +29,44 @@ import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 
 /**
- * One chain's transactions that wait for a block, for its proposer. It also signs this validator's
- * own, and determines when a proposer builds: at once when a transaction waits, otherwise after a
- * rest. Under load it lingers for as many as there were, as a database does for a group commit:
- * senders answer a block with new transactions, and a second block for them costs more than
- * waiting.
+ * Holds one chain's pending transactions, signs this validator's own transactions, and decides when
+ * the proposer builds a block.
  *
- * <p>Peers do not reach it: {@link TransactionRelay} hands over what they send, a little at a time.
+ * <p>The proposer normally builds as soon as a transaction is pending, and builds an empty block
+ * after the block interval. Under load it lingers briefly for as many transactions as last time,
+ * like a group commit in a database. Clients react to a block by sending more transactions, and
+ * waiting for them is cheaper than a second block.
+ *
+ * <p>Transactions from peers arrive in small batches through {@link TransactionRelay}.
  */
 public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
-  /** Transactions that came together, each to apply after those before it. */
+  /** Transactions that arrived together and must be applied in order. */
   record Batch(List<SignedTransaction> transactions, Source source) {}
 
-  /** What of each batch would apply, if its signatures are valid? */
+  /** Asks which transactions of each batch would be accepted, assuming valid signatures. */
   record Screen(List<Batch> batches, ActorRef<Screened> replyTo) implements Command {}
 
-  /** Of each batch one result for each transaction; none while the chain is not open. */
+  /** For each batch, a result per transaction. The lists are empty if the chain is not open yet. */
   record Screened(List<List<Check>> checks) implements LocalMessage {}
 
   /**
-   * Hold these. Their signatures were checked a moment ago, so that costs nothing here. {@code
-   * then} takes the result of each, and only sends messages.
+   * Adds transactions whose signatures are already in the verifier's cache. {@code then} receives a
+   * result per transaction and must do nothing but send messages.
    */
   record Add(Batch batch, Consumer<List<Check>> then) implements Command {}
 
-  /** Sign this with the validator's key and next sequence number. */
+  /**
+   * Signs the payload with the validator's key and next sequence number, and adds the transaction.
+   */
   record Submit(Payload payload, Optional<ActorRef<CommandResult>> replyTo) implements Command {}
 
-  /** The proposer of this height and round needs candidates. */
+  /** Asks for the transactions to propose at this height and round. */
   record Gather(long height, int round, ActorRef<Gathered> replyTo) implements Command {}
 
-  /** Candidates for the block of this height and round, in the order to try them. */
+  /** The candidate transactions for a block, in the order in which to try them. */
   record Gathered(long height, int round, List<SignedTransaction> candidates)
       implements LocalMessage {
     Gathered {
@@ -70,18 +74,18 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
   }
 
-  /** New state of the chain, after a block with these transactions. */
+  /** The chain's new state after a block that contained {@code included}. */
   record Advanced(ChainState state, BlockContext next, List<SignedTransaction> included)
       implements Command {}
 
-  /** Tell this one from now on what is new. */
+  /** Subscribes an actor to newly added transactions. */
   record Listen(ActorRef<Fresh> listener) implements Command {}
 
-  /** Transactions that wait since now; {@code alone} when no others do. */
+  /** Newly added transactions. {@code alone} is true if the mempool was empty before. */
   record Fresh(List<SignedTransaction> transactions, Source source, boolean alone)
       implements LocalMessage {}
 
-  /** From now on wait so long after a block before an empty one is built. */
+  /** Sets how long the proposer waits after a block before it builds an empty block. */
   record Rest(Duration duration) implements Command {}
 
   private record GatherDue() implements Command {}
@@ -90,18 +94,20 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   static final Source PORT = new Source("port", false);
 
   /**
-   * New transfers of the public port are refused while so many transactions wait, and for so long
-   * no block has come. More would make the next block too slow for its round, and each later one
-   * slower still.
+   * The backlog at which transfers from the public port are refused, if the next block is also
+   * late. More transactions would make that block miss its round, and later rounds would be slower
+   * still.
    */
   static final int CONGESTED = 256;
 
   static final Duration CONGESTED_AFTER = Duration.ofMillis(500);
 
-  /** A proposer lingers for half of the time that the last block took, and no longer than this. */
+  /**
+   * The maximum time that a proposer lingers. It normally lingers for half of the last block time.
+   */
   static final Duration MOST_LINGER = Duration.ofMillis(100);
 
-  /** What a start takes off the first pause; a chain that rests longer goes on resting. */
+  /** The maximum by which the wait for the first empty block is shortened after a restart. */
   private static final Duration MOST_SKIPPED = Duration.ofMinutes(1);
 
   private final SignatureVerifier verifier;
@@ -117,16 +123,21 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private long advancedAtMillis;
   private long lingerMillis;
 
-  /** The last block, or the first transaction after it. */
+  /** The time of the last block, or of the last transaction that entered an empty mempool. */
   private long waitingSinceMillis;
 
-  /** Those that an empty block left waiting: no proposer may have them, so they delay no block. */
+  /**
+   * The number of transactions that an empty block left pending. Proposers may not have them, so
+   * they do not count as congestion.
+   */
   private int passedOver;
 
-  /** The transactions of the last block and those that it left. */
+  /**
+   * The number of transactions to linger for: those in the last block plus those it left pending.
+   */
   private int expected;
 
-  /** {@code rest}: the time between a block and an empty one. */
+  /** Creates the actor. {@code rest} is the time between a block and the next empty block. */
   static Behavior<Command> create(ChainEnvironment environment, Duration rest) {
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> new Mempool(context, timers, environment, rest)));
@@ -195,7 +206,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     return signed.transaction().payload() instanceof Payload.TransferPublic;
   }
 
-  /** What the sender of a transaction is told. */
+  /** Converts the result of a check into the reply to the transaction's sender. */
   static CommandResult result(SignedTransaction transaction, Check check) {
     return switch (check) {
       case Check.Applies applies -> new CommandResult.Accepted(transaction.id());
@@ -273,7 +284,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     if (next.filter(now -> now.height() >= advanced.next().height()).isPresent()) {
       return;
     }
-    // The others have counted the pause since before this start, and would time out.
+    // After a restart, skip the wait: the other validators' propose timers are already running.
     boolean resumed = next.isEmpty() && advanced.next().height() > 1;
     next = Optional.of(advanced.next());
     lingerMillis = Math.min(MOST_LINGER.toMillis(), (clock.millis() - advancedAtMillis) / 2);
@@ -290,7 +301,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     int included = advanced.included().size();
     int left = pool.orElseThrow().size();
     passedOver = included == 0 ? left : Math.min(passedOver, left);
-    // What waits after a block of one may be its sender's answer already, and nothing more comes.
+    // Do not linger after a block with a single transaction. A lone client sends nothing more
+    // until its pending transaction is included.
     expected = included > 1 ? included + left : 0;
   }
 }

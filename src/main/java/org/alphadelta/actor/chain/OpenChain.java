@@ -41,7 +41,7 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.Destination;
 
-/** An opened chain of a pair: its blocks, the actors that agree on them, and those of peers. */
+/** A running chain: its block store and its actors. */
 record OpenChain(
     LevelBlockStore store,
     ChainOrigin origin,
@@ -49,7 +49,10 @@ record OpenChain(
     Consensus.Blocks blocks,
     PeerSide peerSide) {
 
-  /** The actors that serve and ask peers. They share no thread with agreement. */
+  /**
+   * The actors that exchange blocks and transactions with peers. They share no thread with
+   * consensus.
+   */
   record PeerSide(
       ActorRef<BlockFetcher.Command> fetcher,
       ActorRef<BlockServer.Command> server,
@@ -63,15 +66,15 @@ record OpenChain(
     return blocks.mempool();
   }
 
-  /** Sends a transaction that somebody else signed. */
+  /** Submits an already signed transaction. */
   void broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo) {
     peerSide.relay().tell(new TransactionRelay.Submit(transaction, replyTo));
   }
 
-  /** The open store of a chain, its newest head, and the Alpha that its blocks may name. */
+  /** A chain's open store, its head, and the Alpha blocks that its blocks may reference. */
   record Loaded(LevelBlockStore store, ChainHead head, StoredAlphaView alpha) {}
 
-  /** Opens the chains of one pair; the actors become children of the opening actor. */
+  /** Opens the chains of a pair and starts their actors as children of {@code parent}. */
   record Opener(
       ActorContext<?> parent,
       GenesisPair pair,
@@ -85,8 +88,8 @@ record OpenChain(
     }
 
     /**
-     * Opens the store of Delta, whose blocks are anchored at this Alpha. Its first state may have
-     * millions of accounts, so another thread builds it, and Alpha goes on.
+     * Opens Delta's store in the background. Its genesis state may have millions of accounts, and
+     * Alpha must keep running while that state is built.
      */
     LoadingChain loadDelta(OpenChain alpha) {
       Executor waiting = parent.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
@@ -110,7 +113,10 @@ record OpenChain(
           () -> new Loaded(store, caughtUp(ChainHead.restore(origin, store), store, alpha), alpha));
     }
 
-    /** A seat may be lost at any write, and the next node of this process opens the store again. */
+    /**
+     * Closes the store if opening fails. A clustered validator can lose its right to sign at any
+     * write, and then reopens the store in the same process.
+     */
     private static <T> T closingAtFailure(LevelBlockStore store, Supplier<T> opening) {
       try {
         return opening.get();
@@ -120,7 +126,10 @@ record OpenChain(
       }
     }
 
-    /** Stores what the machine that signed before has left, checked as a peer's blocks are. */
+    /**
+     * Applies the blocks that the cluster's previous signing machine shared. They are validated
+     * like blocks from a peer.
+     */
     private ChainHead caughtUp(ChainHead stored, BlockStore store, AlphaView alpha) {
       ChainHead head = stored;
       while (true) {
@@ -135,7 +144,7 @@ record OpenChain(
       }
     }
 
-    /** Starts the actors of a chain. */
+    /** Starts the chain's actors. */
     OpenChain run(Loaded loaded) {
       ChainHead head = loaded.head();
       Genesis genesis = pair.of(head.kind());
@@ -218,12 +227,13 @@ record OpenChain(
         log.torn().ifPresent(torn -> parent.getLog().warn(torn.sentence()));
         return log;
       } catch (IOException e) {
-        throw new UncheckedIOException("the log of agreement " + path + " cannot be read", e);
+        throw new UncheckedIOException(
+            "Cannot read the consensus log " + path + " cannot be read", e);
       }
     }
   }
 
-  /** Tells its actors of a new head. */
+  /** Notifies the chain's actors of a new head. */
   void advanced(ChainLedger.Advanced now) {
     ChainHead head = now.view().head();
     now.own().forEach(vote -> consensus.tell(new Consensus.OwnSeen(vote)));
@@ -236,13 +246,13 @@ record OpenChain(
         .ifPresent(split -> consensus.tell(new Consensus.CommitteeSplit(split, head.departed())));
   }
 
-  /** Tells the actors of Delta that its blocks may be anchored higher. */
+  /** Notifies Delta's actors that a new Alpha block is available as an anchor. */
   void alphaAdvanced() {
     ledger().tell(new ChainLedger.AlphaAdvanced());
     peerSide.fetcher().tell(new BlockFetcher.AlphaAdvanced());
   }
 
-  /** The recipients of peers' messages about this chain. */
+  /** Returns the actors that receive peer messages about this chain. */
   List<Recipient<?>> recipients() {
     ChainKind kind = origin.genesis().kind();
     return List.of(

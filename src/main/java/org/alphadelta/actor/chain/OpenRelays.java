@@ -7,13 +7,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * The relays of the chains that take transactions now, so that those of the public port pass
- * neither the guardian nor a mailbox of agreement. Pairs write it; any thread may read.
+ * A thread-safe registry of the {@link TransactionRelay} of each chain that accepts transactions.
+ * It lets the public port bypass the mailboxes of the root actor and the chain pair.
  */
 public final class OpenRelays {
   private final Map<ChainId, ActorRef<TransactionRelay.Command>> relays = new ConcurrentHashMap<>();
 
-  /** Empty for a chain that is unknown, not open yet, or left. */
+  /** Returns the chain's relay, or empty if the chain is unknown, not open yet or closed. */
   public Optional<ActorRef<TransactionRelay.Command>> of(ChainId chain) {
     return Optional.ofNullable(relays.get(chain));
   }

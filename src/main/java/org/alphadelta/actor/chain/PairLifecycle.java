@@ -8,9 +8,20 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.ChainHead;
 
 /**
- * A validator's state on both chains of a pair, which determines the next command to agreement, the
- * end of its part, and its activity. A chain that has no head yet determines nothing. {@code
- * closed}: the end of its part has been reported.
+ * Derives a validator's duties on a chain pair from the two chain heads. Its {@link Activity} on
+ * each chain changes as follows:
+ *
+ * <pre>
+ * Alpha: AGREEING -> STOPPED   the validator leaves at the activation height of an upgrade
+ * Delta: AGREEING -> CLOSING   the validator has left Alpha
+ * Delta: CLOSING  -> STOPPED   the closing block is final
+ * both:  STOPPED  -> ARCHIVED  it has left both chains and both terminal marks are durable
+ * both:  SYNCING  -> STOPPED   the chain ends (only non-members are SYNCING)
+ * </pre>
+ *
+ * @param alpha Alpha's head; empty until the chain is open
+ * @param delta Delta's head; empty until the chain is open
+ * @param closed whether the node has been notified that this validator has left both chains
  */
 record PairLifecycle(
     Optional<PublicKey> self,
@@ -19,8 +30,8 @@ record PairLifecycle(
     boolean closed) {
 
   /**
-   * The next height, if this validator is in its committee; if it has left, the height above which
-   * it signs nothing.
+   * Returns the next command for consensus: start the next height if this validator is in its
+   * committee, or stop signing if it has left the chain.
    */
   Optional<Consensus.Command> next(ChainKind kind) {
     if (self.isEmpty() || head(kind).isEmpty()) {
@@ -36,8 +47,8 @@ record PairLifecycle(
   }
 
   /**
-   * Delta's block 1 needs Alpha at {@code delta_min_alpha_blocks}; before that agreement would only
-   * time out.
+   * Returns whether the chain may produce blocks. Delta's first block needs Alpha at height {@code
+   * delta_min_alpha_blocks}, and consensus would only time out before that.
    */
   private boolean gateOpen(ChainKind kind, ChainHead head) {
     return kind == ChainKind.ALPHA
@@ -48,8 +59,8 @@ record PairLifecycle(
   }
 
   /**
-   * The committee that owes this node the chain's next block; empty when none is due, because the
-   * chain is concluded or not begun, or this validator has left it.
+   * Returns the committee from which the next block is expected. It is empty if the chain has not
+   * started, has ended, or this validator has left it.
    */
   Committee awaited(ChainKind kind) {
     return head(kind)
@@ -59,8 +70,8 @@ record PairLifecycle(
   }
 
   /**
-   * How long Delta's proposer waits for a transaction: not at all before its first block and its
-   * closing block, because an upgrade waits for both.
+   * Returns how long Delta's proposer waits for a transaction. It does not wait before Delta's
+   * first block or closing block, because an upgrade depends on both.
    */
   Optional<Duration> restOfDelta() {
     boolean split = alpha.filter(a -> a.split().isPresent()).isPresent();
@@ -71,7 +82,7 @@ record PairLifecycle(
                 : ChainSettings.rest(ChainKind.DELTA, head.parameters()));
   }
 
-  /** Whether this validator has left both chains; on Delta it votes until D is final. */
+  /** Returns whether this validator has left both chains. */
   boolean over() {
     return departed(alpha) && departed(delta);
   }

@@ -10,8 +10,10 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.GovernanceSnapshot;
 
 /**
- * Receivers of a pair's notifications. {@code governance} takes the state of Alpha after each
- * block, on the pair's thread, and where to send what follows for this validator to sign.
+ * The actors that a {@link ChainPair} talks to.
+ *
+ * @param governance is called on the pair's thread after each Alpha block, with the governance
+ *     state and the address for transactions that this validator must sign
  */
 public record PairLinks(
     ActorRef<ChainPair.Notification> node,

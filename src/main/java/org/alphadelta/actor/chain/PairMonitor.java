@@ -13,8 +13,8 @@ import org.alphadelta.ledger.ChainHead;
 import org.slf4j.Logger;
 
 /**
- * Round and liveness of both chains of a pair, as of the last look. Logs one line when a chain
- * stands still, one if the loss of its quorum shows only later, and one when it goes on.
+ * Tracks the consensus round and the liveness of both chains of a pair. It logs a line when a chain
+ * stalls, when it loses its quorum, and when it resumes.
  */
 final class PairMonitor {
   private final GenesisPairId pair;
@@ -38,14 +38,16 @@ final class PairMonitor {
     return liveness.getOrDefault(kind, Liveness.IDLE);
   }
 
-  /** A new height begins with round 0. */
+  /** Resets the round, because a new height has started. */
   void advanced(ChainKind kind) {
     rounds.put(kind, 0);
   }
 
   /**
-   * {@code answer}: of agreement, empty when it was late; {@code awaited}: the committee that owes
-   * the next block, empty when none is due.
+   * Records a poll of the consensus actor.
+   *
+   * @param answer its reply; empty if it timed out
+   * @param awaited the committee from which the next block is expected; empty if none is expected
    */
   void looked(
       Optional<Consensus.Standing> answer, Optional<ChainLedger.View> chain, Committee awaited) {
@@ -72,8 +74,8 @@ final class PairMonitor {
     if (now.isWorseThan(before)) {
       log.warn("{}", now.warning(pair, kind, view.height()));
     } else if (before.stalled() && !now.stalled()) {
-      // A log that shows the standstill must show its end too.
-      log.warn("{} g{} goes on at height {}", kind, pair.generation(), view.height());
+      // Use the level of the stall warning, so that a log that shows the stall also shows its end.
+      log.warn("{} g{} has resumed at height {}", kind, pair.generation(), view.height());
     }
   }
 

@@ -7,11 +7,11 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.GovernanceSnapshots;
 
 /**
- * What a pair tells governance and the upgrade. It owns that state, so it says it again and again:
- * whoever was not ready, has restarted or lost a message hears it later.
+ * Reports a chain pair's state to governance and to the upgrade actor. Reports are repeated, so a
+ * receiver that was not ready, restarted or lost a message catches up later.
  */
 final class PairReports {
-  /** Governance hears of a chain that makes no blocks once in so many looks at agreement. */
+  /** The number of polls after which the state of an idle chain is sent to governance again. */
   static final int REPEAT_LOOKS = 5;
 
   private final GenesisPairId pair;
@@ -19,14 +19,17 @@ final class PairReports {
   private final ActorRef<Submission> submissions;
   private int looks;
 
-  /** {@code submissions}: where governance sends what this validator has to sign. */
+  /**
+   * Creates the reporter. {@code submissions} receives the transactions that governance wants this
+   * validator to sign.
+   */
   PairReports(GenesisPairId pair, PairLinks links, ActorRef<Submission> submissions) {
     this.pair = pair;
     this.links = links;
     this.submissions = submissions;
   }
 
-  /** A block of Alpha was executed. */
+  /** Reports a newly executed Alpha block. */
   void alphaAdvanced(ChainLedger.View alpha) {
     looks = 0;
     links
@@ -34,7 +37,7 @@ final class PairReports {
         .accept(GovernanceSnapshots.of(pair, alpha.head(), alpha.store()), submissions);
   }
 
-  /** Agreement was looked at, and Alpha is where it was. */
+  /** Counts a poll, and repeats the last report if Alpha has been idle for several polls. */
   void alphaStands(ChainLedger.View alpha) {
     looks++;
     if (looks >= REPEAT_LOOKS) {
@@ -42,17 +45,20 @@ final class PairReports {
     }
   }
 
-  /** {@code closed}: this validator's part in the pair has ended, on Delta at the split. */
+  /**
+   * Reports a chain's head to the upgrade actor. If this validator has left the pair ({@code
+   * closed}), it also reports Delta's closing block.
+   */
   void progress(ChainKind kind, ChainLedger.View view, boolean closed) {
     tell(new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));
     if (closed && kind == ChainKind.DELTA) {
-      // A chain that began with a snapshot may be further.
+      // A chain that started from a snapshot may already be past the closing block.
       long last = view.head().split().orElse(view.height());
       tell(new UpgradeProtocol.DeltaClosed(pair, last, view.hash(last).orElseThrow()));
     }
   }
 
-  /** How far this machine's clock is ahead of another validator's. */
+  /** Reports how far the local clock is ahead of another validator's clock. */
   void clock(long aheadMillis) {
     tell(new UpgradeProtocol.ClockCompared(pair, aheadMillis));
   }

@@ -10,12 +10,12 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * A candidate whose signatures are checked a few at a time. A proposer may fill a block with
- * transactions that nobody has seen; checking them takes longer than a round, and the next
- * proposer's block must not wait for that.
+ * A proposed block whose transaction signatures are verified a few at a time. A proposer can fill a
+ * block with unknown transactions that take longer than a round to verify. The next round's block
+ * must not wait behind them.
  */
 final class ProposedBlock {
-  /** Some milliseconds of work; signatures that are known already cost next to nothing. */
+  /** The number of signatures per step, which is a few milliseconds of work. */
   static final int STEP = 32;
 
   private final Candidate candidate;
@@ -32,9 +32,8 @@ final class ProposedBlock {
   }
 
   /**
-   * Checks the next signatures; false when there is nothing more to check, because all are valid or
-   * one is not. {@code verifier} remembers the valid ones, so that executing the block costs no
-   * further check.
+   * Verifies the next few signatures. Returns false once all are verified or an invalid signature
+   * is found. The verifier caches the results for the block's execution.
    */
   boolean checkSome(SignatureVerifier verifier) {
     List<SignedTransaction> transactions = block.map(Block::transactions).orElse(List.of());
@@ -44,14 +43,14 @@ final class ProposedBlock {
     return valid && checked < transactions.size();
   }
 
-  /** Executes the block, which is not decoded again. */
+  /** Validates the block by executing it, without decoding it again. */
   BlockExecutor.Verdict judge(BlockExecutor executor, ChainHead head, long nowMillis) {
     return block
         .map(decoded -> executor.judge(candidate, decoded, head, nowMillis))
         .orElseGet(() -> executor.judge(candidate, head, nowMillis));
   }
 
-  /** Whether all are signed by their senders; they are checked on all processors. */
+  /** Returns whether all transactions have valid signatures. Uses all CPU cores. */
   static boolean areSigned(List<SignedTransaction> transactions, SignatureVerifier verifier) {
     return transactions.parallelStream().allMatch(one -> one.verify(verifier));
   }

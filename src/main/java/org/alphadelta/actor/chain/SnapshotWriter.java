@@ -25,10 +25,12 @@ import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**
- * Writes snapshots of a pair for joiners: of Alpha at every so many heights, and of Delta at its
- * next block that is anchored there. Where old blocks are deleted, also at every so many heights of
- * Delta, which may make many blocks to one of Alpha. It reads whole states, on a thread that may
- * block, and shares nothing with agreement but the stores.
+ * Writes state snapshots of a chain pair, from which new nodes can start.
+ *
+ * <p>A snapshot combines Alpha's state at a multiple of the configured interval with Delta's state
+ * at its first block anchored at or above that height. A pruning node also counts Delta heights,
+ * because Delta may produce many blocks per Alpha block. This actor may block, and shares only the
+ * stores with consensus.
  */
 final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Command> {
   sealed interface Command extends LocalMessage {}
@@ -36,13 +38,18 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   /** A chain has a new head. */
   record Advanced(ChainKind kind, ChainLedger.View view) implements Command {}
 
-  /** What a snapshot leaves free on the disk, in MiB; a node stops when there is no room. */
+  /** The free disk space, in MiB, that a snapshot must leave. A full disk would stop the node. */
   private static final int SPARE_MIB = 512;
 
-  /** Alpha blocks for which a snapshot waits for Delta before a newer one takes its place. */
+  /**
+   * The number of Alpha blocks for which a pending snapshot waits for Delta before it is replaced.
+   */
   private static final int ANCHOR_LAG = 10;
 
-  /** A snapshot that is done deletes every chunk without an outline, also those of another pair. */
+  /**
+   * Serializes the writers of all pairs. A finished snapshot deletes unreferenced chunks, which
+   * would include another writer's unfinished work.
+   */
   private static final Object ONE_AT_A_TIME = new Object();
 
   private final GenesisPairId pair;
@@ -53,10 +60,13 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
 
   private Optional<ChainLedger.View> newestAlpha = Optional.empty();
 
-  /** Alpha at the height of the next snapshot. */
+  /** Alpha's state for the pending snapshot. */
   private Optional<ChainLedger.View> due = Optional.empty();
 
-  /** A snapshot that fails is no reason to stop a validator, and none to write no other one. */
+  /**
+   * Creates the actor. It restarts after a failure, because a failed snapshot must not stop the
+   * validator or prevent later snapshots.
+   */
   static Behavior<Command> create(GenesisPairId pair, ChainEnvironment environment) {
     return Behaviors.supervise(
             Behaviors.<Command>setup(context -> new SnapshotWriter(context, pair, environment)))
@@ -107,8 +117,8 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   }
 
   /**
-   * Delta's anchor follows a few blocks behind: it would never reach a height that moves on as
-   * fast.
+   * Returns whether the pending snapshot should keep waiting for Delta. Delta's anchor lags a few
+   * blocks behind Alpha, so it would never reach a target that kept moving.
    */
   private boolean isAwaited(ChainHead alpha) {
     return due.filter(earlier -> alpha.height() - earlier.height() < ANCHOR_LAG).isPresent();
@@ -127,7 +137,10 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     } catch (IllegalArgumentException unfinished) {
       getContext()
           .getLog()
-          .warn("no snapshot of alpha {}: {}", alpha.height(), unfinished.getMessage());
+          .warn(
+              "skipped the snapshot at alpha height {}: {}",
+              alpha.height(),
+              unfinished.getMessage());
       files.giveUp(
           pair,
           Stream.of(alpha, delta)
@@ -140,11 +153,11 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private static StateSnapshot snapshot(ChainLedger.View view) {
     CertifiedBlock block =
         view.block(view.height())
-            .orElseThrow(() -> new IllegalArgumentException("its block is no longer kept"));
+            .orElseThrow(() -> new IllegalArgumentException("the block has already been pruned"));
     Optional<SplitProof> split =
         view.head().split().isEmpty() ? Optional.empty() : view.store().split();
     if (split.isPresent() != view.head().split().isPresent()) {
-      throw new IllegalArgumentException("its store has no proof of the split");
+      throw new IllegalArgumentException("the store has no proof of the committee split");
     }
     return StateSnapshot.of(block, view.state(), split);
   }
@@ -162,10 +175,13 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     }
   }
 
-  /** The stores stay open until this actor has ended, and whoever runs next needs them. */
+  /**
+   * Aborts the snapshot if the disk is nearly full or the node is stopping. The stores cannot be
+   * reopened until this actor has stopped.
+   */
   private void requireTimeAndRoom() {
     if (CoordinatedShutdown.get(getContext().getSystem()).getShutdownReason().isPresent()) {
-      throw new IllegalArgumentException("the node ends");
+      throw new IllegalArgumentException("the node is stopping");
     }
     Optional<String> full = room.warning();
     if (full.isPresent()) {

@@ -6,7 +6,9 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.ChainHead;
 
 /**
- * One chain in this home: its genesis, its newest head, its blocks, and the Alpha that its blocks
- * may name (its own blocks, if it is an Alpha).
+ * The stored data of a chain.
+ *
+ * @param alpha the Alpha blocks that this chain's blocks may reference; for an Alpha chain, its own
+ *     blocks
  */
 record StoredChain(Genesis genesis, ChainHead head, BlockStore store, AlphaView alpha) {}

@@ -7,8 +7,8 @@ import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.ledger.Payload;
 
 /**
- * A payload to sign with the validator's key and the next sequence number on Alpha, and to send:
- * the governor's answer to the state of that chain.
+ * The governor's request to sign a payload with the validator key and submit it as a transaction on
+ * Alpha.
  */
 public record Submission(Payload payload, Optional<ActorRef<CommandResult>> replyTo)
     implements LocalMessage {}

@@ -13,29 +13,31 @@ import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Transactions that came to a {@link TransactionRelay} together, and what their sender is told. Any
- * thread may call it.
+ * Transactions that reached a {@link TransactionRelay} together, with the callbacks that inform
+ * their sender. Thread-safe.
  */
 sealed interface TransactionBatch {
   List<SignedTransaction> transactions();
 
-  /** Of each line one offer is handled at a time. */
+  /** Returns the name of the batch's queue. Batches of the same queue are handled one at a time. */
   String line();
 
   Source source();
 
   PeerClass from();
 
-  /** What the mempool says of them; nothing while the chain is not open. */
+  /**
+   * Reports the mempool's result for each transaction. The list is empty if the chain is not open.
+   */
   void answer(List<Check> results);
 
-  /** One of them is not signed by its sender. */
+  /** Reports that a transaction has an invalid signature. */
   void forged(Rejection reason);
 
-  /** Nothing of it waits any more. */
+  /** Reports that the batch has been handled completely. */
   void done();
 
-  /** A message of a peer. */
+  /** Transactions that a peer gossiped. */
   record Gossiped(PeerConnection.Received message, List<SignedTransaction> transactions)
       implements TransactionBatch {
     @Override
@@ -56,7 +58,7 @@ sealed interface TransactionBatch {
     @Override
     public void answer(List<Check> results) {}
 
-    /** Honest nodes check before they pass on. */
+    /** Disconnects the peer, because honest nodes verify transactions before they forward them. */
     @Override
     public void forged(Rejection reason) {
       message.connection().peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, reason.sentence()));
@@ -68,7 +70,7 @@ sealed interface TransactionBatch {
     }
   }
 
-  /** A request to the public port. */
+  /** A transaction submitted through the public HTTP port. */
   record Submitted(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
       implements TransactionBatch {
     @Override

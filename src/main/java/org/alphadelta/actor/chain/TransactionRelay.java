@@ -30,20 +30,22 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 
 /**
- * Brings transactions of peers and of the public port to the {@link Mempool}, and passes on what is
- * new there.
+ * Passes transactions from peers and from the public port to the {@link Mempool}, and gossips newly
+ * accepted transactions.
  *
- * <p>A message goes three steps: the mempool says what would apply, without a look at signatures;
- * {@link SignatureChecks} checks those; the mempool takes what is valid. The mempool has one
- * question at a time, about few transactions, so that a proposer never waits behind strangers.
- * Messages of one source are handled one after the other, because a transaction applies after its
- * predecessor only; sources take turns.
+ * <p>Each batch goes through three steps. The mempool screens it without verifying signatures,
+ * {@link SignatureChecks} verifies the transactions that passed, and the mempool adds the valid
+ * ones. Only one small screening request is outstanding at a time, so untrusted peers cannot delay
+ * a proposer.
+ *
+ * <p>Sources are served round-robin. Batches from the same source are handled in order, because a
+ * transaction may depend on its predecessor.
  */
 public final class TransactionRelay extends AbstractOnMessageBehavior<TransactionRelay.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
-  /** A signed transaction from the public port; the answer tells whether it is accepted. */
+  /** Submits a signed transaction from the public port. The reply says whether it was accepted. */
   public record Submit(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
       implements Command {}
 
@@ -51,7 +53,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
 
   private record Screened(Mempool.Screened result) implements Command {}
 
-  /** The mempool has what was valid of it. */
+  /** The mempool has received the valid transactions of this batch. */
   private record Handled(TransactionBatch offer) implements Command {}
 
   private record Fresh(Mempool.Fresh fresh) implements Command {}
@@ -59,8 +61,9 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private record PassDue() implements Command {}
 
   /**
-   * The first transaction after a pause, or in an empty mempool, is passed on at once, because its
-   * proposer may wait for it. For so long further ones are collected, and passed on together.
+   * The interval over which new transactions are collected into one gossip message. The first
+   * transaction after an idle period, or in an empty mempool, is sent immediately because a
+   * proposer may be waiting for it.
    */
   static final Duration PASS_AFTER = Duration.ofMillis(20);
 
@@ -72,16 +75,16 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
   private final Map<String, Deque<TransactionBatch>> lines = new LinkedHashMap<>();
 
-  /** Offers whose turn has come. */
+  /** Batches that are ready to be screened. */
   private final Deque<TransactionBatch> due = new ArrayDeque<>();
 
-  /** Offers that the mempool is asked about. */
+  /** Batches that the mempool is screening now. */
   private final List<TransactionBatch> asked = new ArrayList<>();
 
-  /** New transactions by their source. */
+  /** New transactions that have not been gossiped yet, by source. */
   private final Map<Source, List<SignedTransaction>> fresh = new LinkedHashMap<>();
 
-  /** The newest of them, for newcomers. */
+  /** The most recent transactions, which are sent to newly connected peers. */
   private final Deque<SignedTransaction> recent = new ArrayDeque<>();
 
   static Behavior<Command> create(
@@ -147,7 +150,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     }
   }
 
-  /** Of a peer that is gone only what is being handled is finished. */
+  /** Drops the queued batches of a disconnected peer, except the batch that is in progress. */
   private static void keepFirst(Deque<TransactionBatch> line) {
     while (line.size() > 1) {
       line.removeLast().done();
@@ -167,7 +170,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     ask();
   }
 
-  /** Asks about the first offers together, as many transactions as one message may bring. */
+  /** Sends the next batches to the mempool for screening, up to the size of one gossip message. */
   private void ask() {
     if (!asked.isEmpty() || due.isEmpty()) {
       return;
@@ -211,7 +214,9 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
         result -> checked(offer, result, mempool, self));
   }
 
-  /** On the thread that has checked: passing the result through this actor would wake another. */
+  /**
+   * Handles the verification result directly on the verifier's thread, which saves a thread switch.
+   */
   private static void checked(
       TransactionBatch offer,
       Checked<SignedTransaction> result,
@@ -234,7 +239,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
             }));
   }
 
-  /** The next of its line is due: the mempool has this one before it. */
+  /** Finishes a batch and starts the next batch from the same source. */
   private void done(TransactionBatch offer) {
     offer.done();
     Deque<TransactionBatch> line = lines.get(offer.line());
@@ -276,14 +281,17 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /**
-   * Transactions travel towards proposers. A stranger proposes nothing, and would send each one
-   * back to all validators, out of the share that joiners need.
+   * Returns whether transactions are gossiped to this peer. Untrusted peers never propose, and they
+   * would echo each transaction to all validators at the expense of joining nodes' CPU budget.
    */
   private static boolean isTold(PeerConnection peer) {
     return peer.peerClass() != PeerClass.STRANGER;
   }
 
-  /** A member tells the other members itself, and proposes in its turn what they have missed. */
+  /**
+   * Returns the peers to gossip to. Transactions from another committee member are not forwarded to
+   * members, because that member sends them itself and can also propose them.
+   */
   private List<PeerConnection> listeners(Source source) {
     boolean ofOtherMember = source.member() && !source.equals(Mempool.OWN);
     return connections.values().stream()

@@ -1,11 +1,10 @@
 /**
- * The chains of one genesis pair on this machine: the shells of agreement, of the ledger and of the
- * mempool; those that serve peers, fetch blocks from them and relay their transactions, and share
- * no thread with the former; the pair that opens all of them and starts heights; and the journal of
- * evidence.
+ * The actors that run the Alpha and Delta chains of a genesis pair. Each chain has actors for
+ * consensus, the ledger and the mempool. Separate actors, on other threads, exchange blocks and
+ * transactions with peers.
  *
- * <p>Must not know: where a genesis came from, governance beyond what a ledger's state holds, and
- * sockets. Read first: {@link org.alphadelta.actor.chain.ChainPair}, then {@link
+ * <p>This package must not depend on sockets, on the origin of a genesis or on the governance
+ * actors. Start reading at {@link org.alphadelta.actor.chain.ChainPair}, then {@link
  * org.alphadelta.actor.chain.Consensus} and {@link org.alphadelta.actor.chain.ChainLedger}.
  */
 @NullMarked

@@ -25,10 +25,11 @@ import org.alphadelta.store.genesis.AttestationFile;
 import org.alphadelta.store.genesis.StoredGenesis;
 
 /**
- * The genesis pairs that a node serves, and their attestations, which a file of each pair stores
- * too. An attestation is kept once, only for a held pair, from its governors, and when it is valid.
- * Of a governor's attestations of other pairs of the same generation one is remembered, to prove a
- * contradiction.
+ * Holds the genesis pairs that this node serves and persists their attestations. It stores only
+ * valid attestations from a pair's own governors, one per governor.
+ *
+ * <p>It also remembers, per governor, one attestation of a different pair in the same generation,
+ * in order to detect double attestations.
  */
 final class AttestationPool {
   private record Held(
@@ -51,8 +52,8 @@ final class AttestationPool {
   }
 
   /**
-   * Adds a pair, or attestations of a held one. Returns the newly kept attestations, in order: from
-   * an earlier run, then from {@code attestations}.
+   * Adds a pair, or adds attestations to a known pair. Returns the newly added attestations,
+   * starting with those loaded from disk.
    */
   List<SignedAttestation> hold(GenesisPair pair, List<SignedAttestation> attestations) {
     GenesisPairId id = pair.id();
@@ -68,7 +69,7 @@ final class AttestationPool {
         Stream.concat(stored.stream(), attestations.stream())
             .filter(one -> one.attestation().pair().equals(id) && add(one))
             .toList();
-    // A start changes no file of a pair that has ended.
+    // Write only if necessary, so that a restart leaves the files of a retired pair unchanged.
     if (!kept.isEmpty()
         && (!stored.containsAll(kept) || file(id).damage(environment.verifier()).isPresent())) {
       write(id);
@@ -77,8 +78,8 @@ final class AttestationPool {
   }
 
   /**
-   * Whether an attestation may be kept or prove a contradiction, so that its signature is worth a
-   * check: it is of a governor of a held pair, for that generation, and not known.
+   * Returns whether an attestation is worth verifying. It must be unknown and come from a governor
+   * of a served pair of the same network and generation.
    */
   boolean isNews(SignedAttestation attestation) {
     Attestation said = attestation.attestation();
@@ -89,7 +90,7 @@ final class AttestationPool {
             .anyMatch(held -> seen(held, said.governor()).noneMatch(attestation::equals));
   }
 
-  /** Keeps an attestation; false when it is refused or known. */
+  /** Stores an attestation. Returns false if it is invalid, irrelevant or already known. */
   boolean keep(SignedAttestation attestation) {
     boolean added = add(attestation);
     if (added) {
@@ -118,8 +119,8 @@ final class AttestationPool {
   }
 
   /**
-   * The double attestation that this one proves together with another that was seen, whether or not
-   * it was kept; empty when its governor is known for one already.
+   * Returns the evidence if this attestation conflicts with an earlier attestation by the same
+   * governor. Returns empty if there is already evidence against that governor.
    */
   Optional<DoubleAttestation> contradiction(SignedAttestation attestation) {
     Attestation said = attestation.attestation();
@@ -153,7 +154,7 @@ final class AttestationPool {
         .flatMap(known -> Stream.ofNullable(known.get(governor)));
   }
 
-  /** Serves both attestations of each from now on; returns the new ones. */
+  /** Sets the known double attestations, which are served to peers. Returns the new ones. */
   List<DoubleAttestation> contradicted(DoubleAttestations now) {
     List<DoubleAttestation> fresh =
         now.all().stream().filter(found -> !contradictions.all().contains(found)).toList();
@@ -165,7 +166,7 @@ final class AttestationPool {
     return pairs.keySet();
   }
 
-  /** The pair whose Alpha genesis has this hash. */
+  /** Returns the pair whose Alpha genesis has this hash. */
   Optional<GenesisPair> ofAlpha(Hash genesis) {
     return pairs.values().stream()
         .map(Held::pair)
@@ -174,8 +175,8 @@ final class AttestationPool {
   }
 
   /**
-   * The attestations of held pairs, and both of each governor that attested twice, so that a joiner
-   * can see that it counts for neither.
+   * Returns the attestations to serve. Both halves of each double attestation are included, so that
+   * a joining node can discount that governor.
    */
   List<SignedAttestation> attestations() {
     Stream<SignedAttestation> kept =
@@ -187,7 +188,7 @@ final class AttestationPool {
     return Stream.concat(kept, twice).distinct().toList();
   }
 
-  /** The files of the held pairs. */
+  /** Returns the genesis files of the served pairs. */
   Map<GenesisPairId, StoredGenesis> files() {
     Map<GenesisPairId, StoredGenesis> files = new LinkedHashMap<>();
     pairs.forEach((id, held) -> files.put(id, held.stored()));

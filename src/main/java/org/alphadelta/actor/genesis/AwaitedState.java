@@ -12,8 +12,9 @@ import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.store.chain.SnapshotFiles;
 
 /**
- * An accepted genesis, until the state that its chains begin with is in this home: a snapshot, if
- * the operator wants one and a peer has one, or accounts that do not stand in the genesis.
+ * Holds back an accepted genesis until its initial state has been downloaded. That state is either
+ * a snapshot, if the operator wants one and a peer offers one, or the accounts that the genesis
+ * references by their root hash.
  */
 final class AwaitedState {
   private final NodeEnvironment environment;
@@ -30,7 +31,7 @@ final class AwaitedState {
     this.replyTo = replyTo;
   }
 
-  /** The genesis that waits. */
+  /** Returns the genesis that is waiting for its state, if any. */
   Optional<GenesisFetcher.Verified> genesis() {
     return genesis;
   }
@@ -39,7 +40,10 @@ final class AwaitedState {
     genesis = Optional.empty();
   }
 
-  /** What to do before the node can begin with a genesis, which waits if that is anything. */
+  /**
+   * Returns the downloads that are needed before the chains can start. If there are any, the
+   * genesis is held back.
+   */
   List<StateFetcher.Command> missing(GenesisFetcher.Verified accepted) {
     List<StateFetcher.Command> missing = missing(accepted.pair());
     genesis = missing.isEmpty() ? Optional.empty() : Optional.of(accepted);

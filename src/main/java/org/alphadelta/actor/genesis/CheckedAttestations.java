@@ -6,11 +6,14 @@ import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.genesis.SignedAttestation;
 
-/** Attestations of one message of a peer, after the check of their signatures. */
+/** A peer's message with the result of verifying the attestations in it. */
 record CheckedAttestations(
     PeerConnection.Received message, SignatureChecks.Checked<SignedAttestation> result) {
 
-  /** {@code then} runs on another thread and only sends a message. */
+  /**
+   * Verifies attestations in the background. {@code then} runs on another thread and must do
+   * nothing but send a message.
+   */
   static void check(
       SignatureChecks checks,
       PeerConnection.Received message,

@@ -15,7 +15,8 @@ import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * The generations that certificates prove from this node's pins, and the one of them that it joins.
+ * Follows upgrade certificates from the pinned generation to later generations, and chooses the
+ * generation that this node joins.
  */
 final class FollowedSuccession {
   private final NodeEnvironment environment;
@@ -31,8 +32,9 @@ final class FollowedSuccession {
   }
 
   /**
-   * Takes all certificates that this home has; returns whether they lead further than before. Two
-   * that contradict each other lead nowhere: their owner stops the node.
+   * Evaluates all stored certificates and returns whether this node should now join a later
+   * generation. Conflicting certificates are ignored here, because the genesis store stops the
+   * node.
    */
   boolean follow(List<UpgradeCertificate> held) {
     if (Succession.longest(environment.pins(), Optional.empty(), held, environment.verifier())
@@ -47,7 +49,10 @@ final class FollowedSuccession {
     return false;
   }
 
-  /** A validator has a sign-state for each chain before it may sign there. */
+  /**
+   * Returns whether this validator has a signing state for the pair, which it needs before it can
+   * sign there.
+   */
   private boolean works(GenesisPairId pair) {
     return environment
         .validator()
@@ -62,7 +67,7 @@ final class FollowedSuccession {
         .isPresent();
   }
 
-  /** The line to the generation that this node joins. */
+  /** Returns the certificate chain up to the generation that this node joins. */
   Succession.Line joined() {
     return joined;
   }
@@ -71,14 +76,16 @@ final class FollowedSuccession {
     return joined.pins().areOf(pair.id());
   }
 
-  /** Why a cached pair, of any proven generation, must not be believed. */
+  /**
+   * Verifies a cached genesis of any proven generation. Returns the reason if it cannot be trusted.
+   */
   Optional<Rejection> check(CachedGenesis cached) {
     GenesisPair pair = cached.pair();
     Succession.Line line = proven.until(pair.id()).orElse(proven.first(0));
     return new CachedGenesisCheck(line, environment.verifier()).check(pair, cached.attestations());
   }
 
-  /** The check of pairs of the joined generation. */
+  /** Returns the verifier for a genesis of the joined generation. */
   CachedGenesisCheck check() {
     return new CachedGenesisCheck(joined, environment.verifier());
   }

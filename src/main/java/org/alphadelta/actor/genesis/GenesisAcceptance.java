@@ -12,14 +12,17 @@ import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.GenesisCache;
 
 /**
- * Accepts a genesis on this machine: sign-states and own attestation first, then the cache; the
- * caller journals the events and only then opens the chains. Each step is idempotent after a crash.
- * At the next start the cache is checked again.
+ * Performs the disk writes for accepting a genesis: first the signing states and this validator's
+ * attestation, then the genesis cache. The caller journals the resulting events before it opens the
+ * chains. Each step can be repeated after a crash, and the cache is verified again at every start.
  */
 final class GenesisAcceptance {
   sealed interface Outcome {}
 
-  /** {@code attestations}: those of the candidate, and this validator's own. */
+  /**
+   * The genesis is accepted. {@code attestations} includes this validator's own attestation, if
+   * any.
+   */
   record Accepted(List<GenesisEvent> events, List<SignedAttestation> attestations)
       implements Outcome {
     Accepted {
@@ -28,19 +31,19 @@ final class GenesisAcceptance {
     }
   }
 
-  /** The genesis contradicts what this node accepted or signed before. */
+  /** The genesis conflicts with a genesis that this node accepted or attested earlier. */
   record Refused(String reason) implements Outcome {}
 
-  /** What the cache has for this start. */
+  /** The result of reading the genesis cache at startup. */
   sealed interface Cached {}
 
-  /** A genesis to begin with. */
+  /** The cache holds a valid genesis. */
   record Usable(GenesisCandidate candidate) implements Cached {}
 
-  /** None, or one of an earlier generation. */
+  /** The cache is empty or holds an earlier generation. */
   record Missing(String why) implements Cached {}
 
-  /** A damaged file, which was put aside. */
+  /** The cache file was damaged and has been moved to quarantine. */
   record Damaged(String reason, String sentence) implements Cached {}
 
   private final FollowedSuccession succession;
@@ -53,7 +56,7 @@ final class GenesisAcceptance {
     this.cache = new GenesisCache(environment.disk(), environment.home(), succession::check);
   }
 
-  /** Bytes of the cache. */
+  /** Returns the size of the cache in bytes. */
   long size() {
     return cache.size();
   }
@@ -72,7 +75,9 @@ final class GenesisAcceptance {
       case GenesisCache.Valid valid when succession.joins(valid.genesis().pair()) ->
           new Usable(GenesisCandidate.ofCache(valid.genesis(), succession.check(), state));
       case GenesisCache.Valid earlier ->
-          new Missing("certificates lead further than the cache, " + earlier.genesis().pair().id());
+          new Missing(
+              "upgrade certificates prove a later generation than the cached "
+                  + earlier.genesis().pair().id());
     };
   }
 

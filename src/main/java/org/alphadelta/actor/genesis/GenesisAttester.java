@@ -15,19 +15,19 @@ import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Writes what must be on a validator's disk before it accepts a genesis: the sign-states of both
- * chains, then, if it is a governor of the pair, its own attestation. Each step is idempotent after
- * a crash.
+ * Prepares a validator's disk for a genesis. It creates the signing states of both chains and, if
+ * the validator is a governor, signs and stores its attestation. Each step can be repeated after a
+ * crash.
  */
 final class GenesisAttester {
   sealed interface Outcome {}
 
   /**
-   * The disk is ready; {@code attestation} is present if this validator is a governor of the pair.
+   * The disk is ready. {@code attestation} is present if this validator is a governor of the pair.
    */
   record Prepared(Optional<SignedAttestation> attestation) implements Outcome {}
 
-  /** This disk proves that this validator must not sign for the pair. */
+  /** The files on disk show that it is unsafe for this validator to sign for the pair. */
   record Refused(String reason) implements Outcome {}
 
   private final NodeEnvironment environment;
@@ -36,7 +36,10 @@ final class GenesisAttester {
     this.environment = environment;
   }
 
-  /** {@code believed}: whether the journal tells that the pair's generation was accepted before. */
+  /**
+   * Prepares the disk. {@code believed} says whether the journal shows that this generation was
+   * accepted before.
+   */
   Outcome prepare(GenesisPair pair, boolean believed) {
     Optional<Signer> validator = environment.validator();
     if (validator.isEmpty()) {
@@ -51,7 +54,10 @@ final class GenesisAttester {
         : new Prepared(Optional.empty());
   }
 
-  /** A sign-state missing although the pair was accepted or opened before means a restored disk. */
+  /**
+   * Creates missing signing states, or returns an error. If the pair was accepted or opened before,
+   * a missing signing state means that the disk was restored from a backup.
+   */
   private Optional<String> ensureSignStates(GenesisPairId id, PublicKey key, boolean believed) {
     boolean worked =
         believed || new ChainDirectory(environment.disk(), environment.home(), id).exists();
@@ -60,15 +66,16 @@ final class GenesisAttester {
           new FileSignState(environment.disk(), environment.home(), id.chain(kind), key);
       if (worked && !sign.exists()) {
         return Optional.of(
-            "sign-state "
+            "the signing state "
                 + sign.path()
-                + " is missing although the chain was worked on: found a restored disk, expected"
-                + " the newest");
+                + " is missing although this node has run the chain before. The disk may have "
+                + "been restored from a backup; see docs/damage.md");
       }
       try {
         sign.ensure();
       } catch (IOException e) {
-        return Optional.of("sign-state " + sign.path() + " cannot be written: " + e.getMessage());
+        return Optional.of(
+            "the signing state " + sign.path() + " cannot be written: " + e.getMessage());
       } finally {
         sign.close();
       }
@@ -89,9 +96,9 @@ final class GenesisAttester {
       case AttestationSlot.Recorded recorded -> new Prepared(Optional.of(recorded.attestation()));
       case AttestationSlot.Refused refused ->
           new Refused(
-              "this governor has attested "
+              "this governor has already attested "
                   + refused.earlier().attestation().pair()
-                  + ", found "
+                  + " and must not also attest "
                   + id);
     };
   }

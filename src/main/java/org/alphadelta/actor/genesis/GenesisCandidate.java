@@ -12,14 +12,14 @@ import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.genesis.CachedGenesis;
 
-/** A checked genesis that the node may begin with, where it is from, and what speaks for it. */
+/** A verified genesis pair that is ready to be accepted, with its attestations and its source. */
 record GenesisCandidate(
     GenesisPair pair,
     List<SignedAttestation> attestations,
     GenesisSource source,
     GenesisCommand command) {
 
-  /** A pair that the operator imported has no attestations. */
+  /** Returns the candidate for a cached genesis. An imported genesis has no attestations. */
   static GenesisCandidate ofCache(
       CachedGenesis cached, CachedGenesisCheck check, GenesisState state) {
     GenesisPair pair = cached.pair();
@@ -38,7 +38,8 @@ record GenesisCandidate(
           GenesisSource.CACHE,
           new GenesisCommand.Accept(pair, agreed, check.pins()));
     }
-    throw new IllegalStateException("a cache that was checked and does not agree: " + pair.id());
+    throw new IllegalStateException(
+        "The cached genesis passed verification but has too few attestations: " + pair.id());
   }
 
   static GenesisCandidate ofPeers(GenesisSearch.Whole found, CachedGenesisCheck check) {
@@ -49,7 +50,10 @@ record GenesisCandidate(
         new GenesisCommand.Accept(found.pair(), found.agreed(), check.pins()));
   }
 
-  /** What to journal: {@code decided}, and the own attestation unless it is there already. */
+  /**
+   * Returns the events to journal: {@code decided}, plus this validator's attestation if it is not
+   * journaled yet.
+   */
   List<GenesisEvent> events(
       List<GenesisEvent> decided, Optional<SignedAttestation> own, GenesisState state) {
     List<GenesisEvent> events = new ArrayList<>(decided);

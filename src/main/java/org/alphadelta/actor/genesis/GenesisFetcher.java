@@ -37,10 +37,21 @@ import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 
 /**
- * Leads a node from UNKNOWN to VERIFIED: reads the genesis from its cache, checked again, or asks
- * every peer for attestations, and when enough governors agree downloads the pair from any peer
- * that has it. Bytes may come from anyone; authority comes only from the pins, and from the upgrade
- * certificates that lead from them to later generations, whenever one is found.
+ * Obtains and verifies the node's genesis. It uses the local cache if that is valid. Otherwise it
+ * collects attestations from peers and downloads the genesis pair that enough governors attest. Any
+ * peer may supply the data, because trust comes only from the pin file and from upgrade
+ * certificates.
+ *
+ * <pre>
+ * starting       -> searching       the cache is empty, damaged or outdated
+ * starting       -> accepted        the cache is valid
+ * searching      -> accepted        the attested pair is downloaded and journaled
+ * accepted       -> awaiting state  a snapshot or the genesis accounts must be fetched
+ * accepted       -> done            the initial state is present; the node is notified
+ * awaiting state -> done            the download has finished
+ * done           -> awaiting state  an upgraded chain needs a snapshot ({@link FindState})
+ * any later one  -> searching       a new upgrade certificate proves a later generation
+ * </pre>
  */
 public final class GenesisFetcher
     extends JournaledBehavior<GenesisFetcher.Command, GenesisEvent, GenesisState> {
@@ -49,15 +60,18 @@ public final class GenesisFetcher
 
   public record Event(PeerConnection.Event event) implements Command {}
 
-  /** A governor's double attestation found elsewhere, unverified. */
+  /** Submits unverified evidence that a governor attested two different genesis pairs. */
   public record Accuse(DoubleAttestation evidence) implements Command {}
 
-  /** This validator's own upgrade has started a pair, from which certificates may lead on. */
+  /**
+   * This validator's own upgrade has started a new pair, so the certificates must be evaluated
+   * again.
+   */
   public record Swapped() implements Command {}
 
   /**
-   * The pair that this validator's own upgrade has led to has no blocks here: look for a snapshot
-   * of it. {@link Searched} answers, or {@link Followed} when certificates lead on meanwhile.
+   * Searches for a snapshot of an upgraded pair that has no local blocks. The reply is {@link
+   * Searched}, or {@link Followed} if a later generation is found in the meantime.
    */
   public record FindState(GenesisPair upgraded) implements Command {}
 
@@ -65,49 +79,49 @@ public final class GenesisFetcher
 
   private record TickDue() implements Command {}
 
-  /** All upgrade certificates of this home. */
+  /** The complete list of stored upgrade certificates. */
   private record Certified(List<UpgradeCertificate> certificates) implements Command {}
 
-  /** State that the accepted genesis begins with is here. */
+  /** A download of the accepted genesis's initial state has finished. */
   private record StateFetched(StateFetcher.Fetched fetched) implements Command {}
 
-  /** The signatures of a peer's attestations were checked. */
+  /** The signatures of a peer's attestations have been verified. */
   private record Checked(CheckedAttestations attestations) implements Command {}
 
-  /** Notifications of the fetcher to its node. */
+  /** Notifications from this actor to the node. */
   public sealed interface Notification extends LocalMessage {}
 
-  /** The cache has no usable genesis: connect to peers. */
+  /** The genesis or its initial state must be fetched from peers. */
   public record NeedsPeers(String why) implements Notification {}
 
   /**
-   * State of the governors' agreement, for status. {@code agreed}: enough of them attest one pair,
-   * whose chunks are being fetched.
+   * The count of attestations, for the node's status. {@code agreed} is true once enough governors
+   * attest the same pair and its download has started.
    */
   public record Progress(long have, long needed, String sentence, boolean agreed)
       implements Notification {}
 
-  /** The genesis to begin with. */
+  /** The verified genesis from which the node starts. */
   public record Verified(
       GenesisPair pair, List<SignedAttestation> attestations, GenesisSource source)
       implements Notification {}
 
-  /** Upgrade certificates led to a later genesis than the one that the node began with. */
+  /** Upgrade certificates have led to a later genesis while the node was running. */
   public record Followed(Verified genesis) implements Notification {}
 
-  /** The search that {@link FindState} asked for has ended, with or without a snapshot. */
+  /** The search that {@link FindState} requested has ended, with or without a snapshot. */
   public record Searched() implements Notification {}
 
-  /** Journaled double attestations: sent once after recovery, then after each addition. */
+  /** All journaled double attestations. Sent after recovery and after each addition. */
   public record AttestedTwice(DoubleAttestations evidence) implements Notification {}
 
-  /** The genesis is too large for this process; no peer is at fault. */
+  /** The genesis does not fit into this process's heap. */
   public record TooLarge(HeapShortage shortage) implements Notification {}
 
-  /** The genesis contradicts what this node accepted or signed before: exit 10. */
+  /** The genesis conflicts with earlier decisions of this node. The node must exit with code 10. */
   public record Contradicted(String reason) implements Notification {}
 
-  /** Whom the fetcher tells what: its node, who dials, and who serves attestations. */
+  /** The actors that the fetcher talks to. */
   public record Links(
       ActorRef<Notification> node,
       ActorRef<Peers.Command> peers,
@@ -128,30 +142,35 @@ public final class GenesisFetcher
   private boolean begun;
   private boolean verified;
 
-  /** Whether the node has begun with a genesis, perhaps of an earlier generation. */
+  /** Whether the node has already started from a genesis, possibly of an earlier generation. */
   private boolean running;
 
-  /** Whether the state that is awaited is that of {@link FindState}. */
+  /** Whether the state download was requested by {@link FindState}. */
   private boolean forUpgraded;
 
-  /** Whether a peer's certificates are judged, which may lead to another generation. */
+  /**
+   * Whether the genesis store is verifying a peer's certificates, which may prove a later
+   * generation.
+   */
   private boolean judging;
 
-  /** The state before the first event. */
+  /** Returns the state before the first event. */
   public static Journaled<GenesisEvent, GenesisState> start() {
     return Journaled.start(Streams.GENESIS, GenesisState.EMPTY, GenesisState::after);
   }
 
   /**
-   * The node that looks for a genesis, and where it wants to begin.
+   * The settings of a node that needs a genesis.
    *
-   * @param snapshots whether chains begin with a snapshot of peers, when there is one
-   * @param dials whether the operator has named any peer
+   * @param rule chooses the generation to join
+   * @param snapshots whether to start from a peer's snapshot if one is available
+   * @param dials whether the operator has configured any peers
    */
   public record Joiner(
       NodeEnvironment environment, FollowRule rule, boolean snapshots, boolean dials) {
     /**
-     * Whether it waits for somebody to ask: not if nobody may come, or it is the whole committee.
+     * Returns whether the snapshot search must wait for a peer. It does not wait if no peers are
+     * configured or this validator is the whole committee.
      */
     boolean needsPeers(GenesisPair pair) {
       return dials && !pair.committee().keys().equals(rule.validator().stream().toList());
@@ -196,7 +215,10 @@ public final class GenesisFetcher
     askCertificates();
   }
 
-  /** The answer comes after what the store was told before; later ones after each change. */
+  /**
+   * Subscribes to the store's certificates. The first reply reflects all messages sent to the store
+   * before.
+   */
   private void askCertificates() {
     links.genesisStore().tell(new GenesisStore.FollowCertificates(certificates));
   }
@@ -264,7 +286,10 @@ public final class GenesisFetcher
     };
   }
 
-  /** A certificate is never passed over: the search begins anew, also when a genesis runs. */
+  /**
+   * Restarts the search if the certificates prove a later generation, even if a chain is already
+   * running.
+   */
   private Effect<Linked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> certified(
       Journaled<GenesisEvent, GenesisState> journal, List<UpgradeCertificate> held) {
     judging = false;
@@ -273,7 +298,7 @@ public final class GenesisFetcher
       verified = false;
       forUpgraded = false;
       state.forget();
-      fetch("certificates lead to " + succession.joined().newest().orElseThrow());
+      fetch("upgrade certificates lead to " + succession.joined().newest().orElseThrow());
     }
     return verified || !begun ? Effect().none() : found(journal, search.proceed());
   }
@@ -314,7 +339,10 @@ public final class GenesisFetcher
     return Effect().none();
   }
 
-  /** Attestations that change nothing cost a look-up; the others wait for their signature check. */
+  /**
+   * Verifies new attestations in the background. Known attestations are skipped without a signature
+   * check.
+   */
   private Effect<Linked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> check(
       Journaled<GenesisEvent, GenesisState> journal,
       PeerConnection.Received received,
@@ -342,7 +370,7 @@ public final class GenesisFetcher
         search.count(from, checked.result().valid(), environment.verifier());
     heard.stream()
         .flatMap(h -> h.rejection().stream())
-        .forEach(r -> context.getLog().debug("an attestation does not count: {}", r.sentence()));
+        .forEach(r -> context.getLog().debug("ignoring an attestation: {}", r.sentence()));
     links.node().tell(search.progress());
     List<DoubleAttestation> evidence = heard.stream().flatMap(h -> h.evidence().stream()).toList();
     GenesisSearch.Found found = judging ? new GenesisSearch.Nothing() : search.proceed();
@@ -356,7 +384,9 @@ public final class GenesisFetcher
         && !events.isEmpty()) {
       context
           .getLog()
-          .warn("evidence journaled: governors that attested two pairs: {}", events.size());
+          .warn(
+              "evidence journaled: {} governor(s) attested two different genesis pairs",
+              events.size());
       return persist(journal, events, this::accused);
     }
     return Effect().none();
@@ -400,7 +430,7 @@ public final class GenesisFetcher
     };
   }
 
-  /** The genesis is accepted; the node begins with it once the state to begin with is here. */
+  /** Handles an accepted genesis. The node is notified once the initial state is available. */
   private void verified(Verified genesis) {
     verified = true;
     search.finished();
@@ -409,7 +439,7 @@ public final class GenesisFetcher
     if (missing.isEmpty()) {
       begin(genesis);
     } else if (!waiting) {
-      fetch("the state to begin with is missing");
+      fetch("the initial state is missing");
     }
     missing.forEach(one -> links.genesisStore().tell(new GenesisStore.FetchState(one)));
   }
@@ -417,7 +447,13 @@ public final class GenesisFetcher
   private void fetched(StateFetcher.Fetched fetched) {
     fetched
         .unusable()
-        .ifPresent(why -> links.node().tell(new Contradicted("the genesis: " + why.sentence())));
+        .ifPresent(
+            why ->
+                links
+                    .node()
+                    .tell(
+                        new Contradicted(
+                            "the accounts of the genesis are invalid: " + why.sentence())));
     state.genesis().filter(genesis -> fetched.unusable().isEmpty()).ifPresent(this::verified);
   }
 

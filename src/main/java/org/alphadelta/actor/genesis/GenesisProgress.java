@@ -5,7 +5,7 @@ import java.util.List;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.AttestationTally;
 
-/** How far the governors agree, as the operator reads it. */
+/** Describes the count of genesis attestations for the operator. */
 final class GenesisProgress {
   private GenesisProgress() {}
 
@@ -34,7 +34,7 @@ final class GenesisProgress {
     return have + " of " + needed + " needed";
   }
 
-  /** All answers with their governors, so that the operator knows whom to call. */
+  /** Lists each attested pair with its governors, so that the operator knows whom to contact. */
   private static String differing(String count, List<AttestationTally.Answer> answers) {
     List<String> sides = new ArrayList<>();
     for (AttestationTally.Answer answer : answers) {

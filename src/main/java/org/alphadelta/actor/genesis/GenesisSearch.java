@@ -36,46 +36,49 @@ import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
 
 /**
- * The search for a genesis among peers: counts attestations, whichever peer sends them; once enough
- * governors agree, downloads the pair, first from peers that sent attestations of it. Its chunks
- * are stored as they come, so that a search after a restart asks only for what is missing.
+ * Searches for a genesis among peers. It counts attestations from any peer. Once enough governors
+ * agree, it downloads the pair, preferring peers that sent its attestations. Chunks are stored as
+ * they arrive, so the download resumes after a restart.
  */
 final class GenesisSearch {
-  /** Result of a chunk, or of the agreement that made the last one unnecessary. */
+  /** The outcome of a step of the search. */
   sealed interface Found {}
 
-  /** More is missing. */
+  /** The search continues. */
   record Nothing() implements Found {}
 
-  /** The complete pair that the governors attested. */
+  /** The attested pair has been downloaded completely. */
   record Whole(GenesisPair pair, AttestationTally.Result.Agreed agreed) implements Found {}
 
   /**
-   * What the governors attest is no genesis, or another pair than the one that the succession leads
-   * to.
+   * The attested data is not a valid genesis, or is not the pair that the upgrade certificates
+   * name.
    */
   record Contradicted(String reason) implements Found {}
 
-  /** The governors agree on a genesis that this machine has no room for. */
+  /** The attested genesis does not fit into the heap. */
   record NoRoom(HeapShortage shortage) implements Found {}
 
-  /** The peer sent a chunk that nobody attested, and was left. */
+  /** A peer sent a chunk that does not match the attested hash, and was disconnected. */
   record WrongChunk(PeerConnection from, Rejection why) implements Found {
     String sentence() {
       return from.address()
           + " ("
           + from.nodeKey().brief()
-          + ") is not asked again: "
+          + ") sent invalid data and will not be asked again: "
           + why.sentence();
     }
   }
 
-  /** Pause before a peer is asked for attestations again; it doubles with each question. */
+  /**
+   * The initial backoff before a peer is asked for attestations again. It doubles with each
+   * request.
+   */
   private static final long FIRST_PAUSE_TICKS = 500 / ChunkRequests.TICK_MILLIS;
 
   private static final long LONGEST_PAUSE_TICKS = 4_000 / ChunkRequests.TICK_MILLIS;
 
-  /** Keys of peers that sent a wrong chunk; one that is forgotten may send another. */
+  /** The maximum number of remembered peers that sent an invalid chunk. */
   private static final int MAX_LIARS = 4_096;
 
   private final ChunkFiles files;
@@ -85,17 +88,17 @@ final class GenesisSearch {
   private final Map<PeerConnection, Set<GenesisPairId>> vouched = new LinkedHashMap<>();
   private final BoundedMap<PublicKey, Rejection> liars = new BoundedMap<>(MAX_LIARS);
 
-  /** When a peer was asked last, and how long it has peace then. In ticks. */
+  /** The time of the last request to a peer and the backoff until the next request, in ticks. */
   private record Question(long at, long pause) {}
 
-  /** The succession up to the generation that is searched. */
+  /** The certificate chain up to the generation that is being searched for. */
   private Succession.Line line;
 
   private AttestationTally agreement;
   private Optional<Download<PeerConnection>> download = Optional.empty();
   private long ticks;
 
-  /** {@code heapBytes}: the most that this process may use. */
+  /** Creates a search. {@code heapBytes} is the maximum heap size of this process. */
   GenesisSearch(Pins pins, ChunkFiles files, long heapBytes) {
     this.line = new Succession.Line(pins, List.of());
     this.files = files;
@@ -104,8 +107,9 @@ final class GenesisSearch {
   }
 
   /**
-   * Searches the newest pair of this line from now on. {@code known}: governors that have attested
-   * twice and are excluded from the beginning.
+   * Restarts the search for the newest generation of a certificate chain.
+   *
+   * @param known double attestations, whose governors are not counted
    */
   void begin(Succession.Line to, List<DoubleAttestation> known) {
     line = to;
@@ -128,8 +132,9 @@ final class GenesisSearch {
   }
 
   /**
-   * An honest peer says first what came after this generation, and then what it was. It is asked
-   * about the generations before too, because what led here may contradict what others know.
+   * Requests upgrade certificates and then attestations, so that a successor is discovered first.
+   * Certificates of earlier generations are requested too, because they may conflict with the known
+   * certificates.
    */
   private void ask(PeerConnection connection) {
     for (int upgrades = 0; upgrades <= line.certificates().size(); upgrades++) {
@@ -150,9 +155,7 @@ final class GenesisSearch {
     download.ifPresent(d -> d.requests().forget(connection));
   }
 
-  /**
-   * Advances time by {@link ChunkRequests#TICK_MILLIS}: repeats requests for what is still missing.
-   */
+  /** Advances time by {@link ChunkRequests#TICK_MILLIS} and repeats overdue requests. */
   Found tick() {
     ticks++;
     if (download.isPresent()) {
@@ -180,7 +183,10 @@ final class GenesisSearch {
     return last == null || ticks - last.at() >= last.pause();
   }
 
-  /** Hundreds of peers that know nothing must not keep this node busy with their answers. */
+  /**
+   * Requests attestations with exponential backoff, so that many empty responses cannot overload
+   * this node.
+   */
   private void askAttestations(PeerConnection connection) {
     asked.merge(
         connection,
@@ -190,7 +196,7 @@ final class GenesisSearch {
     connection.send(new GenesisMessage.AttestationsRequest(pins.network(), pins.generation()));
   }
 
-  /** Those of these attestations whose signatures are worth a check. */
+  /** Returns the attestations that are new and worth verifying. */
   List<SignedAttestation> news(PeerConnection from, List<SignedAttestation> attestations) {
     List<SignedAttestation> news = attestations.stream().filter(agreement::isNews).toList();
     attestations.stream().filter(agreement::counts).forEach(known -> vouch(from, known));
@@ -205,7 +211,7 @@ final class GenesisSearch {
     }
   }
 
-  /** Counts attestations; returns the result of each, in their order. */
+  /** Counts attestations and returns the result for each, in order. */
   List<AttestationTally.Heard> count(
       PeerConnection from, List<SignedAttestation> attestations, SignatureVerifier verifier) {
     List<AttestationTally.Heard> all = new ArrayList<>();
@@ -220,7 +226,7 @@ final class GenesisSearch {
     return all;
   }
 
-  /** Begins, continues or gives up the download, as the governors agree now. */
+  /** Starts, continues or abandons the download, depending on the current attestations. */
   Found proceed() {
     if (download.isPresent() && agreed(download.get().agreed().pair()).isEmpty()) {
       download = Optional.empty();
@@ -234,7 +240,7 @@ final class GenesisSearch {
       return new Contradicted(
           "the governors attest "
               + agreed.pair()
-              + ", but certificates lead to "
+              + ", but upgrade certificates lead to "
               + certified.get());
     }
     Optional<HeapShortage> shortage = HeapShortage.of(agreed.size(), heapBytes);
@@ -253,7 +259,10 @@ final class GenesisSearch {
     return next();
   }
 
-  /** The present agreement on this pair; a governor may have lost its count meanwhile. */
+  /**
+   * Returns the quorum for this pair, if it still holds. A double attestation can remove a governor
+   * from the count.
+   */
   private Optional<AttestationTally.Result.Agreed> agreed(GenesisPairId pair) {
     return agreement.result() instanceof AttestationTally.Result.Agreed now
             && now.pair().equals(pair)
@@ -284,7 +293,7 @@ final class GenesisSearch {
     };
   }
 
-  /** Asks for what is missing; when nothing is, the pair is put together. */
+  /** Requests the missing chunks, or assembles the pair if none is missing. */
   private Found next() {
     Download<PeerConnection> running = download.orElseThrow();
     if (running.requests().complete()) {
@@ -296,14 +305,17 @@ final class GenesisSearch {
                 && Genesis.CODEC.decode(delta.get()) instanceof Decoded.Ok<Genesis> second
             ? new Whole(new GenesisPair(first.value(), second.value()), now)
             : new Contradicted(
-                "the bytes that the governors attested are no genesis: " + now.pair());
+                "the data that the governors attested is not a valid genesis: " + now.pair());
       }
     }
     ask(running.requests().request(List.copyOf(connections)));
     return new Nothing();
   }
 
-  /** The stored chunks of one genesis; empty when one is damaged, which is then missing again. */
+  /**
+   * Concatenates the stored chunks of a genesis. If a chunk is damaged, marks it as missing and
+   * returns empty.
+   */
   private Optional<Bytes> join(Download<PeerConnection> running, ChainKind kind) {
     List<Bytes> parts = new ArrayList<>();
     List<Hash> chunks = running.agreed().manifest(kind).chunks();
@@ -317,7 +329,7 @@ final class GenesisSearch {
     return parts.size() == chunks.size() ? Optional.of(Bytes.join(parts)) : Optional.empty();
   }
 
-  /** The genesis is stored elsewhere now. */
+  /** Deletes the downloaded chunks, because the genesis is now in the cache. */
   void finished() {
     files.keepOnly(Set.of());
   }

@@ -34,15 +34,17 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Answers peers' requests for chunks, attestations, parameter files and certificates. It runs on a
- * dispatcher of its own and reads one item at a time. Each connection has one answer under way; the
- * next one is made when that has left, after the others had their turn, so that a peer that asks
- * for everything and reads nothing costs one item of memory.
+ * Serves genesis chunks, attestations, parameter files, upgrade certificates and state snapshots to
+ * peers.
+ *
+ * <p>Each connection has at most one response in flight. The next response is read from disk only
+ * after the previous response has been written. A peer that requests everything and reads nothing
+ * therefore holds only one response in memory.
  */
 final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Command> {
   sealed interface Command extends LocalMessage {}
 
-  /** What there is to serve from now on, beside the parameter files. */
+  /** Replaces the genesis pairs, attestations and certificates that are served. */
   record Offer(
       Map<GenesisPairId, StoredGenesis> pairs,
       List<SignedAttestation> attestations,
@@ -55,17 +57,17 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     }
   }
 
-  /** A peer's request, and the message that holds it. */
+  /** A peer's request and the message to acknowledge once it is served. */
   record Asked(PeerConnection.Received message, GenesisMessage.Request request)
       implements Command {}
 
-  /** The connection has ended. */
+  /** The connection has closed. */
   record Gone(PeerConnection connection) implements Command {}
 
-  /** The last answer to this connection has left. */
+  /** The previous response to this connection has been written to the socket. */
   private record Left(PeerConnection to) implements Command {}
 
-  /** A request and the answers to it that are still to be sent, each made when it is its turn. */
+  /** A request and its remaining responses, which are built lazily. */
   private record Service(
       PeerConnection.Received message, Iterator<? extends PeerMessage> answers) {}
 
@@ -112,7 +114,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     }
   }
 
-  /** Sends the next answer to this connection, if it waits for one. */
+  /** Sends the connection's next response, if there is any. */
   private void proceed(PeerConnection to) {
     Deque<Service> waiting = services.getOrDefault(to, new ArrayDeque<>());
     while (!waiting.isEmpty()) {
@@ -128,7 +130,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     services.remove(to);
   }
 
-  /** The answers to a request, lazily: each reads the disk when it is taken. */
+  /** Returns the responses to a request as a lazy stream that reads the disk on demand. */
   private Stream<? extends PeerMessage> answers(GenesisMessage.Request request) {
     return switch (request) {
       case GenesisMessage.AttestationsRequest ask -> attestations(ask).stream();
@@ -171,7 +173,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
             .toList());
   }
 
-  /** The requested chunk; empty for a pair that is not held, and beyond its end. */
+  /** Returns the requested chunk. Its content is empty if the pair or the index is unknown. */
   private GenesisMessage.GenesisChunk chunk(GenesisMessage.GenesisChunkRequest ask) {
     Bytes content =
         orEmpty(
@@ -181,13 +183,20 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     return new GenesisMessage.GenesisChunk(ask.pair().alpha(), ask.chain(), ask.index(), content);
   }
 
-  /** What cannot be read now is not served: no question of a peer ends this node. */
+  /**
+   * Returns empty bytes if the content cannot be read, so that a peer's request cannot stop this
+   * node.
+   */
   private Bytes orEmpty(Supplier<Optional<Bytes>> content) {
     try {
       return content.get().orElse(Bytes.EMPTY);
     } catch (DiskFailure failure) {
       if (unreadable.isDue()) {
-        getContext().getLog().warn("not served: {} (said once a minute)", failure.getMessage());
+        getContext()
+            .getLog()
+            .warn(
+                "cannot serve a peer's request: {} (logged at most once a minute)",
+                failure.getMessage());
       }
       return Bytes.EMPTY;
     }

@@ -2,13 +2,13 @@ package org.alphadelta.actor.genesis;
 
 import org.alphadelta.core.Labeled;
 
-/** Source of the genesis that a node runs. */
+/** The source from which a node obtained its genesis. */
 public enum GenesisSource implements Labeled {
-  /** A pair that the operator imported, without attestations. */
+  /** The operator imported the genesis, without attestations. */
   IMPORT,
-  /** This home's cache, checked again. */
+  /** The genesis was read from the local cache and verified again. */
   CACHE,
-  /** Peers, attested by the pinned governors. */
+  /** The genesis was downloaded from peers and is attested by the pinned governors. */
   PEERS;
 
   @Override

@@ -41,9 +41,9 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Holds data that can be verified by itself: genesis pairs, attestations, upgrade certificates and
- * parameter files. It collects attestations and fetches parameter files; {@link GenesisServer}
- * serves all of it. {@link GenesisFetcher} decides which genesis to accept.
+ * Stores self-verifying data: genesis pairs, attestations, upgrade certificates and parameter
+ * files. It collects this data from peers, and {@link GenesisServer} serves it. {@link
+ * GenesisFetcher} decides which genesis to accept.
  */
 public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.Command> {
 
@@ -51,63 +51,65 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   public record Event(PeerConnection.Event event) implements Command {}
 
-  /** Serve this pair from now on; {@code attestations} are those it was accepted on. */
+  /** Starts serving a genesis pair with the attestations on which it was accepted. */
   public record Hold(GenesisPair pair, List<SignedAttestation> attestations) implements Command {}
 
-  /** Certificates made by this node or sent by a peer; kept when valid. */
+  /**
+   * Submits upgrade certificates from this node or from a peer. The valid certificates are stored.
+   */
   public record Certified(List<UpgradeCertificate> certificates) implements Command {}
 
-  /** Ask members of a pair, and whom this node dialed, for the certificate that leads from it. */
+  /** Asks a pair's members and all outbound peers for the certificate of the pair's upgrade. */
   public record FindSuccessor(GenesisPairId source) implements Command {}
 
-  /** Fetch this parameter file; {@link Stored} answers when it is here. */
+  /** Fetches a parameter file. The reply is {@link Stored}, once the file is available. */
   public record Fetch(Cid cid, ActorRef<Stored> replyTo) implements Command {}
 
-  /** The parameter files that the journal names, with their sizes: lost ones are fetched again. */
+  /** Lists the journaled parameter files with their sizes, so that lost files are fetched again. */
   public record Keep(Map<Cid, Long> pinned) implements Command {}
 
-  /** A parameter file from the operator. */
+  /** Stores a parameter file from the operator. */
   public record Pin(Bytes content, ActorRef<CommandResult> replyTo) implements Command {}
 
-  /** Fetch accounts that do not stand in a genesis, or a snapshot. */
+  /** Fetches a snapshot, or the accounts that a genesis references by their root hash. */
   record FetchState(StateFetcher.Command wanted) implements Command {}
 
-  /** Accounts that parameter files name are here, or can be those of no genesis. */
+  /** The accounts that a parameter file references have been downloaded, or have proved invalid. */
   private record AccountsFetched(boolean usable) implements Command {}
 
   public record Served(GenesisPairId pair, ActorRef<Optional<ServedGenesis>> replyTo)
       implements Command {}
 
-  /** Journaled double attestations: both are gossiped, so that other nodes see them too. */
+  /**
+   * Lists the journaled double attestations. Both halves are gossiped so that other nodes see the
+   * evidence.
+   */
   public record Contradicted(DoubleAttestations evidence) implements Command {}
 
-  /** All certificates, now and after each change. */
+  /** Subscribes to the list of all certificates, which is sent now and after each change. */
   public record FollowCertificates(ActorRef<CertificatesHeld> replyTo) implements Command {}
 
-  /** Each contradiction that is found from now on. */
+  /** Subscribes to newly detected double attestations. */
   record FollowContradictions(ActorRef<ContradictionFound> replyTo) implements Command {}
 
   private record FetchDue() implements Command {}
 
-  /** The signatures of a peer's attestations were checked. */
+  /** The signatures of a peer's attestations have been verified. */
   private record Checked(CheckedAttestations attestations) implements Command {}
 
-  /** Notifications of the genesis store to its node. */
+  /** Notifications from the genesis store to the node. */
   public sealed interface Notification extends LocalMessage {}
 
-  /** Two certificates of one chain contradict each other; both are kept. */
+  /** Two valid upgrade certificates of the same chain conflict. Both are kept as evidence. */
   public record CertificatesContradict(String reason) implements Notification {}
 
-  /** A parameter file is in the local store, verified against its content id. */
+  /** A parameter file has been verified against its content id and stored. */
   public record Stored(Cid cid, long size) implements LocalMessage {}
 
-  /**
-   * Two attestations of one governor, one of them of a held pair, that contradict each other; both
-   * are valid.
-   */
+  /** A governor has validly attested both a served pair and a conflicting pair. */
   record ContradictionFound(DoubleAttestation evidence) implements LocalMessage {}
 
-  /** All certificates. */
+  /** The complete list of stored upgrade certificates. */
   public record CertificatesHeld(List<UpgradeCertificate> certificates) implements LocalMessage {
     public CertificatesHeld {
       certificates = List.copyOf(certificates);
@@ -212,7 +214,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
           served.replyTo().tell(pool.served(served.pair(), certificates.proven()));
       case FetchDue due -> {
         writeCertificates();
-        ask(parameters.tick()); // a peer may have got them meanwhile
+        ask(parameters.tick()); // a peer may have the files by now
       }
     }
     return this;
@@ -237,7 +239,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         if (connections.contains(connection)) {
           heard(received);
         } else {
-          received.done(); // it had to leave, and would count until this is handled
+          received.done(); // the connection is closed, but waits for this acknowledgement
         }
       }
     }
@@ -267,13 +269,16 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   private void take(PeerConnection from, GenesisMessage.ParametersResponse answer) {
     if (!parameters.take(answer)) {
-      from.peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, "another parameter file"));
+      from.peer()
+          .tell(
+              new Peer.Close(
+                  GoodbyeReason.MISBEHAVED, "the parameter file does not match its content id"));
     }
   }
 
   /**
-   * A full or forbidden folder is no reason to leave the chains: the file is written at a later
-   * tick, and an upgrade that needs it is blocked meanwhile.
+   * Runs a write and tolerates a full or read-only disk, which should not stop the running chains.
+   * The write is retried later, and an upgrade that needs the file is blocked until then.
    */
   private void unlessRefused(Runnable writing) {
     try {
@@ -285,12 +290,17 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       if (refusal.isDue()) {
         getContext()
             .getLog()
-            .warn("{}; it is tried again (said once a minute)", failure.getMessage());
+            .warn(
+                "{}; the write will be retried (logged at most once a minute)",
+                failure.getMessage());
       }
     }
   }
 
-  /** Known attestations and those of no governor cost a look-up and no signature check. */
+  /**
+   * Verifies new attestations in the background. Known attestations and those from non-governors
+   * are skipped.
+   */
   private void check(PeerConnection.Received received, List<SignedAttestation> attestations) {
     List<SignedAttestation> news = attestations.stream().filter(pool::isNews).toList();
     if (news.isEmpty()) {
@@ -312,12 +322,14 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       accuse(attestation);
     }
     if (checked.result().forged().isPresent()) {
-      from.peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, "a forged attestation"));
+      from.peer()
+          .tell(
+              new Peer.Close(GoodbyeReason.MISBEHAVED, "an attestation has an invalid signature"));
     }
     checked.message().done();
   }
 
-  /** Tells the server what there is now. */
+  /** Sends the current data to the server actor. */
   private void offer() {
     server.tell(new GenesisServer.Offer(pool.files(), pool.attestations(), certificates.proven()));
   }
@@ -337,8 +349,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   }
 
   /**
-   * Whoever was dialed for a pair is a member of its committee; certificates of strangers that dial
-   * would have this node verify them at their pace.
+   * Asks an outbound peer for the certificate of its pair's upgrade. Inbound peers are not asked,
+   * because anyone could then make this node verify certificates at will.
    */
   private static void askSuccessor(PeerConnection of) {
     of.pair()
@@ -383,7 +395,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
             announceCertificates();
           }
         };
-    // A joiner must not pass one over and begin with the generation before; a fork stops the node.
+    // Two cases cannot tolerate a failed write. A joining node must not start an outdated
+    // generation, and conflicting certificates must stop the node.
     boolean urgent =
         certificates.hasUnwritten()
             && (!environment.disk().exists(environment.home().current())
@@ -406,7 +419,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private static <T> void follow(Set<ActorRef<T>> followers, ActorRef<T> one) {
     if (!followers.contains(one) && followers.size() >= MAX_FOLLOWERS) {
       throw new IllegalStateException(
-          "found a follower beside " + followers + ", expected at most " + MAX_FOLLOWERS);
+          "Cannot add a subscriber to " + followers + ": the limit is " + MAX_FOLLOWERS);
     }
     followers.add(one);
   }

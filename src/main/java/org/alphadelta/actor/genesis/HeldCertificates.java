@@ -17,15 +17,15 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
- * The upgrade certificates of this home. One is kept when the governors of a held pair prove it, or
- * the pinned ones by way of those that are kept already.
+ * Verifies and stores upgrade certificates. A certificate must be proven either by the governors of
+ * a served pair, or by a certificate chain that starts at the pinned governors.
  */
 final class HeldCertificates {
   private final NodeEnvironment environment;
   private final CertificateStore files;
   private List<UpgradeCertificate> held;
 
-  /** Proven ones that the disk has refused so far. */
+  /** Verified certificates that have not been written to disk yet. */
   private final List<UpgradeCertificate> unwritten = new ArrayList<>();
 
   HeldCertificates(NodeEnvironment environment) {
@@ -34,22 +34,25 @@ final class HeldCertificates {
     this.held = files.all();
   }
 
-  /** The durable ones. */
+  /** Returns the certificates that are on disk. */
   List<UpgradeCertificate> all() {
     return held;
   }
 
-  /** Also those that are not durable yet: the upgrade journals its own, and peers verify them. */
+  /**
+   * Returns all verified certificates, including those not on disk yet. These are safe to use,
+   * because the upgrade journals its own copy and peers verify them.
+   */
   List<UpgradeCertificate> proven() {
     return Stream.concat(held.stream(), unwritten.stream()).toList();
   }
 
   /**
-   * Keeps a certificate, to be written by {@link #write}; false when it is known or nothing here
-   * proves it.
+   * Verifies a certificate and queues it for {@link #write}. Returns false if it is already known
+   * or cannot be proven.
    */
   boolean keep(UpgradeCertificate certificate, AttestationPool pairs) {
-    // A replayed one costs a look-up and no signature check.
+    // Skip the signature checks for a known certificate.
     boolean known = proven().stream().anyMatch(h -> UpgradeCertificates.isSame(h, certificate));
     return !known
         && (isOfHeldPair(certificate, pairs) || isOnLine(certificate, pairs))
@@ -61,9 +64,9 @@ final class HeldCertificates {
   }
 
   /**
-   * Makes all of them durable; false when they were.
+   * Writes the queued certificates. Returns false if none was queued.
    *
-   * @throws DiskFailure when the disk refuses one; it is tried again with the next call
+   * @throws DiskFailure if a write fails; the next call retries it
    */
   boolean write() {
     if (unwritten.isEmpty()) {
@@ -91,7 +94,10 @@ final class HeldCertificates {
         instanceof UpgradeVerdict.Verified;
   }
 
-  /** Whether the certificate continues the line from the pins, or contradicts one on it. */
+  /**
+   * Returns whether the certificate extends the certificate chain from the pin file, or conflicts
+   * with a certificate in that chain.
+   */
   private boolean isOnLine(UpgradeCertificate certificate, AttestationPool pairs) {
     List<UpgradeCertificate> all = new ArrayList<>(proven());
     all.add(certificate);
@@ -104,7 +110,7 @@ final class HeldCertificates {
     };
   }
 
-  /** Two of them that contradict each other, with their files, for the operator. */
+  /** Returns a message for the operator if two stored certificates conflict. */
   Optional<String> contradiction() {
     return UpgradeCertificates.contradiction(held)
         .map(

@@ -13,17 +13,17 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.ParameterStore;
 
 /**
- * The parameter files that this home has held. One that is lost is taken from peers again even when
- * this node is done with it: its journal names it, and a late validator has nobody else to ask.
+ * Detects lost parameter files, so that they can be fetched again. This applies even to files of
+ * finished upgrades, because the journal references them and a late validator may still need them.
  */
 final class KeptParameters {
-  /** So that many files cost no more looks at the disk and no more requests than few. */
+  /** The number of files checked per tick. It bounds the disk access and the requests to peers. */
   private static final int PER_TICK = 2;
 
   private final Disk disk;
   private final HomeLayout home;
 
-  /** One entry for each file in the store or in the journal. */
+  /** The expected size of each file in the store or in the journal. */
   private final NavigableMap<Cid, Long> sizes = new TreeMap<>();
 
   private Optional<Cid> last = Optional.empty();
@@ -40,7 +40,7 @@ final class KeptParameters {
     sizes.put(cid, size);
   }
 
-  /** Looks at the next few files in turn; those of them that are lost. */
+  /** Checks the next few files, round-robin, and returns those that are lost. */
   List<Cid> nextLost() {
     List<Cid> next = new ArrayList<>();
     while (next.size() < Math.min(PER_TICK, sizes.size())) {
@@ -51,7 +51,8 @@ final class KeptParameters {
   }
 
   /**
-   * Gone, or of another size. Other damage shows at the next reading, which puts the file aside.
+   * Returns whether a file is missing or has the wrong size. Other damage is detected when the file
+   * is next read.
    */
   boolean isLost(Cid cid) {
     Long kept = sizes.get(cid);
@@ -64,7 +65,7 @@ final class KeptParameters {
     try (DiskFile file = disk.open(home.parameters(cid))) {
       return Optional.of(file.size());
     } catch (DiskFailure unreadable) {
-      return Optional.empty(); // whoever needs the file reports that
+      return Optional.empty(); // the code that needs the file reports the error
     }
   }
 }

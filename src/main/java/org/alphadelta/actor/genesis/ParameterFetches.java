@@ -19,20 +19,22 @@ import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.Limits;
 
 /**
- * Parameter files that are to be fetched from peers, with the accounts that they name, and who is
- * told when both are here.
+ * Tracks the parameter files that must be fetched from peers. Requesters are notified once a file
+ * and the accounts that it references are stored.
  */
 final class ParameterFetches {
-  /** Parameter files that are fetched at once; further ones have to be asked for again. */
+  /**
+   * The maximum number of files fetched at once. Further requests are dropped and must be repeated.
+   */
   static final int MAX_WANTED = 64;
 
   /**
-   * After so many ticks a file for which nobody has asked again gives way to another one: the
-   * proposal that named it has ended.
+   * The number of ticks after which an unrepeated request may be evicted. Its proposal has
+   * presumably ended.
    */
   static final int FORGOTTEN_TICKS = 120;
 
-  /** Of each: whoever asks is told. */
+  /** The maximum number of requesters per file. */
   private static final int MAX_ASKERS = 8;
 
   private final ParameterStore files;
@@ -42,12 +44,15 @@ final class ParameterFetches {
   private final ActorRef<StateFetcher.Fetched> self;
   private final Map<Cid, Set<ActorRef<GenesisStore.Stored>>> wanted = new LinkedHashMap<>();
 
-  /** When somebody asked for each of them last, in ticks. */
+  /** The tick of the last request for each file. */
   private final Map<Cid, Long> asked = new LinkedHashMap<>();
 
   private long ticks;
 
-  /** {@code self} is told when accounts have arrived, and then asks for {@link #requests}. */
+  /**
+   * Creates the tracker. {@code self} is notified when accounts have arrived, and must then call
+   * {@link #requests}.
+   */
   ParameterFetches(
       NodeEnvironment environment,
       ActorRef<StateFetcher.Command> fetcher,
@@ -59,14 +64,17 @@ final class ParameterFetches {
     this.self = self;
   }
 
-  /** Tells the asker at once when the file is here; otherwise returns the requests to send now. */
+  /**
+   * Notifies the requester immediately if the file is stored. Otherwise returns the requests to
+   * send to peers.
+   */
   List<GenesisMessage.ParametersRequest> fetch(Cid cid, ActorRef<GenesisStore.Stored> asker) {
     boolean known = wanted.containsKey(cid);
     if (!known && wanted.size() >= MAX_WANTED) {
       asked.values().removeIf(last -> ticks - last >= FORGOTTEN_TICKS);
       wanted.keySet().retainAll(asked.keySet());
       if (wanted.size() >= MAX_WANTED) {
-        return List.of(); // whoever asks asks again
+        return List.of(); // the requester will repeat its request
       }
     }
     asked.put(cid, ticks);
@@ -78,7 +86,7 @@ final class ParameterFetches {
     return isStored(cid) || known ? List.of() : List.of(new GenesisMessage.ParametersRequest(cid));
   }
 
-  /** Time has passed; returns the requests to repeat. */
+  /** Advances time by one tick and returns the requests to repeat. */
   List<GenesisMessage.ParametersRequest> tick() {
     ticks++;
     return Stream.concat(
@@ -88,12 +96,12 @@ final class ParameterFetches {
         .toList();
   }
 
-  /** Files that were here before the process began, with their sizes. */
+  /** Registers the files that were stored before this process started, with their sizes. */
   void keep(Map<Cid, Long> pinned) {
     pinned.forEach(kept::keep);
   }
 
-  /** A request for each missing file. */
+  /** Returns a request for each missing file. */
   List<GenesisMessage.ParametersRequest> requests() {
     return List.copyOf(wanted.keySet()).stream()
         .filter(cid -> !isStored(cid))
@@ -101,11 +109,11 @@ final class ParameterFetches {
         .toList();
   }
 
-  /** Stores a file that was asked for; false when it is not what its content id names. */
+  /** Stores a requested file. Returns false if the content does not match its content id. */
   boolean take(GenesisMessage.ParametersResponse answer) {
     if (answer.content().isEmpty()
         || !(wanted.containsKey(answer.cid()) || kept.isLost(answer.cid()))) {
-      return true; // it came too late, or the peer does not have it
+      return true; // the response is late, or the peer does not have the file
     }
     boolean right = answer.cid().names(answer.content());
     if (right && wanted.containsKey(answer.cid())) {
@@ -116,7 +124,7 @@ final class ParameterFetches {
     return right;
   }
 
-  /** Stores a file of the operator. */
+  /** Stores a file from the operator. */
   CommandResult pin(Bytes content) {
     if (content.length() > Limits.PARAMETERS_BYTES) {
       return new CommandResult.Refused(
@@ -133,7 +141,10 @@ final class ParameterFetches {
     return cid;
   }
 
-  /** Whether a file is here. If its accounts are, too, who asked for it is told. */
+  /**
+   * Returns whether a file is stored. If so, fetches its missing accounts, or notifies the
+   * requesters if none are missing.
+   */
   private boolean isStored(Cid cid) {
     if (!(files.read(cid) instanceof ParameterStore.Found(Bytes content))) {
       return false;

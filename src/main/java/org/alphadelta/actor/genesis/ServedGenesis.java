@@ -5,7 +5,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 
-/** A genesis as served: the pair, its attestations, and the upgrade certificates that led to it. */
+/** A served genesis pair with its attestations and the known upgrade certificates. */
 public record ServedGenesis(
     GenesisPair pair, List<SignedAttestation> attestations, List<UpgradeCertificate> certificates) {
   public ServedGenesis {

@@ -22,22 +22,26 @@ import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * The search for a snapshot to begin with: asks peers for theirs, takes the newest that is
- * certified, and downloads its trees. When hardly anything more of them comes, because there are
- * newer ones, it begins anew; chunks that did not change are kept. Anybody can make a snapshot of
- * the newest blocks and send none of its state, so that a peer whose last one was given up comes
- * after the others.
+ * Finds and downloads a state snapshot from which a new node can start. It asks peers for their
+ * snapshots and picks the newest one with valid commit certificates.
+ *
+ * <p>If the download stalls, for example because peers have moved on to a newer snapshot, the
+ * search restarts and reuses unchanged chunks. A peer whose snapshot stalled gets a lower priority,
+ * because anyone can offer a snapshot and then withhold its data.
  */
 final class SnapshotSearch {
-  /** How long to wait for better offers after the first, and for any at all. */
+  /** How long to wait for better offers after the first offer, in ticks. */
   private static final int CHOICE_TICKS = 10;
 
   private static final int PATIENCE_TICKS = 50;
 
-  /** A download of which little has arrived for so long is given up. */
+  /** A download that makes little progress for this many ticks is abandoned. */
   private static final int STALLED_TICKS = 2 * StateDownload.PERIOD_TICKS;
 
-  /** On a slow link an offer comes after the chunks that were asked for before it. */
+  /**
+   * The longer wait for offers after a restart. On a slow link they queue behind chunks that were
+   * requested earlier.
+   */
   private static final int BEHIND_CHUNKS_TICKS = 1_200;
 
   private static final int MOST_DOUBLINGS = 5;
@@ -51,10 +55,13 @@ final class SnapshotSearch {
   private Optional<Offer> best = Optional.empty();
   private List<StateDownload> downloads = List.of();
 
-  /** Of the snapshot given up last: they know who was slow, and may get their turn again. */
+  /**
+   * The downloads of the last abandoned snapshot. They are kept for reuse, because they know which
+   * peers were slow.
+   */
   private List<StateDownload> earlier = List.of();
 
-  /** Whether the best offer is taken; one of empty trees has no downloads. */
+  /** Whether an offer has been chosen. A snapshot of empty state trees has no downloads. */
   private boolean chosen;
 
   private int ticks;
@@ -66,7 +73,10 @@ final class SnapshotSearch {
     }
   }
 
-  /** {@code needsPeers}: whether time stands still while there is none. */
+  /**
+   * Creates a search. If {@code needsPeers} is true, its timeouts do not run while no peer is
+   * connected.
+   */
   SnapshotSearch(NodeEnvironment environment, GenesisPair pair, boolean needsPeers) {
     this.needsPeers = needsPeers;
     this.environment = environment;
@@ -79,7 +89,10 @@ final class SnapshotSearch {
     peers.forEach(peer -> peer.send(new StateMessage.SnapshotRequest(pair.id())));
   }
 
-  /** A peer's snapshot; returns why the peer is not to be asked again, if so. */
+  /**
+   * Handles a peer's offer. Returns the reason if the offer is invalid and the peer should be
+   * dropped.
+   */
   Optional<Rejection> offered(PeerConnection from, Bytes content) {
     unanswered.remove(from);
     if (content.isEmpty() || chosen) {
@@ -107,10 +120,12 @@ final class SnapshotSearch {
         > 0;
   }
 
-  /** Advances time; returns whether the search has ended, with or without a snapshot. */
+  /**
+   * Advances time by one tick. Returns whether the search has ended, with or without a snapshot.
+   */
   boolean tick(Collection<PeerConnection> peers) {
     if (peers.isEmpty() && needsPeers) {
-      // Nobody was asked, and a chain that has begun with its genesis never searches again.
+      // Keep waiting, because a chain that has started from its genesis never searches again.
       return false;
     }
     ticks++;
@@ -135,7 +150,10 @@ final class SnapshotSearch {
     return isComplete();
   }
 
-  /** Whoever is chosen again has no better rival: the link itself may be slow. */
+  /**
+   * Returns the stall timeout in ticks. It grows when the same peer is chosen again and still
+   * delivers data, because the local link may be the bottleneck.
+   */
   private int patience(boolean moves) {
     int before = best.map(offer -> givenUp.getOrDefault(offer.from(), 0)).orElse(0);
     return moves ? STALLED_TICKS << Math.min(before, MOST_DOUBLINGS) : STALLED_TICKS;
@@ -172,7 +190,7 @@ final class SnapshotSearch {
     if (!hasAll()) {
       return false;
     }
-    // Of an earlier download only the names were looked at.
+    // Chunks from an earlier download were only checked by file name, so read them now.
     downloads.forEach(
         one -> files.trees().unreadable(one.complete().orElseThrow()).forEach(one::lost));
     boolean complete = hasAll();
@@ -186,7 +204,10 @@ final class SnapshotSearch {
     return chosen && downloads.stream().allMatch(one -> one.complete().isPresent());
   }
 
-  /** A part of a tree of the snapshot; returns why the peer is not to be asked again, if so. */
+  /**
+   * Handles an outline or a chunk. Returns the reason if it is invalid and the peer should be
+   * dropped.
+   */
   Optional<Rejection> take(
       PeerConnection from, Hash tree, StateMessage answer, Collection<PeerConnection> peers) {
     return download(tree).flatMap(download -> download.take(from, answer, peers));

@@ -23,24 +23,27 @@ import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * The download of one tree of state, first its outline, then its chunks, from any peers. The tree's
- * root proves the outline, and that proves each chunk. All of them are stored as they come, so that
- * a download after a restart asks only for what is missing.
+ * Downloads one state tree from any peers: first its outline (the list of its chunks), then the
+ * chunks. The root hash proves the outline, and the outline proves each chunk. Everything is stored
+ * on arrival, so the download resumes after a restart.
  *
- * <p>One tree has many outlines, and peers have the chunks of one of them: whoever gives another
- * one is the only source, and sets the pace. So while little arrives, the peers are asked for
- * theirs in turn.
+ * <p>A tree can be split into chunks in many ways. A peer that supplies an unusual outline becomes
+ * the only source and can slow the download. So while progress is slow, other peers are asked for
+ * their outlines, round-robin.
  */
 final class StateDownload {
-  /** Less than so many bytes in a period is little: 400 KB a second. */
+  /** A download is slow if it gets fewer bytes than this per period, which is about 400 KB/s. */
   static final int LITTLE_BYTES = 2 << 20;
 
   static final int PERIOD_TICKS = 50;
 
-  /** Peers that are asked for their outline after one period. */
+  /** The number of peers that are asked for their outline after a slow period. */
   private static final int ASKED_AT_ONCE = 4;
 
-  /** After so long with one outline all are asked again: the rest may not have the tree at all. */
+  /**
+   * After this many ticks with one outline, slow peers are asked again, because the other peers may
+   * not have the tree at all.
+   */
   private static final int FORGIVEN_TICKS = 6 * PERIOD_TICKS;
 
   private final StateFiles files;
@@ -50,7 +53,9 @@ final class StateDownload {
   private ChunkRequests<PeerConnection, Hash> requests;
   private final Set<PeerConnection> askedForAnother = new HashSet<>();
 
-  /** Peers that have the outline in use, and those whose own one was replaced. */
+  /**
+   * The peers that have the current outline. {@link #slow} holds those whose outline was replaced.
+   */
   private final Set<PublicKey> agreeing = new HashSet<>();
 
   private final Set<PublicKey> slow = new HashSet<>();
@@ -69,7 +74,7 @@ final class StateDownload {
     this.requests = requests();
   }
 
-  /** Of the outline first, and then of the missing parts. */
+  /** Returns the requests for the outline or, once it is known, for the missing chunks. */
   private ChunkRequests<PeerConnection, Hash> requests() {
     parts =
         outline.stream()
@@ -80,7 +85,7 @@ final class StateDownload {
   }
 
   /**
-   * Advances time by {@link ChunkRequests#TICK_MILLIS} and asks these peers for what is missing.
+   * Advances time by {@link ChunkRequests#TICK_MILLIS} and requests missing data from these peers.
    */
   void tick(Collection<PeerConnection> peers) {
     if (++ticks % PERIOD_TICKS == 0) {
@@ -92,7 +97,9 @@ final class StateDownload {
     ask(requests.tick(List.copyOf(peers)));
   }
 
-  /** Nobody gets a second turn before all others had theirs. */
+  /**
+   * Asks further peers for their outline. No peer is asked twice before all others have been asked.
+   */
   private void askForAnother(Collection<PeerConnection> peers) {
     List<PeerConnection> others =
         peers.stream()
@@ -127,7 +134,7 @@ final class StateDownload {
     return tree.equals(root);
   }
 
-  /** Bytes of all chunks that it has stored. */
+  /** Returns the total size of the chunks that this download has stored, in bytes. */
   long arrived() {
     return arrived;
   }
@@ -137,15 +144,15 @@ final class StateDownload {
     requests.forget(connection);
   }
 
-  /** Every part, once all chunks are here. */
+  /** Returns the outline once all of its chunks are stored. */
   Optional<StateOutline> complete() {
     return outline.filter(all -> requests.complete());
   }
 
   /**
-   * Why a stored chunk is not that of a part. What this download proved for the very part is not
-   * hashed again; two parts of a forged tree can have one hash, and its entries belong below one of
-   * them.
+   * Returns the reason if a stored chunk does not match a part. Only parts that this download has
+   * verified are skipped. Comparing hashes is not enough, because a forged tree can use the same
+   * hash at two positions.
    */
   Optional<Rejection> mismatch(StatePart part, StateChunk stored) {
     return !proven.contains(part)
@@ -154,7 +161,7 @@ final class StateDownload {
         : Optional.empty();
   }
 
-  /** A stored chunk turned out to be damaged. */
+  /** Deletes a damaged chunk and requests it again. */
   void lost(StatePart part) {
     files.remove(part);
     proven.remove(part);
@@ -162,7 +169,10 @@ final class StateDownload {
     requests.lost(part.hash());
   }
 
-  /** Takes an answer, and asks for more; returns why the peer is not to be asked again, if so. */
+  /**
+   * Handles a response and requests more data. Returns the reason if the response is invalid and
+   * the peer should be dropped.
+   */
   Optional<Rejection> take(
       PeerConnection from, StateMessage answer, Collection<PeerConnection> peers) {
     Optional<Rejection> wrong =
@@ -204,8 +214,8 @@ final class StateDownload {
       return Optional.of(
           Rejection.of(
               "state-wrong-outline",
-              "an outline of another tree",
-              "the one with root " + tree.brief()));
+              "a malformed outline or the outline of another tree",
+              "the outline of the tree with root " + tree.brief()));
     }
     if (outline.filter(all::equals).isPresent()) {
       agreeing.add(from.nodeKey());

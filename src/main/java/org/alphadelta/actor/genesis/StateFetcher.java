@@ -33,24 +33,24 @@ import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Fetches the accounts of genesis blocks from peers, and checks them one chunk a message, because
- * it shares its thread with others that serve peers. It does not know which genesis is accepted.
+ * Downloads genesis accounts and state snapshots from peers. It verifies one chunk per actor
+ * message, because it shares its thread with the actors that serve peers.
  */
 final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command> {
   sealed interface Command extends LocalMessage {}
 
-  /** Fetch these accounts; {@link Fetched} answers. */
+  /** Fetches the accounts that a genesis references. The reply is {@link Fetched}. */
   record Fetch(NetworkId network, AccountsRoot accounts, ActorRef<Fetched> replyTo)
       implements Command {}
 
   /**
-   * Find a snapshot to begin a pair with, and fetch it; {@link Fetched} answers when the search has
-   * ended, also without one.
+   * Finds and fetches a snapshot of a chain pair. The reply is {@link Fetched}, even if no snapshot
+   * was found.
    */
   record Search(GenesisPair pair, boolean needsPeers, ActorRef<Fetched> replyTo)
       implements Command {}
 
-  /** An answer of a peer. */
+  /** A peer's response. */
   record Answered(PeerConnection.Received message, StateMessage answer) implements Command {}
 
   record Opened(PeerConnection connection) implements Command {}
@@ -59,28 +59,33 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   private record TickDue() implements Command {}
 
-  /** The next chunk of this tree is to be checked. */
+  /** Verifies the next chunk of this tree. */
   private record CheckDue(Hash tree) implements Command {}
 
   /**
-   * What was asked for is here, or can be no accounts of a genesis, whoever sends them. {@code
-   * root} is that of the accounts, or the Alpha genesis of the snapshot.
+   * A download has finished.
+   *
+   * @param root the accounts' root hash or, for a snapshot, the Alpha genesis hash
+   * @param unusable the reason if the accounts match their root hash but are not valid for a
+   *     genesis
    */
   record Fetched(Hash root, Optional<Rejection> unusable) implements LocalMessage {}
 
-  /** Trees that are fetched at once; for further ones somebody has to ask again. */
+  /**
+   * The maximum number of trees fetched at once. Further requests are dropped and must be repeated.
+   */
   private static final int MAX_FETCHED = 8;
 
   private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
 
-  /** Accounts as a genesis names them. */
+  /** A genesis's reference to its accounts. */
   private record Named(NetworkId network, AccountsRoot accounts) {
     static Named in(Fetch wanted) {
       return new Named(wanted.network(), wanted.accounts());
     }
   }
 
-  /** Accounts on their way, and how far their check is. */
+  /** The progress of downloading and verifying one account tree. */
   private static final class Work {
     final StateDownload download;
     final Fetch wanted;
@@ -103,7 +108,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
   private final Set<PublicKey> liars = new LinkedHashSet<>();
 
-  /** Accounts that were checked and can be those of no genesis of the network. */
+  /** Account trees that were downloaded and proved invalid for a genesis of their network. */
   private final Map<Named, Fetched> unusable = new LinkedHashMap<>();
 
   private Optional<SnapshotSearch> snapshot = Optional.empty();
@@ -216,7 +221,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     getContext()
         .getLog()
         .warn(
-            "{} ({}) is not asked again: {}",
+            "{} ({}) sent invalid data and will not be asked again: {}",
             from.address(),
             from.nodeKey().brief(),
             why.sentence());
@@ -225,7 +230,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     from.peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, why.sentence()));
   }
 
-  /** Begins the check when the last chunk has arrived. */
+  /** Starts the verification once the last chunk has arrived. */
   private void proceed(Work work) {
     if (work.unchecked.isEmpty()) {
       work.unchecked = work.download.complete().map(outline -> outline.parts());

@@ -1,11 +1,11 @@
 /**
- * Genesis data that can be verified by itself: the shell that finds a genesis among peers ({@link
- * org.alphadelta.actor.genesis.GenesisFetcher}), and the store that serves genesis pairs,
- * attestations, upgrade certificates and parameter files ({@link
- * org.alphadelta.actor.genesis.GenesisStore}).
+ * The actors that obtain and serve genesis data. {@link
+ * org.alphadelta.actor.genesis.GenesisFetcher} finds and verifies the node's genesis. {@link
+ * org.alphadelta.actor.genesis.GenesisStore} stores genesis pairs, attestations, upgrade
+ * certificates and parameter files for peers.
  *
- * <p>Must not know: blocks, running chains, proposals. Read first: {@link
- * org.alphadelta.actor.genesis.GenesisFetcher}, then {@link
+ * <p>This package must not depend on running chains or on governance proposals. Start reading at
+ * {@link org.alphadelta.actor.genesis.GenesisFetcher}, then {@link
  * org.alphadelta.actor.genesis.GenesisSearch}.
  */
 @NullMarked

@@ -12,8 +12,8 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 
 /**
- * Approved proposals, and the certificates on this disk that prove approvals. A validator acts on
- * an approval when the certificate has its Yes, until it has left the source.
+ * Tracks approved proposals and the stored certificates that prove their approval. A validator must
+ * act on a certificate that contains its Yes vote until it has left the source chain.
  */
 public record ApprovedUpgrades(
     Set<Hash> approved, List<UpgradeCertificate> held, Set<GenesisPairId> left) {
@@ -29,27 +29,29 @@ public record ApprovedUpgrades(
     return new ApprovedUpgrades(with(approved, proposal), held, left);
   }
 
-  /** Replaces the certificates by all those on this disk. */
+  /** Returns a copy with the given complete list of stored certificates. */
   public ApprovedUpgrades hold(List<UpgradeCertificate> certificates) {
     return new ApprovedUpgrades(approved, certificates, left);
   }
 
-  /** This validator's upgrade has left a source: nothing is due there any more. */
+  /**
+   * Returns a copy in which this validator has left the source chain, so no action is due there.
+   */
   public ApprovedUpgrades leave(GenesisPairId source) {
     return new ApprovedUpgrades(approved, held, with(left, source));
   }
 
-  /** Whether this disk has a certificate of this proposal. */
+  /** Returns whether a certificate for this proposal is stored. */
   public boolean isProven(Hash proposal) {
     return held.stream().anyMatch(c -> c.proposal().equals(proposal));
   }
 
-  /** The certificates of approved proposals. */
+  /** Returns the certificates of approved proposals. */
   public List<UpgradeCertificate> proven() {
     return held.stream().filter(c -> approved.contains(c.proposal())).toList();
   }
 
-  /** The certificates that this validator must act on: one per approved proposal. */
+  /** Returns the certificates that this validator must act on, one per approved proposal. */
   public List<UpgradeCertificate> due(Optional<PublicKey> self) {
     List<UpgradeCertificate> due = new ArrayList<>();
     Set<Hash> done = new LinkedHashSet<>();

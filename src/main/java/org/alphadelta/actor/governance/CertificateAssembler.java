@@ -23,11 +23,15 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 
 /**
- * Assembles the certificate of an approved upgrade: attestations from the genesis store, votes and
- * block H from the chain. Repeats until the genesis store has a valid one, because attestations may
- * still arrive; now and then it has the members asked for theirs, because a node that began with a
- * snapshot may lack blocks with votes. Then tells the upgrade to act if the certificate has this
- * validator's Yes, with every approval that comes until the upgrade has left the source.
+ * Assembles the certificate of an approved upgrade from the genesis attestations, the votes and the
+ * block at the activation height.
+ *
+ * <p>It retries until the genesis store holds a valid certificate, because attestations may still
+ * be arriving. It also asks other validators for their certificate from time to time, because a
+ * node that started from a snapshot may lack the blocks with the votes.
+ *
+ * <p>If the certificate contains this validator's Yes vote, the actor sends {@code Activate} to the
+ * upgrade actor until the validator has left the source chain.
  */
 public final class CertificateAssembler
     extends AbstractOnMessageBehavior<CertificateAssembler.Command> {
@@ -37,10 +41,12 @@ public final class CertificateAssembler
   /** The chains of this pair are open on this machine. */
   public record Opened(GenesisPairId pair, ActorRef<ChainPair.Command> chains) implements Command {}
 
-  /** The upgrade has taken up an approval: this validator leaves the source. */
+  /**
+   * The upgrade actor has acted on the approval, and this validator is leaving the source chain.
+   */
   public record Left(GenesisPairId source) implements Command {}
 
-  /** Messages to itself. */
+  /** Messages that the actor sends to itself. */
   sealed interface Private extends Command {}
 
   private record Held(List<UpgradeCertificate> certificates) implements Private {}
@@ -52,12 +58,12 @@ public final class CertificateAssembler
 
   private record Again(Hash proposal) implements Private {}
 
-  /** An upgrade adds a pair, and each pair approves one upgrade at most. */
+  /** Each upgrade adds one chain pair, and each pair approves at most one upgrade. */
   private static final int MAX_PAIRS = 16;
 
   private static final Duration AGAIN = Duration.ofMillis(500);
 
-  /** After so many attempts without a valid certificate the members are asked for theirs. */
+  /** The number of failed attempts after which other validators are asked for their certificate. */
   static final int ATTEMPTS = 20;
 
   private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -69,13 +75,18 @@ public final class CertificateAssembler
   private final BoundedMap<GenesisPairId, ActorRef<ChainPair.Command>> pairs =
       new BoundedMap<>(MAX_PAIRS);
 
-  /** Approved proposals without a certificate, and the pair that approved each. */
+  /** The approved proposals that still lack a certificate, with the pair that approved each. */
   private final BoundedMap<Hash, GenesisPairId> assembling = new BoundedMap<>(MAX_PAIRS);
 
   private ApprovedUpgrades approvals = ApprovedUpgrades.NONE;
   private int attempts;
 
-  /** {@code self}: this validator; {@code upgrade}: empty in a build without that code. */
+  /**
+   * Creates the actor.
+   *
+   * @param upgrade the upgrade actor; empty in a build without upgrade code
+   * @param self this validator's key; empty on an observer
+   */
   public static Behavior<Command> create(
       ActorRef<GenesisStore.Command> genesisStore,
       Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
@@ -130,7 +141,10 @@ public final class CertificateAssembler
     return this;
   }
 
-  /** Comes again with every block, so that a pair that is not open yet is no loss. */
+  /**
+   * Handles an approval. It is repeated with every block, so it can be ignored until the pair is
+   * open.
+   */
   private void approved(GenesisPairId source, Hash proposal) {
     approvals = approvals.approve(proposal);
     if (approvals.isProven(proposal)) {
@@ -168,7 +182,10 @@ public final class CertificateAssembler
             (served, late) -> answer(proposal, served == null ? Optional.empty() : served));
   }
 
-  /** The store announces a certificate once, so each of its answers is searched for it too. */
+  /**
+   * Converts the store's reply. The store announces a new certificate only once, so every reply is
+   * also searched for it.
+   */
   private static Private answer(Hash proposal, Optional<ServedGenesis> served) {
     List<UpgradeCertificate> held = served.map(ServedGenesis::certificates).orElse(List.of());
     return held.stream().anyMatch(certificate -> certificate.proposal().equals(proposal))
@@ -180,7 +197,7 @@ public final class CertificateAssembler
     Optional<ActorRef<ChainPair.Command>> chains =
         assembling.get(are.proposal()).flatMap(pairs::get);
     if (chains.isEmpty()) {
-      return; // it is there by now
+      return; // the certificate has arrived in the meantime
     }
     getContext()
         .pipeToSelf(

@@ -23,15 +23,19 @@ import org.alphadelta.store.genesis.GenesisRebuild;
 import org.slf4j.Logger;
 
 /**
- * Events that follow at once from a governor's events: with both parameter files the genesis of an
- * open proposal is rebuilt, and readiness is attested when it is due. The caller persists them.
+ * Derives the {@link Governor}'s automatic events. It rebuilds the genesis of an open proposal once
+ * both parameter files are stored, and attests readiness when that is due. The caller persists the
+ * events.
  */
 final class FollowUpEvents {
   private final Optional<PublicKey> self;
   private final GenesisRebuild rebuild;
   private final Logger log;
 
-  /** Open proposals whose pinned parameters lead to no genesis; tried again when a file arrives. */
+  /**
+   * Open proposals whose parameter files do not yield a genesis. They are retried when a file
+   * arrives.
+   */
   private Set<Hash> unbuildable = Set.of();
 
   FollowUpEvents(NodeEnvironment environment, Logger log) {
@@ -40,14 +44,15 @@ final class FollowUpEvents {
     this.log = log;
   }
 
-  /** A parameter file has arrived. */
+  /** Forgets earlier failures, because a new parameter file has arrived. */
   void tryAgain() {
     unbuildable = Set.of();
   }
 
   /**
-   * The events that follow, in order, when {@code events} are applied to this state of the journal
-   * and {@code chains} are the newest snapshots.
+   * Returns the events that follow from applying {@code events} to {@code before}, in order.
+   *
+   * @param chains the newest governance snapshot of each local Alpha chain
    */
   List<GovernorEvent> of(
       GovernorState before, List<GovernorEvent> events, Collection<GovernanceSnapshot> chains) {
@@ -97,12 +102,15 @@ final class FollowUpEvents {
     return after;
   }
 
-  /** The genesis that the parameter files of this machine lead to now. */
+  /** Builds the proposal's genesis pair from the parameter files that are stored now. */
   Optional<GenesisPair> rebuild(GovernanceSnapshot snapshot, ProposalTerms terms) {
     return rebuild.rebuild(snapshot.chain(), terms);
   }
 
-  /** Adds the proposal to {@code failed} when its parameters lead to no genesis. */
+  /**
+   * Returns the command that records a rebuilt genesis. Adds the proposal to {@code failed} if its
+   * parameters do not yield a genesis.
+   */
   private Optional<GovernorCommand> rebuild(
       GovernorState state, GovernanceSnapshot snapshot, Proposal proposal, Set<Hash> failed) {
     ProposalTerms terms = proposal.terms();
@@ -117,7 +125,8 @@ final class FollowUpEvents {
     Optional<GenesisPair> pair = rebuild(snapshot, terms);
     if (pair.isEmpty()) {
       failed.add(proposal.id());
-      log.warn("parameters of proposal {} do not lead to a genesis", proposal.id().brief());
+      log.warn(
+          "cannot build a genesis from the parameter files of proposal {}", proposal.id().brief());
     }
     return pair.map(
         p ->

@@ -41,41 +41,46 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.ledger.Payload;
 
 /**
- * This validator's part in governance: journals proposals and votes of the chain, fetches and
- * checks parameter files, casts its operator's votes and attests readiness.
+ * Takes part in on-chain governance for this node. It journals proposals and votes, fetches and
+ * checks parameter files, casts the operator's votes and attests readiness for upgrades.
  */
 public final class Governor extends GovernorJournal<Governor.Command> {
 
-  /** Commands to the governor. */
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * New state of a local Alpha chain. Sent after a block that changed governance, and after every
-   * start. The answers are what this validator has to sign there.
+   * The new state of a local Alpha chain, sent after each block and at startup. The replies are the
+   * transactions that this validator must sign on that chain.
    */
   public record Observe(GovernanceSnapshot snapshot, ActorRef<Submission> replyTo)
       implements Command {}
 
-  /** The operator's vote. */
+  /** Casts the operator's vote on a proposal. */
   public record Cast(Hash proposal, Ballot ballot, ActorRef<CommandResult> replyTo)
       implements Command {}
 
-  /** The local store has this parameter file, verified against its content id. */
+  /** A parameter file has been verified against its content id and stored. */
   public record ParametersStored(Cid cid, long size) implements Command {}
 
-  /** The parameter files of a waiting Yes are pinned, or it has waited long enough. */
+  /** Retries a waiting Yes vote, because its parameter files have arrived or its time is up. */
   private record YesDue() implements Command {}
 
-  /** A Yes that came before its parameter files, and what it is told if it cannot wait on. */
+  /**
+   * A Yes vote that waits for its parameter files. {@code unpinned} is the reply if a newer vote
+   * replaces it.
+   */
   private record EarlyYes(Cast cast, Rejection unpinned) {}
 
-  /** Notifications of the governor to its node. */
+  /** Notifications from this actor to the node. */
   public sealed interface Notification extends LocalMessage {}
 
-  /** The journal is recovered. */
+  /** The journal has been replayed. */
   public record Recovered() implements Notification {}
 
-  /** Whom the governor tells what: its node, who fetches parameters, who prepares upgrades. */
+  /**
+   * The actors that the governor talks to. {@code upgrade} is empty in a build without upgrade
+   * code.
+   */
   public record Links(
       ActorRef<Notification> node,
       ActorRef<GenesisStore.Command> genesisStore,
@@ -86,7 +91,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private final NodeEnvironment environment;
   private final FollowUpEvents followUps;
 
-  /** The newest state of each local Alpha chain, the one that advanced last at the end. */
+  /** The newest state of each local Alpha chain, least recently updated first. */
   private final BoundedMap<Hash, Observe> chains = new BoundedMap<>(MAX_CHAINS);
 
   private final SentTransactions sent = new SentTransactions();
@@ -94,17 +99,18 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private final ActorRef<Command> selfRef;
   private Optional<EarlyYes> early = Optional.empty();
 
-  /** Parameter files requested since the process began; a forgotten one is requested again. */
+  /** The parameter files requested by this process. An evicted entry is simply requested again. */
   private final BoundedMap<Cid, Boolean> requested = new BoundedMap<>(MAX_REQUESTED);
 
-  /** An upgrade adds one; a chain that only serves says nothing after the start. */
+  /** Each upgrade adds a chain. Evicting an old chain is harmless, because it no longer changes. */
   private static final int MAX_CHAINS = 16;
 
   private static final int MAX_REQUESTED = 1_024;
 
   /**
-   * The chain shows a proposal before its files are pinned, even those that this machine has. A Yes
-   * waits so long for them, less than the admin port waits for its answer.
+   * How long a Yes vote waits for its parameter files. A proposal appears on chain slightly before
+   * its files are journaled, even if they are already on disk. This must be shorter than the admin
+   * port's timeout.
    */
   static final Duration YES_WAITS = Duration.ofSeconds(3);
 
@@ -147,7 +153,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     return switch (command) {
       case Observe observe -> observe(journal, observe);
       case Cast cast -> {
-        // A Yes is final, so it must not take effect after a later word of the operator.
+        // A Yes is final, so a waiting Yes must not take effect after a newer vote.
         takeEarly().ifPresent(yes -> refuse(yes.cast(), yes.unpinned()));
         yield cast(journal, cast, refused -> waitOrRefuse(cast, refused));
       }
@@ -167,7 +173,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         .get(snapshot.chain())
         .filter(known -> known.snapshot().height() > snapshot.height())
         .isPresent()) {
-      return Effect().none(); // a late one would take counted votes back
+      return Effect().none(); // an outdated snapshot would undo counted votes
     }
     chains.put(snapshot.chain(), observed);
     return decided(
@@ -231,7 +237,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     return taken;
   }
 
-  /** Reads both parameter files again, because a Yes is final. */
+  /** Rebuilds the genesis from both parameter files once more, because a Yes cannot be revoked. */
   private Optional<GenesisPairId> rebuilt(GovernanceSnapshot snapshot, Hash proposal) {
     return snapshot
         .state()
@@ -240,7 +246,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         .map(GenesisPair::id);
   }
 
-  /** Peers may have the file that this machine has lost. */
+  /** Fetches both parameter files again, in case a local copy was lost. */
   private void fetchBoth(GovernanceSnapshot snapshot, Hash proposal) {
     ProposalTerms terms = snapshot.state().proposal(proposal).orElseThrow().terms();
     List.of(terms.alphaParams(), terms.deltaParams()).forEach(this::fetch);
@@ -260,7 +266,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
                         .anyMatch(p -> names(p.terms(), stored.cid())))
             .findFirst();
     if (asking.isEmpty()) {
-      return Effect().none(); // no proposal names it yet; one that does will request it and find it
+      return Effect().none(); // a later proposal that names the file will request it
     }
     followUps.tryAgain();
     return decided(
@@ -275,10 +281,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         refused -> {});
   }
 
-  /**
-   * Does everything that the newest state of a chain requires of this validator and that is not
-   * done yet.
-   */
+  /** Performs the outstanding work that the chain's newest state requires of this node. */
   private void proceed(GovernorState state, Observe chain) {
     for (Proposal proposal : chain.snapshot().state().proposals().values()) {
       if (proposal.status() == ProposalStatus.OPEN) {
@@ -289,8 +292,8 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   }
 
   /**
-   * Requests a pinned file too, once per process: the journal may have moved to a machine that
-   * lacks it.
+   * Requests missing parameter files. Journaled files are also requested once per process, because
+   * the journal may have moved to a machine that lacks them.
    */
   private void fetchMissing(GovernorState state, ProposalTerms terms) {
     for (Cid cid : List.of(terms.alphaParams(), terms.deltaParams())) {
@@ -333,10 +336,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     }
   }
 
-  /**
-   * Persists the decided events, then those that follow from them: rebuilding a genesis, attesting
-   * readiness.
-   */
+  /** Persists the events of a command together with their {@link FollowUpEvents}. */
   private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> decided(
       Journaled<GovernorEvent, GovernorState> journal,
       GovernorCommand command,

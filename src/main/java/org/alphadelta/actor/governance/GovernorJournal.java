@@ -16,14 +16,14 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 
 /**
- * Stream {@code governor} with snapshots of its state. It alone grows with what others do; the
- * other streams are always replayed.
+ * Adds snapshots to the journal stream {@code governor}. This is the only stream that other
+ * validators' actions can grow without limit. The other streams are always replayed in full.
  *
- * @param <C> commands
+ * @param <C> the command type
  */
 public abstract class GovernorJournal<C>
     extends JournaledBehavior<C, GovernorEvent, GovernorState> {
-  /** The actor system's setting of how many events lie between two snapshots; 0 for none. */
+  /** The Akka setting for the number of events between snapshots. 0 disables snapshots. */
   public static final String SNAPSHOT_EVENTS = "adn-snapshot-events";
 
   private final int interval;
@@ -35,7 +35,7 @@ public abstract class GovernorJournal<C>
     this.interval = context.getSystem().settings().config().getInt(SNAPSHOT_EVENTS);
   }
 
-  /** The state before the first event. */
+  /** Returns the state before the first event. */
   public static Journaled<GovernorEvent, GovernorState> start() {
     return Journaled.start(Streams.GOVERNOR, GovernorState.EMPTY, GovernorState::after);
   }

@@ -28,9 +28,10 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
 /**
- * Akka's store of snapshots: one file, of stream {@code governor}. A snapshot is a cache. It is
- * offered only when the journal, in LevelDB or PostgreSQL, has the link that it names; otherwise it
- * is deleted and all events are replayed.
+ * The Akka snapshot store, which keeps a single file for the stream {@code governor}.
+ *
+ * <p>The snapshot is only a cache. It is used only if the journal contains the record that the
+ * snapshot names. Otherwise it is deleted and all events are replayed.
  */
 public final class GovernorSnapshotStore extends SnapshotStore {
   private static final Logger LOG = LoggerFactory.getLogger(GovernorSnapshotStore.class);
@@ -38,7 +39,7 @@ public final class GovernorSnapshotStore extends SnapshotStore {
   private final ActorSystem system = context().system();
   private final ListFile file;
 
-  /** Akka calls this, on a thread of the store's own, which may wait for the disk. */
+  /** Called by Akka, on a thread that may block on the disk. */
   public GovernorSnapshotStore(Config config) {
     this.file = new ListFile(new FileDisk(), Path.of(config.getString("dir"), Streams.GOVERNOR));
   }
@@ -76,11 +77,14 @@ public final class GovernorSnapshotStore extends SnapshotStore {
         .runWith(Sink.headOption(), system)
         .thenApply(
             found ->
-                found.or(() -> dropped("the journal does not have its record " + at.sequence())));
+                found.or(
+                    () ->
+                        dropped(
+                            "the journal does not contain the matching record " + at.sequence())));
   }
 
   private <T> Optional<T> dropped(String why) {
-    LOG.warn("{} is dropped, and all events are replayed: {}", file.path(), why);
+    LOG.warn("deleting the snapshot {} and replaying all events: {}", file.path(), why);
     file.disk().delete(file.path());
     return Optional.empty();
   }
@@ -90,12 +94,14 @@ public final class GovernorSnapshotStore extends SnapshotStore {
     try {
       file.replace(((GovernorSnapshot) snapshot).encode());
     } catch (DiskFailure failure) {
-      LOG.warn("no snapshot was written, so a start replays more: {}", failure.getMessage());
+      LOG.warn(
+          "cannot write a journal snapshot, so the next start will replay more events: {}",
+          failure.getMessage());
     }
     return done();
   }
 
-  /** The next snapshot replaces this one. */
+  /** Does nothing, because the next snapshot overwrites the file. */
   @Override
   public Future<Void> doDeleteAsync(SnapshotMetadata place) {
     return done();

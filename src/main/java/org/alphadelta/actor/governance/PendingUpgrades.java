@@ -13,9 +13,9 @@ import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Tally;
 
-/** The proposals of a chain that a validator may have to carry out. */
+/** Selects the proposals of a chain that this validator may have to carry out. */
 record PendingUpgrades(GovernorState state, GovernanceSnapshot chain, PublicKey self) {
-  /** What the upgrade is told of them. */
+  /** Returns the commands that inform the upgrade actor about these proposals. */
   List<UpgradeProtocol.Command> commands() {
     List<Proposal> supported = new ArrayList<>();
     List<Proposal> undecided = new ArrayList<>();
@@ -38,7 +38,8 @@ record PendingUpgrades(GovernorState state, GovernanceSnapshot chain, PublicKey 
   }
 
   /**
-   * An operator who voted No is not bothered; until the files are here there is nothing to check.
+   * Returns whether the operator may still vote Yes and should be warned of obstacles. That
+   * excludes proposals with a No vote and proposals whose genesis is not rebuilt yet.
    */
   private boolean isUndecided(Proposal proposal) {
     return chain.height() < proposal.votingEndsHeight()

@@ -18,25 +18,26 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 
 /**
- * Journals, once per proposal, the decision of the chain at the activation height and its evidence.
+ * Journals whether each proposal was approved or rejected at its activation height, together with
+ * the evidence. Each proposal is journaled once.
  */
 public final class Ratifier
     extends JournaledBehavior<Ratifier.Command, RatifierEvent, RatifierState> {
 
-  /** Commands to the ratifier. */
   public sealed interface Command extends LocalMessage {}
 
-  /** New state of a local Alpha chain. */
+  /** The new state of a local Alpha chain. */
   public record Observe(GovernanceSnapshot snapshot) implements Command {}
 
-  /** Notifications of the ratifier to its node. */
+  /** Notifications from this actor to the node. */
   public sealed interface Notification extends LocalMessage {}
 
-  /** The journal is recovered. */
+  /** The journal has been replayed. */
   public record Recovered() implements Notification {}
 
   /**
-   * A chain's approved upgrade; sent after it is journaled, and again with every later observation.
+   * Announces a chain's approved upgrade. Sent once the approval is journaled, and repeated on
+   * every later chain update.
    */
   public record Approved(GenesisPairId pair, RatifierEvent.ProposalApproved decision)
       implements CertificateAssembler.Command {}
@@ -44,7 +45,7 @@ public final class Ratifier
   private final ActorRef<Notification> node;
   private final ActorRef<CertificateAssembler.Command> assembler;
 
-  /** The state before the first event. */
+  /** Returns the state before the first event. */
   public static Journaled<RatifierEvent, RatifierState> start() {
     return Journaled.start(Streams.RATIFIER, RatifierState.EMPTY, RatifierState::after);
   }

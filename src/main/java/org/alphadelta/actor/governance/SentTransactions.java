@@ -4,11 +4,12 @@ import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.ledger.Payload;
 
 /**
- * Transactions that this validator sent, and when one is sent again because no block took it. A
- * forgotten one is sent again with the next block; the chain refuses what it has.
+ * Remembers when this validator sent each governance transaction, so that it is resent if no block
+ * includes it. An evicted entry is resent at the next block, which is safe because the chain
+ * rejects duplicates.
  */
 final class SentTransactions {
-  /** Transactions whose sending is remembered. */
+  /** The maximum number of remembered transactions. */
   static final int MAX = 1_024;
 
   /** A transaction that is not in the chain after this many blocks is sent again. */

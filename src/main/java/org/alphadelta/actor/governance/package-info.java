@@ -1,10 +1,11 @@
 /**
- * This validator's part in governance: the journaled shells {@link
- * org.alphadelta.actor.governance.Governor} and {@link org.alphadelta.actor.governance.Ratifier},
- * and the assembly of an approved upgrade's certificate.
+ * The actors for on-chain governance. {@link org.alphadelta.actor.governance.Governor} votes and
+ * attests readiness. {@link org.alphadelta.actor.governance.Ratifier} journals the outcome of each
+ * proposal. {@link org.alphadelta.actor.governance.CertificateAssembler} builds the proof of an
+ * approval.
  *
- * <p>Must not know: how a transaction reaches a block, what an approved upgrade does, the node that
- * starts it. Read first: {@link org.alphadelta.actor.governance.Governor}.
+ * <p>This package must not depend on the root actor, on block production or on the upgrade code.
+ * Start reading at {@link org.alphadelta.actor.governance.Governor}.
  */
 @NullMarked
 package org.alphadelta.actor.governance;

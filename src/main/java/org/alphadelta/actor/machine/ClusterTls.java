@@ -11,13 +11,14 @@ import org.alphadelta.crypto.NodeTls;
 import scala.Option;
 
 /**
- * TLS between the machines of one validator: each has the validator's cluster key, and only that
- * key is accepted. {@code crypto.NodeTls} is that between operators.
+ * Provides TLS between the machines of a clustered validator. All machines share one cluster key
+ * and accept only that key. Connections between different operators use {@code crypto.NodeTls}
+ * directly.
  */
 public final class ClusterTls implements SSLEngineProvider {
   private final Identity identity;
 
-  /** Called by reflection: Artery's setting names this class. */
+  /** Called by Akka through reflection. {@code adn-cluster.conf} names this class. */
   public ClusterTls(ActorSystem system) {
     identity =
         system
@@ -27,10 +28,10 @@ public final class ClusterTls implements SSLEngineProvider {
             .orElseThrow(
                 () ->
                     new IllegalStateException(
-                        "an actor system is started with ClusterTls.Identity"));
+                        "The actor system was started without a ClusterTls.Identity"));
   }
 
-  /** The key shared by all machines of this validator, as TLS contexts. */
+  /** The cluster key that all machines of this validator share, with its TLS contexts. */
   public static final class Identity extends Setup {
     private final NodeTls tls;
     private final PublicKey key;

@@ -12,11 +12,12 @@ import java.util.function.Consumer;
 import org.alphadelta.core.MonotonicClock;
 
 /**
- * Which of two machines stays in the cluster when they lose each other: a lease in the validator's
- * database. It expires by itself, and is not the seat.
+ * A lease in the validator's database for Akka's split-brain resolver. When two machines lose
+ * contact, the machine that gets the lease stays in the cluster. The lease expires by itself and is
+ * unrelated to the seat (the right to sign).
  */
 public final class DatabaseLease extends Lease {
-  /** Gives the lease its database. */
+  /** Passes the database connection to the lease, which Akka creates through reflection. */
   static final class Access extends Setup {
     private final MachinePort machine;
 
@@ -30,7 +31,7 @@ public final class DatabaseLease extends Lease {
   private final MonotonicClock clock = MonotonicClock.system();
   private volatile long untilMillis = Long.MIN_VALUE;
 
-  /** Called by reflection: the resolver's setting names this class. */
+  /** Called by Akka through reflection. {@code adn-cluster.conf} names this class. */
   public DatabaseLease(LeaseSettings settings, ExtendedActorSystem system) {
     this.settings = settings;
     this.machine = system.settings().setup().get(Access.class).orElseThrow().machine;
@@ -46,7 +47,10 @@ public final class DatabaseLease extends Lease {
     return holdFor(getSettings().timeoutSettings().getHeartbeatTimeout());
   }
 
-  /** The resolver releases it long before it expires, and nothing else can take it away. */
+  /**
+   * Acquires the lease. {@code lost} is never called, because the resolver releases the lease long
+   * before it expires.
+   */
   @Override
   public CompletionStage<Boolean> acquire(Consumer<Optional<Throwable>> lost) {
     return acquire();

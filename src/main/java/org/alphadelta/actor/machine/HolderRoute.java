@@ -16,8 +16,8 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Payload;
 
 /**
- * Brings an operator's commands from any machine to the node that signs, at most once. Safe for
- * many threads.
+ * Forwards an operator's commands from any machine to the machine that holds the seat (the right to
+ * sign). A command is delivered at most once. Thread-safe.
  */
 public final class HolderRoute implements ValidatorPort {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -32,13 +32,13 @@ public final class HolderRoute implements ValidatorPort {
   private volatile Optional<Holder> holder = Optional.empty();
   private volatile Optional<ValidatorPort> signing = Optional.empty();
 
-  /** This machine's node signs from now on; returns where its own commands go. */
+  /** Records that this machine now signs. Returns the target for local commands. */
   public ValidatorPort signs(ValidatorPort node) {
     signing = Optional.of(node);
     return node;
   }
 
-  /** This machine's node follows from now on; returns where its own commands go. */
+  /** Records that this machine no longer signs. Returns the target for local commands. */
   public ValidatorPort follows() {
     signing = Optional.empty();
     return this;
@@ -49,8 +49,8 @@ public final class HolderRoute implements ValidatorPort {
   }
 
   /**
-   * Carries out another machine's command. When that fails the outcome is unknown, and nothing is
-   * answered.
+   * Executes a command from another machine. If it fails, no reply is sent, because the outcome is
+   * unknown.
    */
   void here(
       Function<ValidatorPort, CompletionStage<CommandResult>> command,

@@ -7,14 +7,16 @@ import java.util.stream.Stream;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * Which cluster a machine joins. Any machine may found one, so that the loss of none keeps the
- * others apart; the database keeps two from doing so, and shows it when they have.
+ * Decides which Akka cluster a machine joins. Any machine may found the cluster, so there is no
+ * single point of failure. The machine list in the database normally prevents a second cluster, and
+ * reveals it if one forms.
  */
 record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
   private static final Comparator<ListenAddress> ORDER = Comparator.comparing(String::valueOf);
 
   /**
-   * Whom to ask. A machine that is the first of its own seeds founds a cluster when nobody answers.
+   * Returns the seed nodes. Akka founds a new cluster if this machine is the first seed and no
+   * other seed responds.
    */
   List<ListenAddress> seeds(List<ListenAddress> configured) {
     List<ListenAddress> running =
@@ -26,7 +28,10 @@ record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
         .toList();
   }
 
-  /** Whether a cluster of these members has to give way to another one. */
+  /**
+   * Returns whether a cluster with these members must dissolve in favour of another cluster. The
+   * larger cluster wins, and the lowest address breaks a tie.
+   */
   boolean givesWay(Set<ListenAddress> members) {
     List<ListenAddress> outside =
         joined().filter(other -> !other.equals(self) && !members.contains(other)).toList();

@@ -27,16 +27,16 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * Speaks for one machine in its cluster: reports to the coordinator, and takes the commands that an
- * operator gave to another machine. It does not know what they lead to.
+ * Represents this machine in the validator's cluster. It reports to the {@link SeatCoordinator} and
+ * receives operator commands that other machines forward.
  */
 public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.Command> {
   public sealed interface Command {}
 
-  /** What comes from other machines. */
+  /** Messages from other machines. */
   public sealed interface Remote extends Command, ClusterMessage {}
 
-  /** The fresh reports of all machines, from the one that coordinates. */
+  /** The coordinator's reply, with the recent reports of all machines. */
   public record Roster(List<SeatCoordinator.Report> reports, String coordinator) implements Remote {
     public Roster {
       reports = List.copyOf(reports);
@@ -104,7 +104,10 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
     return this;
   }
 
-  /** Only a full member can replace a coordinator that is lost, so no other counts as joined. */
+  /**
+   * Reports to the coordinator once this machine is a full cluster member. Only a full member can
+   * replace a lost coordinator, so others must not count as joined.
+   */
   private void report() {
     if (Cluster.get(getContext().getSystem()).selfMember().status().equals(MemberStatus.up())) {
       coordinator.tell(new SeatCoordinator.Report(machine.view(), getContext().getSelf()));

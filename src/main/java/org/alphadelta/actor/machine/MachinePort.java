@@ -4,28 +4,41 @@ import java.time.Duration;
 import java.util.List;
 import org.alphadelta.wire.ListenAddress;
 
-/** Port to this machine and to the validator's database. Safe for many threads. */
+/**
+ * The interface through which the cluster actors use this machine and the validator's database.
+ * Implementations must be thread-safe.
+ */
 public interface MachinePort {
-  /** A running machine, where it listens for the others, and whether a coordinator answers it. */
+  /**
+   * A running machine as listed in the database.
+   *
+   * @param address its cluster address
+   * @param joined whether it gets replies from a coordinator
+   */
   record Listed(ListenAddress address, boolean joined) {}
 
   MachineView view();
 
-  /** The machines that the database last named, this one among them. */
+  /** Returns the machines that the database listed at the last poll, including this machine. */
   List<Listed> listed();
 
-  /** Has the database name this machine so. */
+  /** Sets this machine's entry in the database's list. */
   void list(Listed self);
 
-  /** Takes what the other machines see now. */
+  /** Compares the other machines' current views with this machine's view. */
   void compare(List<MachineView> others);
 
-  /** Has the seat move, unless its epoch has passed. Blocks; a failure is not reported. */
+  /**
+   * Requests that the seat move to {@code machine}, unless {@code epoch} is outdated. Blocks, and
+   * does not report failures.
+   */
   void move(long epoch, String machine);
 
   /**
-   * Takes a lease that is free, expired or this owner's, for so long by the database's clock; zero
-   * ends it. Blocks; false also when the database does not answer.
+   * Acquires or renews a lease that is free, expired or already held by {@code owner}. Blocks.
+   *
+   * @param time the duration by the database's clock; zero releases the lease
+   * @return false if another owner holds the lease or the database does not respond
    */
   boolean lease(String name, String owner, Duration time);
 }

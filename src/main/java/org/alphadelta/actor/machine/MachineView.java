@@ -3,16 +3,17 @@ package org.alphadelta.actor.machine;
 import java.util.Optional;
 
 /**
- * What a machine sees.
+ * One machine's view of the database, the seat (the right to sign) and the other validators.
  *
- * @param server names the running database server that answers it; empty when none does
- * @param epoch of the seat there
- * @param holds whether this machine holds it
- * @param hears how many other validators; empty until its chains are open
+ * @param server identifies the database server that responds to it; empty if none does
+ * @param epoch the seat's epoch on that server
+ * @param holds whether the machine holds the seat
+ * @param hears the number of other validators that it receives messages from; empty until its
+ *     chains are open
  */
 public record MachineView(
     String name, Optional<String> server, long epoch, boolean holds, Optional<Integer> hears) {
-  /** Whether two servers take writes for this one validator. */
+  /** Returns whether the two machines write to different database servers (a split brain). */
   public boolean contradicts(MachineView other) {
     return !name.equals(other.name)
         && server.isPresent()
@@ -21,8 +22,8 @@ public record MachineView(
   }
 
   /**
-   * Whether the validator would be heard far better from this machine. More than twice as well, so
-   * that no minority of peers can move the seat by falling silent.
+   * Returns whether this machine is in contact with more than twice as many validators as the seat
+   * holder. The margin prevents a minority of peers from moving the seat by going silent.
    */
   boolean outdoes(MachineView holder) {
     return server.equals(holder.server)

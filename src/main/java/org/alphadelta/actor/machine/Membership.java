@@ -22,8 +22,16 @@ import java.util.function.Consumer;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * Keeps this machine in the Akka Cluster of its validator. An actor system that was downed cannot
- * join again, so another one takes its place; the machine's node goes on meanwhile.
+ * Keeps this machine in its validator's Akka Cluster. A downed actor system cannot rejoin, so this
+ * class replaces it with a new actor system. The node itself keeps running.
+ *
+ * <pre>
+ * joining         -> joined   the coordinator replies to this machine's reports
+ * joined          -> joining  the coordinator stops replying
+ * joining, joined -> ended    Akka downs the system, or {@link MembershipHealth} gives it up
+ * ended           -> joining  a new actor system starts (after a delay if there was an error)
+ * any             -> closed   {@link #close} is called
+ * </pre>
  */
 public final class Membership implements AutoCloseable {
   private static final String SYSTEM = "adn-machines";
@@ -33,7 +41,7 @@ public final class Membership implements AutoCloseable {
 
   private static final Duration ENDING = Duration.ofSeconds(10);
 
-  /** A lease that is first asked for at a split is found broken at that split. */
+  /** The lease is tested about once a minute, so that a fault shows before a network partition. */
   private static final int LOOKS_BETWEEN_TRIALS = 120;
 
   private final MembershipSettings settings;
@@ -44,7 +52,10 @@ public final class Membership implements AutoCloseable {
   private final Thread thread;
   private List<ListenAddress> asked = List.of();
 
-  /** Begins to join; {@code setup} has the serializers and {@link ClusterTls.Identity}. */
+  /**
+   * Starts joining in the background. {@code setup} must contain the serializers and a {@link
+   * ClusterTls.Identity}.
+   */
   public Membership(
       MembershipSettings settings,
       ActorSystemSetup setup,
@@ -96,8 +107,8 @@ public final class Membership implements AutoCloseable {
   }
 
   /**
-   * Ends a system, by force after some time: Akka waits without limit for its connections to end,
-   * and keeps the port meanwhile.
+   * Terminates an actor system, by force after a timeout. Otherwise Akka may wait forever for its
+   * connections to close and keep the port bound.
    */
   static void end(ActorSystem<?> system, Duration patience)
       throws InterruptedException, ExecutionException {
@@ -139,7 +150,7 @@ public final class Membership implements AutoCloseable {
       Thread.sleep(LOOK_EVERY);
     }
     if (!cluster.isTerminated()) {
-      // To leave in order needs the consent of members that may not know this one any more.
+      // A graceful leave needs the consent of members that may have forgotten this machine.
       cluster.manager().tell(new Down(system.address()));
     }
   }
@@ -168,8 +179,8 @@ public final class Membership implements AutoCloseable {
     Lease lease = LeaseProvider.get(system).getLease("trial of " + name, "adn-lease", name);
     if (!lease.acquire().toCompletableFuture().get()) {
       say.accept(
-          "the database grants no lease: two machines that lose each other would both leave their"
-              + " cluster");
+          "the database does not grant a test lease; if the two machines lose contact, "
+              + "both will leave the cluster");
     }
   }
 
@@ -178,7 +189,7 @@ public final class Membership implements AutoCloseable {
         member.getHost().orElseThrow().replaceAll("[\\[\\]]", ""), member.getPort().orElseThrow());
   }
 
-  /** Leaves the cluster, so that the others need not find out. */
+  /** Leaves the cluster, so that the other machines need not detect a failure. */
   @Override
   public void close() {
     thread.interrupt();

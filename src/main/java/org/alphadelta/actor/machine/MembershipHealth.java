@@ -4,19 +4,25 @@ import java.util.Set;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * Whether one actor system of this machine is of any use. Only the coordinator's answers count.
- * Akka's list of members says too little: a machine that was removed during a pause may never learn
- * of it, and waits for a singleton that it has handed over. Time is counted in looks, so a pause is
- * none. Safe for many threads.
+ * Decides whether this machine's actor system is still a working cluster member. Thread-safe.
+ *
+ * <p>Only replies from the coordinator count. Akka's member list is not enough, because a machine
+ * that was removed during a process pause may never learn of it. Time is counted in polls, so a
+ * paused process does not time out.
  */
 final class MembershipHealth {
-  /** A roster counts for so many looks. */
+  /** The number of polls for which a reply from the coordinator stays valid. */
   static final int LOOKS_FRESH = 6;
 
-  /** Every member has long been in the roster after so many. */
+  /**
+   * The number of polls after which machines missing from the roster must be in another cluster.
+   */
   static final int LOOKS_APART = 20;
 
-  /** Twice what the resolver and the next coordinator need. */
+  /**
+   * The number of polls without a reply before giving up. This is twice the time that the
+   * split-brain resolver and a new coordinator need.
+   */
   static final int LOOKS_UNANSWERED = 60;
 
   private Set<ListenAddress> roster = Set.of();
@@ -24,7 +30,7 @@ final class MembershipHealth {
   private int apart;
   private int unanswered;
 
-  /** The coordinator has named these machines. */
+  /** Records the machines that the coordinator listed in its reply. */
   synchronized void heard(Set<ListenAddress> machines) {
     roster = Set.copyOf(machines);
     age = 0;
@@ -34,7 +40,7 @@ final class MembershipHealth {
     return age < LOOKS_FRESH;
   }
 
-  /** Counts one look at what the database says. */
+  /** Counts a poll of the database's machine list. */
   synchronized void look(JoinRule rule) {
     age = Math.min(age + 1, LOOKS_FRESH);
     boolean wasJoined = !roster.isEmpty();
@@ -42,7 +48,7 @@ final class MembershipHealth {
     unanswered = !isJoined() && rule.othersRun() ? unanswered + 1 : 0;
   }
 
-  /** Whether another actor system has to take its place. */
+  /** Returns whether the actor system must be replaced. */
   synchronized boolean isLost() {
     return apart >= LOOKS_APART || unanswered >= LOOKS_UNANSWERED;
   }

@@ -9,15 +9,16 @@ import java.util.Optional;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * How a machine finds the others of its validator.
+ * The settings with which a machine finds the other machines of its validator.
  *
- * @param host where they reach it
- * @param port there; 0 takes any
- * @param advertisedPort that they dial; 0: the same
- * @param machines how many the validator has
- * @param seeds are asked beside those that the database names
- * @param management of Akka Management's read-only HTTP
- * @param bootstrap takes the place of seeds, and needs that port
+ * @param host the host at which the other machines reach this machine
+ * @param port the port to bind; 0 selects a free port
+ * @param advertisedPort the port that the other machines dial; 0 means {@code port}
+ * @param machines the number of machines in the cluster
+ * @param seeds seed nodes, in addition to the machines listed in the database
+ * @param management the address of Akka Management's read-only HTTP endpoint
+ * @param bootstrap discovery for Akka Cluster Bootstrap, which replaces the seeds and requires
+ *     {@code management}
  */
 public record MembershipSettings(
     String host,
@@ -31,18 +32,20 @@ public record MembershipSettings(
     seeds = List.copyOf(seeds);
   }
 
-  /** Where the management ports of all machines are found. */
+  /** A way to find the management ports of all machines. */
   public sealed interface Discovery {}
 
   public record Configured(List<ListenAddress> contactPoints) implements Discovery {}
 
   /**
-   * At each address of a name, on this machine's port; without servers, those of the system are
-   * asked.
+   * Finds a machine at each address of a DNS name, on the same management port as this machine. If
+   * {@code servers} is empty, the system's name servers are used.
    */
   public record Dns(String name, List<ListenAddress> servers) implements Discovery {}
 
-  /** Of two machines neither is a majority. */
+  /**
+   * Returns whether the split-brain resolver needs a lease, because two machines have no majority.
+   */
   boolean needsLease() {
     return machines == 2;
   }
@@ -67,7 +70,7 @@ public record MembershipSettings(
         .resolve();
   }
 
-  /** As Akka writes it: IPv6 in brackets. */
+  /** Formats a host for Akka, which expects IPv6 addresses in brackets. */
   static String written(String host) {
     return host.contains(":") ? "[" + host + "]" : host;
   }

@@ -13,19 +13,19 @@ import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.core.MonotonicClock;
 
 /**
- * The singleton of a validator's cluster: tells each machine what the others see, and moves the
- * seat from a holder that reaches its database and not the other validators. It keeps nothing that
- * the next reports would not tell its successor.
+ * The cluster singleton of a clustered validator. It shares each machine's view with the others. It
+ * also moves the seat (the right to sign) away from a holder that reaches the database but not the
+ * other validators. A new coordinator can rebuild all state from the next reports.
  */
 public final class SeatCoordinator {
-  /** Answered by {@link MachineAgent.Roster}. */
+  /** A machine's periodic report. The reply is a {@link MachineAgent.Roster}. */
   public record Report(MachineView view, ActorRef<MachineAgent.Command> replyTo)
       implements ClusterMessage {}
 
-  /** A report says nothing of the present after this time. */
+  /** The time after which a report expires. */
   static final Duration FRESH = Duration.ofSeconds(2);
 
-  /** For a new holder to connect to its peers. */
+  /** The time that a new seat holder gets to connect to its peers. */
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private record Heard(Report report, long atMillis) {}
@@ -37,7 +37,7 @@ public final class SeatCoordinator {
   private final Map<String, Heard> heard = new TreeMap<>();
   private Optional<Outdone> outdone = Optional.empty();
 
-  /** Blocks while it moves the seat. */
+  /** Creates the actor, which blocks while it moves the seat. */
   static Behavior<Report> create(MachinePort machine, MonotonicClock clock) {
     return Behaviors.setup(
         context -> Behaviors.receiveMessage(new SeatCoordinator(machine, clock)::onReport));

@@ -1,9 +1,11 @@
 /**
- * The Akka Cluster of one validator's machines. Over it they compare their databases, move the seat
- * from a machine that nobody hears, and bring an operator's commands to the one that signs.
+ * The Akka Cluster of a clustered validator's machines. The machines use it to check that they
+ * share one database server, to move the seat (the right to sign) away from a poorly connected
+ * machine, and to forward operator commands to the machine that signs.
  *
- * <p>Must not know: SQL, signatures. Read first: {@link
- * org.alphadelta.actor.machine.SeatCoordinator}, {@link org.alphadelta.actor.machine.MachineAgent}.
+ * <p>This package must not depend on SQL or on signing. Start reading at {@link
+ * org.alphadelta.actor.machine.SeatCoordinator}, then {@link
+ * org.alphadelta.actor.machine.MachineAgent}.
  */
 @NullMarked
 package org.alphadelta.actor.machine;

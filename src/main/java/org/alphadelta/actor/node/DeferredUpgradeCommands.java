@@ -8,32 +8,36 @@ import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * Orders of the upgrade that have to wait, in order: until the start gate is open, and until the
- * terminal marks of the pairs that this validator leaves are durable. Before that no new pair signs
- * anything and no other build takes over.
+ * Queues the upgrade actor's instructions that the node cannot carry out yet.
+ *
+ * <p>A new chain may start only after the node has started its first chain pair. In addition, a
+ * validator that leaves a chain must first persist its terminal mark (the height above which it
+ * never signs). Until then no new chain starts and no other build takes over.
  */
 final class DeferredUpgradeCommands {
-  /** An upgrade gives two orders a pair; more of them would be a mistake of ours. */
+  /** An upgrade needs two instructions per chain pair, so a longer queue indicates a bug. */
   static final int MAX_WAITING = 16;
 
   private final List<UpgradeProtocol.Notification> waiting = new ArrayList<>();
 
   private final Set<GenesisPairId> leaving = new LinkedHashSet<>();
 
-  /** This validator leaves a pair, whose terminal mark is not durable yet. */
+  /**
+   * Records that this validator is leaving a chain pair and its terminal mark is not durable yet.
+   */
   void leaves(GenesisPairId source) {
     leaving.add(source);
   }
 
-  /** The terminal mark of a pair is durable. */
+  /** Records that the terminal mark of a chain pair is durable. */
   void marked(GenesisPairId source) {
     leaving.remove(source);
   }
 
   /**
-   * Whether this order has to wait.
+   * Returns whether the instruction must be deferred.
    *
-   * @param running whether the start gate is open and a pair runs
+   * @param running whether the node has started a chain pair
    */
   boolean waits(UpgradeProtocol.Notification order, boolean running) {
     return switch (order) {
@@ -50,9 +54,10 @@ final class DeferredUpgradeCommands {
   }
 
   /**
-   * Keeps one more; one that waits already was only repeated.
+   * Queues an instruction, unless it is already queued.
    *
-   * @throws IllegalStateException above the limit: to drop one would be to lose a decided step
+   * @throws IllegalStateException if the queue is full, because dropping an instruction would lose
+   *     a journaled step
    */
   void keep(UpgradeProtocol.Notification order) {
     if (waiting.contains(order)) {
@@ -60,12 +65,17 @@ final class DeferredUpgradeCommands {
     }
     if (waiting.size() >= MAX_WAITING) {
       throw new IllegalStateException(
-          "found order " + order + " after " + waiting + ", expected at most " + MAX_WAITING);
+          "Cannot defer the upgrade instruction "
+              + order
+              + " behind "
+              + waiting
+              + ": the queue holds at most "
+              + MAX_WAITING);
     }
     waiting.add(order);
   }
 
-  /** All of them; none waits any more. */
+  /** Removes and returns all queued instructions. */
   List<UpgradeProtocol.Notification> take() {
     List<UpgradeProtocol.Notification> all = List.copyOf(waiting);
     waiting.clear();

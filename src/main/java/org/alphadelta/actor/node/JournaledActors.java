@@ -8,11 +8,14 @@ import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.core.chain.ChainKind;
 
-/** The event-sourced actors that every build has, for those who replay a journal without them. */
+/**
+ * Lists the event-sourced actors of every build, for tools that replay a journal without running
+ * the actors.
+ */
 public final class JournaledActors {
   private JournaledActors() {}
 
-  /** Each one's state before its first event. */
+  /** Returns the initial state of each actor. */
   public static List<Journaled<?, ?>> start() {
     return List.of(
         EvidenceKeeper.start(ChainKind.ALPHA),

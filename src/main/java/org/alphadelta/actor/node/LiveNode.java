@@ -35,8 +35,9 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * The port to a node in this process: a query goes to the actor that answers it, to the guardian
- * when that depends on the pair that runs, or to the journal.
+ * The {@link NodePort} of a node in this process. It sends each request directly to the responsible
+ * actor or to the journal. Requests that depend on the current chain pair go through the root
+ * actor.
  */
 public final class LiveNode implements NodePort {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -149,7 +150,9 @@ public final class LiveNode implements NodePort {
       return linked.record();
     }
     throw new IllegalStateException(
-        "the journal holds " + envelope.event().getClass() + ", expected linked records");
+        "The journal holds an event of "
+            + envelope.event().getClass()
+            + ", which is not a linked record");
   }
 
   private <T> CompletionStage<T> ask(Function<ActorRef<T>, NodeQueries.Query> query) {

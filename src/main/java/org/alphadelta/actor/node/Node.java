@@ -43,30 +43,31 @@ import org.alphadelta.store.disk.DiskFailure;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * The guardian of one node: starts no chain before the journaled actors have recovered and
- * determined the pair to run, then runs the current pair and serves the earlier ones.
+ * The root actor of a node. It starts all other actors, waits until they have replayed their
+ * journals, and then runs the current chain pair. Earlier chain pairs stay open so that peers can
+ * fetch their blocks.
  *
- * <p>Order of a start: governor, ratifier and upgrade recovered; genesis verified (unless the
- * upgrade names a later pair); earlier pairs opened; current pair opened.
+ * <p>{@link StartGate} lists the conditions for the start, and {@link NodePhase} lists the phases
+ * and their transitions. When a child actor fails, the node stops with the matching exit code.
  */
 public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
-  /** A query from an HTTP port. */
+  /** A request from the public or admin HTTP port. */
   record Asked(NodeQueries.Query query) implements Command {}
 
-  /** Asks for the actors that the ports talk to directly; once at start. */
+  /** Asks for the actors that the HTTP ports use directly. Sent once at startup. */
   public record AskServices(ActorRef<Services> replyTo) implements Command {}
 
-  /** Actors that live as long as their node, whichever pair it runs. */
+  /** Actors that live as long as the node, whichever chain pair it runs. */
   public record Services(
       ActorRef<Peers.Command> peers,
       ActorRef<Governor.Command> governor,
       ActorRef<GenesisStore.Command> genesisStore,
       OpenRelays relays) {}
 
-  /** The process is about to end; answered when that is journaled. */
+  /** The process is about to exit. The reply is sent once the stop is journaled. */
   public record Ending(Stop why, ActorRef<Done> replyTo) implements Command {}
 
   private record FromGovernor(Governor.Notification notification) implements Command {}
@@ -77,7 +78,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private record FromFetcher(GenesisFetcher.Notification notification) implements Command {}
 
-  /** A parameter file that the upgrade lacked is here. */
+  /** A parameter file that the upgrade was missing has been stored. */
   private record Fetched(GenesisStore.Stored stored) implements Command {}
 
   private record FromGenesisStore(GenesisStore.Notification notification) implements Command {}
@@ -86,21 +87,21 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private record FromPair(ChainPair.Notification notification) implements Command {}
 
-  /** Why a node stops itself. */
+  /** The exit code and the reason with which a node stops itself. */
   public record Stop(int exitCode, String reason) {
-    /** For people. */
+    /** Returns the line to print for the operator. */
     public String line() {
       return exitCode == SAFETY_STOP ? "safety stop: " + reason : reason;
     }
 
     /**
-     * A broken invariant, a damaged file or journal, a failed disk operation: the node must not
-     * continue on guesses.
+     * Maps an actor's failure to an exit code. A broken invariant, damaged data or a failed disk
+     * operation is a safety stop, because the node must not continue in an unknown state.
      */
     static Stop of(String who, Throwable failure) {
       for (Throwable at = failure; at != null; at = at.getCause()) {
         if (at instanceof SQLException) {
-          // A database that does not answer contradicts nothing.
+          // An unreachable database is no sign of damaged data, so a restart is safe.
           return new Stop(UNREACHABLE, who + ": " + at.getMessage());
         }
       }
@@ -122,12 +123,12 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private static final int HANDED_OVER = 20;
 
   /**
-   * How long a node serves the old chains after a handover: where nobody stays, a validator that is
-   * a little behind gets the last blocks from nobody else.
+   * How long the node keeps serving the source chains before it exits for a handover. If all
+   * validators leave, a validator that is slightly behind has no other source for the last blocks.
    */
   private static final Duration LAST_SERVICE = Duration.ofSeconds(5);
 
-  /** In its place, for a node that has no peer and knows of none. */
+  /** The shorter delay for a node that has no connected or configured peers. */
   private static final Duration LAST_WRITES = Duration.ofSeconds(1);
 
   private final NodeSetup setup;
@@ -173,7 +174,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       return failed(Stop.of(failure.getRef().path().name(), failure.getCause()));
     }
     return signal instanceof Terminated gone
-        ? failed(new Stop(FAILURE, gone.getRef().path().name() + " has ended"))
+        ? failed(new Stop(FAILURE, gone.getRef().path().name() + " stopped unexpectedly"))
         : Behaviors.unhandled();
   }
 
@@ -185,8 +186,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   }
 
   /**
-   * What fails here ends the node in order, as the failure of a child does; until then it answers
-   * and does nothing more.
+   * Handles a command. An exception stops the node in an orderly way, like the failure of a child.
+   * From then on the node only answers requests.
    */
   @Override
   public Behavior<Command> onMessage(Command command) {
@@ -319,14 +320,16 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   }
 
   /**
-   * Opens a generation that certificates have led to, and goes on with it unless this validator's
-   * own upgrade is further; the earlier pair stays open beside it.
+   * Opens a later generation that upgrade certificates prove. It becomes the current chain pair,
+   * unless this validator's own upgrade is already further. The earlier pair stays open.
    */
   private void follow(GenesisFetcher.Verified later) {
     GenesisPairId id = later.pair().id();
     ChainDirectory directory = new ChainDirectory(environment.disk(), environment.home(), id);
     if (pairs.current().filter(id::isLaterThan).isPresent()) {
-      getContext().getLog().info("certificates lead to {}, which runs from now on", id);
+      getContext()
+          .getLog()
+          .info("switching to {}, which upgrade certificates prove to be the successor", id);
       directory.ensure(later.pair());
       new ChainPointer(environment.disk(), environment.home()).pointAt(id);
       run(id);
@@ -357,7 +360,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     }
   }
 
-  /** No chain runs before every journaled actor has recovered. */
+  /** Updates the start gate, and starts the chains once the gate is open. */
   private void start(StartGate now) {
     gate = now;
     if (gate.isOpen() && pairs.current().isEmpty()) {
@@ -377,8 +380,9 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   }
 
   /**
-   * Whether an operator has taken away the folder that the upgrade made, to begin again with a
-   * snapshot. A swap that was killed has the folder, and does not wait for peers.
+   * Returns whether the operator has deleted the upgraded chain's directory in order to restart
+   * from a snapshot. A node that was killed during the upgrade still has the directory and does not
+   * wait for peers.
    */
   private boolean lacksState(StartGate.Start start) {
     GenesisPairId id = start.pair().id();

@@ -23,7 +23,7 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ScheduledActivation;
 
-/** The actors that live as long as their node, whatever chains it runs. */
+/** The child actors that live as long as the node, whichever chains it runs. */
 record NodeChildren(
     ActorRef<NodeJournal.Command> journal,
     ActorRef<GenesisStore.Command> genesisStore,
@@ -39,7 +39,7 @@ record NodeChildren(
     evidence = Map.copyOf(evidence);
   }
 
-  /** The receivers of their notifications. */
+  /** The receivers of the children's notifications. */
   record Listeners(
       ActorRef<GenesisStore.Notification> genesisStore,
       ActorRef<GenesisFetcher.Notification> fetcher,
@@ -48,7 +48,7 @@ record NodeChildren(
       ActorRef<UpgradeProtocol.Notification> upgrade,
       ActorRef<EvidenceKeeper.Notification> evidence) {}
 
-  /** Starts and watches them. */
+  /** Starts and watches all children. */
   static NodeChildren spawn(ActorContext<?> node, NodeSetup setup, Listeners listeners) {
     NodeEnvironment environment = setup.environment();
     ActorRef<Peers.Command> peers = node.spawn(Peers.create(setup.peers(), environment), "peers");
@@ -113,7 +113,7 @@ record NodeChildren(
         node, Governor.create(setup.environment(), setup.journaling(), links), "governor");
   }
 
-  /** What a pair is connected to; {@code listener}: where its node hears it. */
+  /** Returns the actors that a ChainPair talks to. {@code listener} receives its notifications. */
   PairLinks links(ActorRef<ChainPair.Notification> listener) {
     return new PairLinks(
         listener,
@@ -129,7 +129,7 @@ record NodeChildren(
         upgrade);
   }
 
-  /** An actor that reads and writes files, watched by its node. */
+  /** Starts and watches an actor on the dispatcher for blocking disk access. */
   private static <T> ActorRef<T> onDisk(ActorContext<?> node, Behavior<T> behavior, String name) {
     ActorRef<T> actor =
         node.spawn(behavior, name, DispatcherSelector.fromConfig("adn-disk-dispatcher"));
@@ -137,7 +137,10 @@ record NodeChildren(
     return actor;
   }
 
-  /** Has unfinished upgrades looked at again; false in a build without that code. */
+  /**
+   * Asks the upgrade actor to retry unfinished upgrades. Returns false in a build without upgrade
+   * code.
+   */
   boolean retryUpgrade(UpgradeProtocol.Occasion occasion) {
     upgrade.ifPresent(to -> to.tell(new UpgradeProtocol.Retry(occasion)));
     return upgrade.isPresent();

@@ -11,16 +11,24 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.store.signing.SigningFolder;
 
-/** State of the stream {@code node}: its newest event, and what is journaled of each sign-state. */
+/**
+ * The state of the journal stream {@code node}: its newest event and the journaled facts about each
+ * signing state.
+ */
 record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates) {
   static final NodeHistory EMPTY = new NodeHistory(Optional.empty(), new TreeMap<>());
 
-  /** The height up to which an operator raised a sign-state, and its terminal mark. */
+  /**
+   * The journaled facts about a signing state.
+   *
+   * @param raised the height to which an operator has raised it
+   * @param lastHeight its terminal mark, above which it never signs
+   */
   record Known(long raised, Optional<Long> lastHeight) {
     static final Known NEW = new Known(0, Optional.empty());
   }
 
-  /** How the process before this one ended. */
+  /** Describes how the previous process ended. */
   String lastEnd() {
     if (last.isEmpty()) {
       return "nothing is recorded";
@@ -53,7 +61,10 @@ record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates
     return new NodeHistory(Optional.of(event), next);
   }
 
-  /** What the files in {@code signing/} show that is not journaled yet; signatures are not. */
+  /**
+   * Returns events for the changes in {@code signing/} that are not journaled yet. Individual
+   * signatures are never journaled.
+   */
   List<NodeEvent> changes(List<SigningFolder.Entry> entries) {
     List<NodeEvent> changes = new ArrayList<>();
     for (SigningFolder.Entry entry : entries) {

@@ -19,18 +19,19 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * Journals starts and ends of this process, and what changed in {@code signing/}, whoever changed
- * it: the node, its upgrade, or an operator while it was stopped.
+ * Journals each start and stop of the node, and changes to the signing states in {@code signing/}.
+ * It polls that directory, so it also sees changes that an operator made while the node was
+ * stopped.
  */
 final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent, NodeHistory> {
   private static final Duration LOOK_AT_SIGNING = Duration.ofSeconds(10);
 
   sealed interface Command extends LocalMessage {}
 
-  /** Journals what is new, first of all the start of this process. */
+  /** Polls for changes to journal. The first poll also journals the start of the process. */
   private record Look() implements Command {}
 
-  /** The process is about to end; the answer comes when that is journaled. */
+  /** The process is about to exit. The reply is sent once the stop is journaled. */
   record Ending(int exitCode, String reason, ActorRef<Done> replyTo) implements Command {}
 
   private final ActorContext<Command> context;
@@ -39,7 +40,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   private boolean started;
   private boolean ended;
 
-  /** The state before the first event. */
+  /** Returns the state before the first event. */
   static Journaled<NodeEvent, NodeHistory> start() {
     return Journaled.start(Streams.NODE, NodeHistory.EMPTY, NodeHistory::after);
   }
@@ -66,7 +67,8 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   @Override
   protected Effect<Linked<NodeEvent>, Journaled<NodeEvent, NodeHistory>> onCommand(
       Journaled<NodeEvent, NodeHistory> journal, Command command) {
-    // The actors of a process that ends still change its files: the next process journals that.
+    // Other actors may still change files during shutdown. The next process journals those
+    // changes.
     List<NodeEvent> events = ended ? new ArrayList<>() : news(journal.state());
     return switch (command) {
       case Look look -> persist(journal, events, after -> {});
@@ -83,7 +85,10 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     };
   }
 
-  /** A command may wait for a slow recovery: whichever is the first, the start comes before it. */
+  /**
+   * Returns the events that are not journaled yet. The start event always comes first, even if a
+   * stop command arrived during a slow recovery.
+   */
   private List<NodeEvent> news(NodeHistory history) {
     List<NodeEvent> events = new ArrayList<>();
     if (!started) {

@@ -2,20 +2,33 @@ package org.alphadelta.actor.node;
 
 import org.alphadelta.core.Labeled;
 
-/** Phase of a node, in status and metrics. */
+/**
+ * The phase of a node, as shown in its status and metrics. The transitions are:
+ *
+ * <pre>
+ * UNKNOWN           -> FETCHING   enough governors attest the same genesis pair
+ * FETCHING          -> UNKNOWN    the attestations no longer suffice
+ * UNKNOWN, FETCHING -> VERIFIED   the genesis is downloaded, or was cached or imported
+ * VERIFIED          -> RUNNING    all journals are replayed and the chains start
+ * RUNNING           -> SWITCHING  an upgrade that this validator voted for is activated
+ * SWITCHING        <-> BLOCKED    an upgrade step fails, or its retry succeeds
+ * SWITCHING         -> RUNNING    the upgrade is complete
+ * SWITCHING         -> (exit 20)  another build continues the upgrade
+ * </pre>
+ */
 public enum NodePhase implements Labeled {
-  /** No genesis yet, and too few attestations of one. */
+  /** The node has no genesis and too few attestations for any candidate. */
   UNKNOWN,
-  /** Enough governors attest one pair; its chunks are being fetched. */
+  /** Enough governors attest the same genesis pair, and the node is downloading it. */
   FETCHING,
-  /** The genesis is accepted; no pair runs yet. */
+  /** The genesis is accepted, but the chains have not started yet. */
   VERIFIED,
   RUNNING,
-  /** A pair runs and an upgrade is under way. */
+  /** The chains are running and an upgrade is in progress. */
   SWITCHING,
-  /** An upgrade was activated and cannot go on. */
+  /** An activated upgrade cannot continue. */
   BLOCKED,
-  /** Another build goes on; a node ends before it reports this. */
+  /** Another build continues the upgrade. A node exits before it would report this phase. */
   HANDED_OVER;
 
   @Override

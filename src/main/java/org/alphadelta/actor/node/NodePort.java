@@ -18,59 +18,59 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Port to a running node for REST and the admin port. Every answer is asynchronous and never blocks
- * the caller; a stage fails only when the node itself is in trouble (timeout, stopping).
+ * The interface of a running node for the public and admin HTTP ports. No method blocks. A returned
+ * stage fails only if the node times out or is stopping.
  */
 public interface NodePort extends ValidatorPort {
-  /** The network of the pair that this node runs; that of its pins until one runs. */
+  /** Returns the network of the running chain pair, or that of the pin file if no pair runs yet. */
   NetworkId network();
 
   CompletionStage<NodeStatus> status();
 
   /**
-   * Applies a pure function to a chain of a pair; empty when the node has no such pair, or no
-   * ledger of that kind is open (yet).
+   * Applies a pure function to the current view of a chain. The result is empty if the node does
+   * not have the chain pair or has not opened that chain yet.
    */
   <T> CompletionStage<Optional<T>> read(
       PairName pair, ChainKind kind, Function<LedgerView, T> question);
 
-  /**
-   * The accepted genesis pair of the current chain with its attestations; empty while none is
-   * accepted.
-   */
+  /** Returns the running genesis pair with its attestations, or empty if none is accepted yet. */
   CompletionStage<Optional<ServedGenesis>> genesis();
 
   /**
-   * Journaled offences: on all chains of this node's line, Alpha's first, then of governors on a
-   * genesis, each in order.
+   * Returns all journaled evidence of misbehaviour: first on Alpha chains, then on Delta chains,
+   * then governors' double attestations.
    */
   CompletionStage<List<Offence>> evidence();
 
   /**
-   * Submits a transaction signed by any account, from the public port. Accepted means: in the
+   * Submits a signed transaction from the public port. {@code Accepted} means that it is in the
    * mempool.
    */
   CompletionStage<CommandResult> broadcast(SignedTransaction transaction);
 
   /**
-   * Stores a parameter file in the local content-addressed store, which serves it to peers. The
-   * answer's hash is its digest.
+   * Stores a parameter file locally and serves it to peers. An accepted result carries the file's
+   * digest.
    */
   CompletionStage<CommandResult> pinParameters(Bytes content);
 
   CompletionStage<List<String>> journalStreams();
 
-  /** The state of every event-sourced actor after its newest durable event. */
+  /** Returns the state of every event-sourced actor as of its newest durable event. */
   List<Journaled<?, ?>> journalStates();
 
-  /** Records of one stream from a sequence number (from 1) on, at most {@code limit}. */
+  /**
+   * Returns up to {@code limit} records of a stream, starting at {@code fromSequence}. Sequence
+   * numbers start at 1.
+   */
   CompletionStage<List<JournalRecord>> journalRecords(String stream, long fromSequence, int limit);
 
-  /** An offence, and where it was committed. */
+  /** Evidence of a validator's misbehaviour. */
   sealed interface Offence {
     PublicKey offender();
 
-    /** On one kind of chain. */
+    /** Misbehaviour in the consensus of an Alpha or Delta chain. */
     record OnChain(ChainKind kind, Evidence evidence) implements Offence {
       @Override
       public PublicKey offender() {
@@ -78,7 +78,7 @@ public interface NodePort extends ValidatorPort {
       }
     }
 
-    /** By a governor, on the genesis of a network and generation. */
+    /** A governor attested two different genesis pairs for the same network and generation. */
     record OnGenesis(DoubleAttestation evidence) implements Offence {
       @Override
       public PublicKey offender() {

@@ -21,11 +21,11 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Answers queries of the HTTP ports from the status board, or passes them to the pair that the node
- * runs, which only its guardian knows.
+ * Handles HTTP requests inside the root actor. It answers them from the status board or forwards
+ * them to the right chain pair.
  */
 final class NodeQueries {
-  /** A query, answered once. */
+  /** A request that gets a single reply. */
   sealed interface Query {}
 
   record AskStatus(ActorRef<NodeStatus> replyTo) implements Query {}

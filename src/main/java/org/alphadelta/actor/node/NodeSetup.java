@@ -11,9 +11,11 @@ import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**
- * Everything a node is started with. {@code runs} takes the network of the pair that runs from now
- * on, which an upgrade may change; {@code stop} ends the process in order and may be called more
- * than once.
+ * The settings and dependencies with which a node starts.
+ *
+ * @param runs is called with the network of each chain pair that becomes current, because an
+ *     upgrade can change the network
+ * @param stop shuts the process down in an orderly way; it may be called more than once
  */
 public record NodeSetup(
     NodeEnvironment environment,

@@ -5,12 +5,12 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.journal.LinkChain;
 
 /**
- * What a process knows of its own start.
+ * Facts about this start of the node, for the journal.
  *
- * @param configuration hash of every key and value
- * @param recovered lines about what a crash left and this start cut
- * @param before the last links of the journal that a new one replaces
- * @param seat of the validator, when it has several machines
+ * @param configuration the hash of all configuration keys and values
+ * @param recovered descriptions of incomplete writes that were discarded after a crash
+ * @param before the last links of the previous journal, if a new journal replaces it
+ * @param seat the state of the seat (the right to sign), for a clustered validator
  */
 public record NodeStart(
     Hash configuration, List<String> recovered, List<LinkChain> before, SeatReport seat) {

@@ -15,11 +15,13 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.wire.Scope;
 
 /**
- * A node's report on itself. {@code upgrades}: the one that matters now comes first. {@code
- * evidence}: how many offences are journaled; {@code offenders}: by whom. {@code divergent}: Yes
- * voters on open proposals that computed another genesis than the expected one. A peer is {@code
- * stale} that does not know of the scheduled upgrade. {@code seat}: of a validator with several
- * machines.
+ * The status that a node reports about itself.
+ *
+ * @param upgrades the known upgrades, the most relevant first
+ * @param evidence the number of journaled offences
+ * @param offenders the validators that committed those offences
+ * @param divergent the Yes voters on open proposals that computed an unexpected genesis hash
+ * @param seat the state of the seat (the right to sign), for a clustered validator
  */
 public record NodeStatus(
     NetworkId network,
@@ -50,15 +52,19 @@ public record NodeStatus(
     upgrades = List.copyOf(upgrades);
   }
 
-  /** One that is blocked, else the one that advanced last. */
+  /** Returns the blocked upgrade if there is any, or else the upgrade that advanced last. */
   public Optional<UpgradeProgress> upgrade() {
     return upgrades.stream().findFirst();
   }
 
   /**
-   * Attestations of pinned governors: how many there are, how many are needed, how many could be.
-   * {@code sentence} is for people: "4 of 5 needed". {@code source}: empty until a genesis is
-   * accepted.
+   * The progress of verifying the genesis.
+   *
+   * @param have the number of attestations from pinned governors
+   * @param needed the number of attestations required
+   * @param pinned the number of pinned governors
+   * @param sentence a summary for the operator
+   * @param source where the genesis came from; empty until it is accepted
    */
   public record GenesisProgress(
       long have, long needed, long pinned, String sentence, Optional<GenesisSource> source) {
@@ -68,9 +74,12 @@ public record NodeStatus(
   }
 
   /**
-   * One chain of this node. {@code role}: at the next height, empty for an observer. {@code
-   * signedHeight}: newest height for which this node's own precommit is in a commit certificate it
-   * stores, 0 if none. {@code tolerates}: Byzantine validators.
+   * The status of a chain on this node.
+   *
+   * @param role this validator's role at the next height; empty on an observer
+   * @param signedHeight the newest height whose stored commit certificate contains this validator's
+   *     precommit, or 0
+   * @param tolerates the number of Byzantine validators that the committee tolerates
    */
   public record ChainProgress(
       GenesisPairId pair,
@@ -97,12 +106,17 @@ public record NodeStatus(
       boolean stale) {}
 
   /**
-   * The certain upgrade of the chain that runs, at an Alpha height. {@code stale}: other validators
-   * announce it, and this node's own chain does not know of it.
+   * An upgrade of the running chain that is certain to be activated.
+   *
+   * @param activation the Alpha height of the activation
+   * @param stale true if other validators announce the upgrade but the local chain state does not
+   *     show it yet
    */
   public record ScheduledUpgrade(long activation, boolean stale) {}
 
-  /** {@code blocked}: why the upgrade waits for the operator before its next step. */
+  /**
+   * The progress of an upgrade. {@code blocked} gives the reason if it is waiting for the operator.
+   */
   public record UpgradeProgress(
       Hash proposal,
       UpgradeStep step,

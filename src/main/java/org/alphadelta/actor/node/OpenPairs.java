@@ -10,7 +10,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * The opened pairs, the one that the node runs now, and those on which its validator still works.
+ * Tracks the open chain pairs, which of them is current, and which of them this validator has left.
  */
 final class OpenPairs {
   private record OpenPair(GenesisPairId id, ActorRef<ChainPair.Command> ref, boolean closed) {}
@@ -26,12 +26,12 @@ final class OpenPairs {
     pairs.put(id, new OpenPair(id, ref, false));
   }
 
-  /** Makes this the pair that the node runs. */
+  /** Makes this the current chain pair. */
   void run(GenesisPairId id) {
     current = Optional.of(id);
   }
 
-  /** This validator's part in the pair has ended. */
+  /** Records that this validator has left both chains of the pair. */
   void close(GenesisPairId id) {
     pairs.computeIfPresent(id, (key, open) -> new OpenPair(id, open.ref(), true));
   }
@@ -48,7 +48,7 @@ final class OpenPairs {
     return Optional.ofNullable(pairs.get(id)).map(OpenPair::ref);
   }
 
-  /** The running pair if it has this name, else the newest that has. */
+  /** Returns the current pair if it matches the name, or else the newest pair that matches. */
   Optional<ActorRef<ChainPair.Command>> named(PairName name) {
     return current.flatMap(
         now ->
@@ -60,7 +60,7 @@ final class OpenPairs {
                     .map(OpenPair::ref));
   }
 
-  /** The pair with this chain, if this validator's part in it has not ended. */
+  /** Returns the pair that contains this chain, unless this validator has left it. */
   Optional<ActorRef<ChainPair.Command>> workingOn(ChainId chain) {
     return pairs.values().stream()
         .filter(h -> !h.closed() && h.id().hash(chain.kind()).equals(chain.genesis()))

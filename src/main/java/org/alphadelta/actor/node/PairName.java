@@ -5,12 +5,12 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * How a reader names one of a node's pairs. Without a generation it is the running pair, or the
- * newest of a network that the node ran before; without a network it is one of the running pair's
- * network.
+ * Selects a chain pair in an API request. The network defaults to that of the running pair. The
+ * generation defaults to the running pair's, or to the newest generation if another network is
+ * given.
  */
 public record PairName(Optional<NetworkId> network, Optional<Integer> generation) {
-  /** The pair that runs, whichever that is. */
+  /** Selects the running chain pair. */
   public static final PairName RUNNING = new PairName(Optional.empty(), Optional.empty());
 
   boolean fits(GenesisPairId pair, GenesisPairId running) {

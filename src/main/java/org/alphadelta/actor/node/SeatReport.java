@@ -5,10 +5,10 @@ import java.util.function.Supplier;
 import org.alphadelta.journal.NodeEvent;
 
 /**
- * What a node on one machine of several tells of the seat.
+ * Tells a node about the seat, the exclusive right to sign among a clustered validator's machines.
  *
- * @param status empty on an only machine
- * @param change what happened to the seat just before this node began; journaled with its start
+ * @param status supplies the current status; empty if the validator is not clustered
+ * @param change the seat event that caused this node to start, which is journaled with the start
  */
 public record SeatReport(Supplier<Optional<SeatStatus>> status, Optional<NodeEvent> change) {
   public static final SeatReport ONLY_MACHINE = new SeatReport(Optional::empty, Optional.empty());

@@ -3,15 +3,15 @@ package org.alphadelta.actor.node;
 import java.util.Optional;
 
 /**
- * The right to sign for a validator of several machines, as one of them sees it.
+ * One machine's view of the seat, the exclusive right to sign for a clustered validator.
  *
- * @param machine this one
- * @param holder the machine that signs; empty while none does
- * @param epoch how often the seat was taken or given up
- * @param takeovers how often this process took it
- * @param machines how many of the validator's machines run
- * @param answerMillis how long the database took for its last answer
- * @param trouble why the database does not answer, or why no machine may sign
+ * @param machine the name of this machine
+ * @param holder the machine that signs; empty if none does
+ * @param epoch how often the seat has been taken or released
+ * @param takeovers how often this process has taken the seat
+ * @param machines the number of running machines
+ * @param answerMillis the latency of the last database response
+ * @param trouble why the database is not responding, or why no machine may sign
  */
 public record SeatStatus(
     String machine,
@@ -21,17 +21,17 @@ public record SeatStatus(
     int machines,
     long answerMillis,
     Optional<String> trouble) {
-  /** Whether this machine signs. */
+  /** Returns whether this machine holds the seat and can sign. */
   public boolean held() {
     return trouble.isEmpty() && holder.filter(machine::equals).isPresent();
   }
 
-  /** Whether any machine signs. */
+  /** Returns whether some machine holds the seat and can sign. */
   public boolean inOrder() {
     return trouble.isEmpty() && holder.isPresent();
   }
 
-  /** For people. */
+  /** Returns a summary for the operator. */
   public String sentence() {
     return trouble.orElseGet(
         () ->

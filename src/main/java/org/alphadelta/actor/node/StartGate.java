@@ -11,8 +11,15 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 
 /**
- * Which of the journaled actors have recovered, and which pair the node then runs: the one of an
- * upgrade, else the verified one.
+ * Decides when a node may start its chains, and which chain pair it runs. The gate goes from closed
+ * to open once all of the following have happened, in any order, and never closes again:
+ *
+ * <ul>
+ *   <li>The {@code Governor} actor has replayed its journal.
+ *   <li>The {@code Ratifier} actor has replayed its journal.
+ *   <li>The upgrade actor, if the build has one, has replayed its journal.
+ *   <li>A genesis is known, from an upgrade or from verification. The upgrade takes precedence.
+ * </ul>
  */
 record StartGate(
     boolean governor,
@@ -21,15 +28,16 @@ record StartGate(
     Optional<GenesisPairId> upgraded,
     Optional<GenesisFetcher.Verified> verified) {
 
-  /** The pairs to open, earlier ones first. */
+  /** The chain pair to run and its predecessors, which are opened first. */
   record Start(GenesisPair pair, List<GenesisPair> predecessors, boolean upgraded) {
     Start {
       predecessors = List.copyOf(predecessors);
     }
 
     /**
-     * Whether the home goes on pointing to a pair other than the one that runs: only where this
-     * validator's own upgrade may have moved the pointer, or certificates have led on from that.
+     * Returns whether the home's current-chain pointer may keep pointing at {@code to}. It may
+     * point at a later pair only if this validator's own upgrade could have moved it there,
+     * directly or by way of upgrade certificates.
      */
     boolean keepsPointer(GenesisPairId to, Optional<PublicKey> self) {
       boolean swaps = upgraded || self.filter(pair.committee()::contains).isPresent();
@@ -37,7 +45,7 @@ record StartGate(
     }
   }
 
-  /** None has recovered; a build without upgrades does not wait for theirs. */
+  /** Returns the initial gate. A build without upgrade code does not wait for the upgrade actor. */
   static StartGate closed(boolean withUpgrade) {
     return new StartGate(false, false, !withUpgrade, Optional.empty(), Optional.empty());
   }
@@ -50,7 +58,7 @@ record StartGate(
     return new StartGate(governor, true, upgrade, upgraded, verified);
   }
 
-  /** {@code current}: the pair that an upgrade led to, if one did. */
+  /** Records the upgrade actor's recovery. {@code current} is the pair that it started, if any. */
   StartGate upgradeRecovered(Optional<GenesisPairId> current) {
     return new StartGate(governor, ratifier, true, current, verified);
   }
@@ -64,9 +72,9 @@ record StartGate(
   }
 
   /**
-   * The pairs to open, chosen from those in this home and the verified one.
+   * Selects the pairs to open from the verified genesis and the pairs in the home directory.
    *
-   * @throws IllegalStateException when the one to run is not among them
+   * @throws IllegalStateException if the pair to run is not among them
    */
   Start start(List<GenesisPair> home) {
     Optional<GenesisPair> first = verified.map(GenesisFetcher.Verified::pair);
@@ -75,11 +83,12 @@ record StartGate(
         first
             .filter(p -> p.id().equals(now))
             .or(() -> home.stream().filter(p -> p.id().equals(now)).findFirst())
-            .orElseThrow(() -> new IllegalStateException("no genesis in this home for " + now));
+            .orElseThrow(
+                () -> new IllegalStateException("the home directory has no genesis for " + now));
     return new Start(pair, predecessors(pair, home), upgraded.isPresent());
   }
 
-  /** The attestations by which this pair was verified. */
+  /** Returns the attestations with which this pair was verified. */
   List<SignedAttestation> attestations(GenesisPairId pair) {
     return verified
         .filter(v -> v.pair().id().equals(pair))
@@ -87,7 +96,7 @@ record StartGate(
         .orElse(List.of());
   }
 
-  /** The pairs that led to this one; a pair that is only prepared is not among them. */
+  /** Returns the pair's predecessors, newest first. Pairs that were only prepared are left out. */
   private static List<GenesisPair> predecessors(GenesisPair pair, List<GenesisPair> home) {
     List<GenesisPair> line = new ArrayList<>();
     Optional<Hash> before = pair.alpha().header().predecessor();

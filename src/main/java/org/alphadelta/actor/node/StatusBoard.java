@@ -38,7 +38,7 @@ import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.Tally;
 import org.alphadelta.ledger.ChainHead;
 
-/** Collects a node's newest state for its status. Nothing is decided by it. */
+/** Collects the actors' latest notifications and builds the node's status from them. */
 final class StatusBoard {
   private final NodeSetup setup;
   private final Map<String, ChainPair.Advanced> chains = new LinkedHashMap<>();
@@ -109,7 +109,7 @@ final class StatusBoard {
     return upgrades.stream().findFirst();
   }
 
-  /** The proposal of the newest upgrade. */
+  /** Returns the proposal id of the upgrade that the status shows first. */
   Optional<Hash> upgrade() {
     return shown().map(UpgradeProgress::proposal);
   }
@@ -196,7 +196,7 @@ final class StatusBoard {
         upgrade.filter(u -> u.isStale(connection)).isPresent());
   }
 
-  /** By open proposal of the chain that runs: whose genesis came out different. */
+  /** Returns, for each open proposal, the voters that computed an unexpected genesis hash. */
   private Map<Proposal, Set<PublicKey>> divergences(Optional<GenesisPairId> current) {
     Map<Proposal, Set<PublicKey>> found = new LinkedHashMap<>();
     for (ChainPair.Advanced chain : chains.values()) {
@@ -210,7 +210,7 @@ final class StatusBoard {
     return found;
   }
 
-  /** Open proposals of the chain that runs, for which the missing votes cannot come any more. */
+  /** Returns a warning for each open proposal that can no longer get enough votes. */
   private List<String> hopeless(GenesisPairId current) {
     return chains.values().stream()
         .filter(chain -> chain.pair().equals(current) && chain.kind() == ChainKind.ALPHA)
@@ -235,7 +235,7 @@ final class StatusBoard {
 
   private static String divergent(Proposal proposal, PublicKey voter) {
     return new Address(proposal.terms().sourceNetwork(), voter)
-        + " computed another genesis for proposal "
+        + " computed a different genesis for proposal "
         + proposal.id().brief()
         + " and is not counted as ready";
   }

@@ -7,19 +7,16 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Payload;
 
-/**
- * Port for the commands that only the node with the validator's key carries out; for the admin port
- * alone. No call blocks.
- */
+/** The admin commands that need the validator key. No method blocks. */
 public interface ValidatorPort {
   CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot);
 
   /**
-   * Signs an operation as the next transaction of this node's account and submits it. A vote is
-   * journaled first: {@link #castVote}.
+   * Signs the payload as the next transaction of this validator's account and submits it. Use
+   * {@link #castVote} for votes, because they must be journaled first.
    */
   CompletionStage<CommandResult> submit(ChainKind kind, Payload payload);
 
-  /** Has a blocked upgrade tried again now; accepted with the id of its proposal. */
+  /** Retries a blocked upgrade now. An accepted result carries the proposal id. */
   CompletionStage<CommandResult> retryUpgrade();
 }

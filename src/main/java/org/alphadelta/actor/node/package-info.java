@@ -1,11 +1,10 @@
 /**
- * The guardian of one node and its port to the outside: {@link org.alphadelta.actor.node.Node}
- * starts all shells, opens no chain before {@link org.alphadelta.actor.node.StartGate} allows it,
- * and answers {@link org.alphadelta.actor.node.NodePort} through {@link
- * org.alphadelta.actor.node.NodeQueries}.
+ * The root actor of a node, {@link org.alphadelta.actor.node.Node}, and the interface through which
+ * the HTTP ports use it, {@link org.alphadelta.actor.node.NodePort}.
  *
- * <p>Must not know: HTTP, JSON, the command line, the upgrade code. Read first: {@link
- * org.alphadelta.actor.node.Node}, then {@link org.alphadelta.actor.node.NodeChildren}.
+ * <p>This package must not depend on HTTP, JSON, the command line or the upgrade code. Start
+ * reading at {@link org.alphadelta.actor.node.Node}, then {@link
+ * org.alphadelta.actor.node.NodeChildren}.
  */
 @NullMarked
 package org.alphadelta.actor.node;

@@ -10,17 +10,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops accepting connections while the process has few file descriptors left: those belong to its
- * stores and to the peers that it dials. One line a minute says so.
+ * Pauses accepting connections while the process is short of file descriptors. The remaining
+ * descriptors are reserved for the stores and for outbound connections. A warning is logged at most
+ * once a minute.
  */
 final class AcceptPause {
-  /** Port to the file descriptors of this process. */
+  /** Reports the number of open file descriptors and their limit. */
   interface Descriptors {
     long open();
 
     long most();
 
-    /** Those of this process; without limit where the system does not tell. */
+    /**
+     * Returns the counts of this process. If the platform does not report them, there is no limit.
+     */
     static Descriptors ofProcess() {
       return ManagementFactory.getOperatingSystemMXBean()
               instanceof UnixOperatingSystemMXBean system
@@ -30,7 +33,7 @@ final class AcceptPause {
               try {
                 return system.getOpenFileDescriptorCount();
               } catch (InternalError e) {
-                return most(); // counting takes a descriptor, and there is none
+                return most(); // counting needs a descriptor too, and none is left
               }
             }
 
@@ -53,7 +56,7 @@ final class AcceptPause {
     }
   }
 
-  /** One in so many descriptors is kept for files and dialed connections, and never fewer than. */
+  /** One eighth of the descriptors, and at least {@link #KEPT_LEAST}, is reserved. */
   private static final int KEPT_PART = 8;
 
   private static final int KEPT_LEAST = 32;
@@ -68,7 +71,9 @@ final class AcceptPause {
     this.said = new RateLimitedLog(clock);
   }
 
-  /** Whether the next connection may be accepted; if not, it has rested before it says so. */
+  /**
+   * Returns whether the next connection may be accepted. Sleeps briefly before it returns false.
+   */
   boolean allowsNext() throws InterruptedException {
     long most = descriptors.most();
     long open = descriptors.open();
@@ -79,14 +84,14 @@ final class AcceptPause {
     return allowed;
   }
 
-  /** The system has refused a connection, and would refuse the next as fast as it is asked. */
+  /** Sleeps briefly after a failed accept, because an immediate retry would fail in a busy loop. */
   void refused(IOException failure) throws InterruptedException {
     rest(String.valueOf(failure.getMessage()));
   }
 
   private void rest(String why) throws InterruptedException {
     if (said.isDue()) {
-      LOG.warn("the peer port accepts no connections: {}", why);
+      LOG.warn("the peer port has paused accepting connections: {}", why);
     }
     Thread.sleep(LOOK_AGAIN);
   }

@@ -22,22 +22,33 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
- * Addresses of validators' nodes, the newest endpoint of each on each network of this node, and
- * which node was found at an address. Members of committees and pinned governors always have room;
- * the others share a limited one, equally by who told them. Connections are not its concern. Time
- * comes in as an argument.
+ * Stores the newest signed endpoint of each validator on each network, and the node key that was
+ * found at each dialed address.
+ *
+ * <p>Endpoints of committee members and pinned governors are always stored. All other endpoints
+ * share a limited capacity, which is divided equally among the peers that sent them.
  */
 final class AddressBook {
-  /** Endpoints of validators that are neither members nor pinned. */
+  /**
+   * The maximum number of endpoints of validators that are neither members nor pinned governors.
+   */
   static final int MAX_OTHERS = 256;
 
-  /** Addresses whose node is remembered; a forgotten one is found again when it is dialed. */
+  /**
+   * The maximum number of addresses whose node key is remembered. An evicted key is learned again
+   * at the next dial.
+   */
   static final int MAX_FOUND = 2_000;
 
-  /** Where {@code deploy/} has a host serve the chains that its node has left for mainnet. */
+  /**
+   * The port on which the set-up in {@code deploy/} serves the old chains after a move to mainnet.
+   */
   static final int ARCHIVE_PORT = 4131;
 
-  /** An endpoint is told to nodes of its network alone, and dialed for all of them. */
+  /**
+   * The key of an endpoint. An endpoint is gossiped only within its network, but is dialed for all
+   * networks.
+   */
   record Entry(NetworkId network, PublicKey validator) implements Comparable<Entry> {
     private static final Comparator<Entry> ORDER =
         Comparator.comparing(Entry::network).thenComparing(Entry::validator);
@@ -85,7 +96,10 @@ final class AddressBook {
     renewedMillis = nowMillis;
   }
 
-  /** This validator's endpoints, if it is time to tell them again or there is another network. */
+  /**
+   * Returns freshly signed endpoints of this validator if they are due for renewal or the served
+   * networks have changed. Otherwise returns an empty list.
+   */
   List<SignedEndpoint> renewal(long nowMillis) {
     if (nowMillis - renewedMillis < KnownEndpoint.RENEWAL.toMillis()
         && networks.equals(served.networks())) {
@@ -95,7 +109,7 @@ final class AddressBook {
     return List.copyOf(own.values());
   }
 
-  /** Which of these endpoints would be kept if their signatures are valid. */
+  /** Returns the endpoints that would be stored if their signatures are valid. */
   List<SignedEndpoint> news(List<SignedEndpoint> told, Object teller, long nowMillis) {
     return told.stream().filter(endpoint -> isNews(endpoint, teller, nowMillis)).toList();
   }
@@ -111,7 +125,7 @@ final class AddressBook {
         && (known.isPresent() || isPreferred(validator) || hasRoom(teller, nowMillis));
   }
 
-  /** Stores what is news of endpoints whose signatures are valid, and returns it. */
+  /** Stores and returns the endpoints that are new. Their signatures must already be verified. */
   List<SignedEndpoint> learn(List<SignedEndpoint> valid, Object teller, long nowMillis) {
     List<SignedEndpoint> learned = new ArrayList<>();
     for (SignedEndpoint told : valid) {
@@ -145,8 +159,8 @@ final class AddressBook {
   }
 
   /**
-   * Whose endpoint leaves for a new one when there is no room among the others: one of whoever told
-   * most of them, if that is not the teller of the new one.
+   * Chooses the endpoint to evict when the book is full. It is the oldest endpoint of the peer that
+   * has sent the most, provided that this peer has sent at least two more than {@code teller}.
    */
   private Optional<Entry> givingWay(Object teller) {
     List<Map.Entry<Entry, KnownEndpoint>> others = others();
@@ -166,8 +180,8 @@ final class AddressBook {
   }
 
   /**
-   * The node that was dialed at this address has gone on to a later network: its host may have an
-   * archive.
+   * Records that the node at this address has moved to a later network. Its host may still serve
+   * the old chains on the archive port.
    */
   void handedOver(ListenAddress node) {
     if (archives.size() < MAX_OTHERS) {
@@ -176,7 +190,8 @@ final class AddressBook {
   }
 
   /**
-   * Addresses to dial for a pair: the configured peers, the members' known endpoints, and archives.
+   * Returns the addresses to dial for a chain pair: configured peers, committee members and
+   * archives.
    */
   List<ListenAddress> ofMembers(Committee committee, long nowMillis) {
     return Stream.concat(dialable(committee::contains, nowMillis).stream(), archives.stream())
@@ -184,12 +199,15 @@ final class AddressBook {
         .toList();
   }
 
-  /** Addresses to dial without knowing a committee: the configured peers and pinned governors. */
+  /**
+   * Returns the addresses of configured peers and pinned governors, which are dialed while no
+   * committee is known.
+   */
   List<ListenAddress> trusted(long nowMillis) {
     return dialable(environment.pins().governors()::contains, nowMillis);
   }
 
-  /** All other addresses, those where a node was found before first. */
+  /** Returns all other gossiped addresses. Addresses that have been reached before come first. */
   List<ListenAddress> told(long nowMillis) {
     Set<ListenAddress> trusted = Set.copyOf(trusted(nowMillis));
     return dialable(validator -> true, nowMillis).stream()
@@ -211,7 +229,7 @@ final class AddressBook {
     return List.copyOf(targets);
   }
 
-  /** The endpoints to send to peers of a network, members first. */
+  /** Returns the endpoints to send to peers of a network, members first. */
   List<SignedEndpoint> shared(NetworkId network, long nowMillis) {
     List<SignedEndpoint> all = new ArrayList<>();
     Optional.ofNullable(own.get(network)).ifPresent(all::add);
@@ -222,7 +240,7 @@ final class AddressBook {
     return all;
   }
 
-  /** Hosts that the operator, a pinned governor or a member named, as far as they are literal. */
+  /** Returns the hosts of configured peers, pinned governors and members. DNS names are skipped. */
   Set<AddressRange> knownHosts(long nowMillis) {
     Set<AddressRange> known = new HashSet<>();
     dialable(this::isPreferred, nowMillis)
@@ -230,7 +248,7 @@ final class AddressBook {
     return known;
   }
 
-  /** Records the node found at an address; only a connection dialed here proves that. */
+  /** Records the node key at an address. Only an outbound connection can prove it. */
   void found(ListenAddress address, PublicKey node) {
     nodeAt.put(address, node);
   }
@@ -239,7 +257,7 @@ final class AddressBook {
     return nodeAt.get(address);
   }
 
-  /** Gives a peer the class that it has now. */
+  /** Updates a peer's class (member, pinned or untrusted). */
   void classify(PeerConnection peer) {
     peer.standing().become(classOf(peer));
   }
@@ -251,7 +269,7 @@ final class AddressBook {
     return isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.STRANGER;
   }
 
-  /** Whether the operator configured this node's key, or an address that leads to it. */
+  /** Returns whether the operator has configured this node, by its key or by its address. */
   private boolean isConfigured(PublicKey node) {
     return settings.peers().entrySet().stream()
         .anyMatch(

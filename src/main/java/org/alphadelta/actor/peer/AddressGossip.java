@@ -14,12 +14,15 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
- * Passes addresses of nodes from peer to peer: each is checked, kept in the {@link AddressBook} and
- * told to the others once. What a stranger tells of other strangers is told to newcomers only: keys
- * cost nothing, and every node would send each address to every peer. Time comes in as an argument.
+ * Gossips validators' addresses. Each address is verified, stored in the {@link AddressBook} and
+ * forwarded once.
+ *
+ * <p>Addresses of unknown validators that come from untrusted peers are sent only to newly
+ * connected peers. Keys are free to create, so forwarding them all would let an attacker flood the
+ * network.
  */
 final class AddressGossip {
-  /** A peer's message with what is news in it, whose signatures were checked. */
+  /** A peer's message and the result of verifying the new endpoints in it. */
   record Checked(
       PeerConnection.Received message, SignatureChecks.Checked<SignedEndpoint> endpoints) {}
 
@@ -32,8 +35,8 @@ final class AddressGossip {
   }
 
   /**
-   * A peer sent a message. What is known, foreign or without room costs a look-up and no signature
-   * check; {@code then} gets the rest, on another thread.
+   * Handles a peer's message. Endpoints that are known, belong to another network or do not fit are
+   * dropped without a signature check. {@code then} receives the rest on another thread.
    */
   void received(PeerConnection.Received message, long nowMillis, Consumer<Checked> then) {
     PeerConnection from = message.connection();
@@ -53,7 +56,10 @@ final class AddressGossip {
         result -> then.accept(new Checked(message, result)));
   }
 
-  /** Honest nodes check before they pass on, so whoever sent a forged endpoint is disconnected. */
+  /**
+   * Stores and forwards the verified endpoints. The sender of a forged endpoint is disconnected,
+   * because honest nodes verify before they forward.
+   */
   void checked(Checked checked, List<PeerConnection> connections, long nowMillis) {
     PeerConnection from = checked.message().connection();
     List<SignedEndpoint> learned =
@@ -67,12 +73,16 @@ final class AddressGossip {
       tell(connections.stream().filter(c -> !c.equals(from)).toList(), learned);
     }
     if (checked.endpoints().forged().isPresent()) {
-      from.peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, "a forged address"));
+      from.peer()
+          .tell(new Peer.Close(GoodbyeReason.MISBEHAVED, "an address has an invalid signature"));
     }
     checked.message().done();
   }
 
-  /** A stranger has a new key whenever it likes, but not a new address. */
+  /**
+   * Identifies the sender for its quota. An untrusted peer is identified by its IP range, because
+   * it can change its key at will.
+   */
   private static Object teller(PeerConnection from) {
     Optional<AddressRange> range = from.standing().range();
     return from.peerClass() == PeerClass.STRANGER && range.isPresent()
@@ -80,12 +90,12 @@ final class AddressGossip {
         : from.nodeKey();
   }
 
-  /** Tells this validator's own addresses again when it is time. */
+  /** Gossips this validator's own addresses again when they are due for renewal. */
   void renew(List<PeerConnection> connections, long nowMillis) {
     tell(connections, book.renewal(nowMillis));
   }
 
-  /** Tells each peer those of its network. */
+  /** Sends each peer the endpoints of its own network. */
   private static void tell(List<PeerConnection> connections, List<SignedEndpoint> endpoints) {
     Map<NetworkId, List<SignedEndpoint>> networks =
         endpoints.stream()
@@ -99,7 +109,7 @@ final class AddressGossip {
                 new GenesisMessage.Endpoints(some)));
   }
 
-  /** Tells a newcomer what is known. */
+  /** Sends the known endpoints to a newly connected peer. */
   void greet(PeerConnection newcomer, long nowMillis) {
     List<SignedEndpoint> shared = book.shared(newcomer.wanted().network(), nowMillis);
     if (!shared.isEmpty()) {

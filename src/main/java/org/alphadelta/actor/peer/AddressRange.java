@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import org.alphadelta.core.Bytes;
 
 /**
- * The addresses that one stranger can be expected to have: one of IPv4, a /64 of IPv6 (RFC 6177).
- * Limits of strangers count per range.
+ * The IP addresses that a single untrusted peer is assumed to control: one IPv4 address or an IPv6
+ * /64 (RFC 6177). Limits for untrusted peers apply per range.
  */
 public record AddressRange(Bytes prefix) {
   private static final int IPV6_PREFIX_BYTES = 8;
@@ -17,7 +17,7 @@ public record AddressRange(Bytes prefix) {
   private static final int IPV6_NETWORK_BYTES = 6;
   private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
 
-  /** Nothing that the resolver would take for a name and ask somebody for. */
+  /** Matches only IP literals, so that parsing never triggers a DNS lookup. */
   private static final Pattern LITERAL =
       Pattern.compile(OCTET + "(\\." + OCTET + "){3}|[0-9a-fA-F:][0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
@@ -28,15 +28,15 @@ public record AddressRange(Bytes prefix) {
   }
 
   /**
-   * What one customer of a provider can be expected to have: a /24 of IPv4, a /48 of IPv6 (RFC
-   * 6177).
+   * Returns the subnet that one customer of a provider is assumed to control: an IPv4 /24 or an
+   * IPv6 /48 (RFC 6177).
    */
   Bytes network() {
     int length = prefix.length() < IPV6_PREFIX_BYTES ? IPV4_NETWORK_BYTES : IPV6_NETWORK_BYTES;
     return Bytes.of(Arrays.copyOf(prefix.toArray(), length));
   }
 
-  /** The range of a literal address; nothing for a name, which would have to be resolved. */
+  /** Returns the range of an IP literal, or empty for a DNS name. */
   static Optional<AddressRange> ofLiteral(String host) {
     if (!LITERAL.matcher(host).matches()) {
       return Optional.empty();

@@ -15,8 +15,11 @@ import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
 
 /**
- * Scopes granted to dialers, by pair, and what refusals explain to the others. {@code networks}:
- * for which a genesis can be asked for here; {@code activations}: the upgrades that are certain.
+ * Decides whether to accept an inbound handshake, and explains a refusal to the dialer.
+ *
+ * @param networks the networks whose genesis peers may request
+ * @param scopes the access that is granted for each served chain pair
+ * @param activations the activation heights of upgrades that are certain
  */
 record AdmissionPolicy(
     Set<NetworkId> networks,

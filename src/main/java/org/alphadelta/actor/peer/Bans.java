@@ -4,14 +4,13 @@ import java.time.Duration;
 import org.alphadelta.actor.BoundedMap;
 
 /**
- * Addresses that are not accepted, and hosts that are not dialed, for a while. One record of TLS
- * can cost ten handshakes before anybody sees what it holds, so its sender must not bring the next
- * at the pace of handshakes. Time comes in as an argument.
+ * Temporarily banned hosts, which are neither accepted nor dialed. A single malicious TLS record
+ * can cost as much CPU as ten handshakes, so limiting the handshake rate is not enough.
  */
 final class Bans {
   static final long MILLIS = Duration.ofMinutes(1).toMillis();
 
-  /** More than can shake hands in that time. */
+  /** The maximum number of bans. Fewer handshakes than this fit into one ban period. */
   private static final int MOST = 4_096;
 
   private final BoundedMap<CostAccount, Long> untilMillis = new BoundedMap<>(MOST);

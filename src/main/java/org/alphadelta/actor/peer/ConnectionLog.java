@@ -11,7 +11,10 @@ import org.alphadelta.wire.Side;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** What operators read about one connection; of what anybody can cause they read nothing. */
+/**
+ * Writes the log lines of a connection. Events that any untrusted peer can trigger are logged at
+ * debug level only.
+ */
 final class ConnectionLog {
   private final Supplier<Logger> log;
   private final RemotePeer other;
@@ -26,19 +29,20 @@ final class ConnectionLog {
   }
 
   /**
-   * Two nodes of different chains meet again with every dial attempt, and anybody can dial and be
-   * refused: neither is worth a line.
+   * Logs a failed handshake. Routine refusals use debug level, because they repeat on every dial
+   * attempt and anyone can trigger them.
    */
   void refused(Side own, HandshakeRejection rejection) {
     boolean usual = own == Side.LISTENER || rejection instanceof HandshakeRejection.RefusedByPeer;
     log.get()
         .atLevel(usual ? Level.DEBUG : Level.INFO)
-        .log("no connection to {}: {}", other.address(), rejection.sentence());
+        .log("handshake with {} failed: {}", other.address(), rejection.sentence());
   }
 
   void goodbye(PeerMessage.Goodbye heard) {
     log.get()
-        .debug("{} closes the connection: {} {}", other.address(), heard.reason(), heard.text());
+        .debug(
+            "{} is closing the connection: {} {}", other.address(), heard.reason(), heard.text());
   }
 
   void slow() {
@@ -60,7 +64,7 @@ final class ConnectionLog {
   void unhandled(Duration after) {
     log.get()
         .warn(
-            "messages of {} are still unhandled {} s after its end",
+            "messages from {} are still unhandled {} s after its connection closed",
             other.address(),
             after.toSeconds());
   }

@@ -6,20 +6,20 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.wire.Side;
 import org.alphadelta.wire.Wanted;
 
-/** How a connection was established. */
+/** Describes whether a connection is inbound or outbound, and its remote address. */
 sealed interface ConnectionOrigin {
-  /** The address, for logs and status. */
+  /** Returns the remote address, for logs and status. */
   String address();
 
-  /** What a stranger's use of this node is counted against. */
+  /** Returns the account that is charged while the peer is untrusted. */
   CostAccount account();
 
   Side side();
 
-  /** The purpose of the connection in this node's own hello. */
+  /** Returns the chain pair or genesis that this node asks for in its hello message. */
   Wanted wanted(Pins pins);
 
-  /** The node key that the operator pinned for this address, if any. */
+  /** Returns the node key that the operator pinned for this address, if any. */
   Optional<PublicKey> expected();
 
   record Listened(String address, AddressRange range) implements ConnectionOrigin {
@@ -33,7 +33,7 @@ sealed interface ConnectionOrigin {
       return Side.LISTENER;
     }
 
-    /** Until the dialer has said what the connection is for. */
+    /** Returns a placeholder, because the dialer's hello determines the connection's purpose. */
     @Override
     public Wanted wanted(Pins pins) {
       return new Wanted.Unknown(pins.network(), pins.generation());

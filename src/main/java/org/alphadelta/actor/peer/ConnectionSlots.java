@@ -12,37 +12,48 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 
 /**
- * Allocates connection slots after a handshake. Of two connections to one node both sides keep the
- * same one. Members and pinned peers take the slots of strangers; some slots are for joiners only;
- * an address or a network has its part only; and where all are taken, the stranger that has stayed
- * longest gives way, so that idle connections exclude nobody. {@code self} is this node's key. The
- * caller carries out the result.
+ * Decides which connections keep a slot after a handshake. The caller closes the evicted
+ * connections. The rules are:
+ *
+ * <ul>
+ *   <li>If two nodes have two connections, both nodes keep the same one.
+ *   <li>Committee members and pinned peers may evict untrusted peers.
+ *   <li>Some slots are reserved for joiners, which are nodes that still need the genesis.
+ *   <li>An IP range or subnet may use only a fraction of the slots.
+ *   <li>When all slots are taken, the oldest untrusted connection is evicted after a grace period,
+ *       so that idle connections cannot lock others out.
+ * </ul>
+ *
+ * @param self this node's key
+ * @param limit the number of slots
  */
 record ConnectionSlots(PublicKey self, int limit) {
   /**
-   * Machines per validator that get a slot even when all are taken. A validator key may
-   * authenticate any number of nodes; without this limit one member could exclude all others.
+   * The number of machines per validator that get a slot even when all slots are taken. A validator
+   * key can authenticate any number of nodes, so without this limit one member could take every
+   * slot.
    */
   static final int RESERVED_PER_VALIDATOR = 3;
 
-  /** How long a stranger keeps its slot when others want it; a joiner is done by then. */
+  /** How long an untrusted peer is safe from eviction by other untrusted peers. */
   static final long STAY_MILLIS = 10_000;
 
   static final long JOINER_STAY_MILLIS = 20_000;
 
-  /** One in so many slots is for joiners only. */
+  /** One eighth of the slots is reserved for joiners. */
   private static final int JOINERS_PART = 8;
 
-  /** One in so many slots is the most that strangers of one range of addresses get. */
+  /** Untrusted peers from one IP range get at most a quarter of the slots. */
   private static final int RANGE_PART = 4;
 
-  /** One in so many slots is the most that strangers of one network get. */
+  /** Untrusted peers from one subnet get at most half of the slots. */
   private static final int NETWORK_PART = 2;
 
   /**
-   * A connection with a slot, or one that asks for it. {@code range} is what a stranger is counted
-   * against; nothing when it was dialed or comes from a host that the operator or a committee
-   * named.
+   * A connection that holds or requests a slot.
+   *
+   * @param range the IP range whose quota it uses; empty for outbound connections and for hosts of
+   *     configured peers, pinned governors and members
    */
   record Slot(PeerConnection connection, Optional<AddressRange> range, long sinceMillis) {
     private boolean isStranger() {
@@ -60,12 +71,15 @@ record ConnectionSlots(PublicKey self, int limit) {
     }
   }
 
-  /** A connection to be closed, and why. */
+  /** A connection to close, with the reason. */
   record Eviction(PeerConnection connection, GoodbyeReason reason, String text) {}
 
   /**
-   * Whether the newcomer stays, and the connections to close, in order, including the newcomer's if
-   * it does not stay.
+   * The decision on a new connection.
+   *
+   * @param stays whether the new connection gets a slot
+   * @param evictions the connections to close, in order, including the new connection if it gets no
+   *     slot
    */
   record Allocation(boolean stays, List<Eviction> evictions) {
     Allocation {
@@ -73,14 +87,19 @@ record ConnectionSlots(PublicKey self, int limit) {
     }
   }
 
-  /** {@code newcomer.sinceMillis} is now. */
+  /**
+   * Allocates a slot to a new connection. {@code newcomer.sinceMillis} must be the current time.
+   */
   Allocation allocate(Slot newcomer, Collection<Slot> present) {
     List<Eviction> evictions = new ArrayList<>();
     Optional<Slot> twin = present.stream().filter(s -> isTwin(s, newcomer)).findFirst();
     if (twin.isPresent()) {
       Slot loser = isPreferred(newcomer.connection()) ? twin.get() : newcomer;
       evictions.add(
-          new Eviction(loser.connection(), GoodbyeReason.DUPLICATE, "another connection is kept"));
+          new Eviction(
+              loser.connection(),
+              GoodbyeReason.DUPLICATE,
+              "another connection between these nodes exists"));
       if (loser.equals(newcomer)) {
         return new Allocation(false, evictions);
       }
@@ -103,29 +122,36 @@ record ConnectionSlots(PublicKey self, int limit) {
                         .thenComparing(Slot::isJoiner)
                         .thenComparing(Slot::sinceMillis))
             : Optional.empty();
-    return taken(newcomer, giving, evictions, "for a committee member");
+    return taken(newcomer, giving, evictions, "a committee member needs the slot");
   }
 
   private Allocation allocateToStranger(
       Slot newcomer, List<Slot> others, List<Eviction> evictions) {
     List<Slot> sameRange = rivals(newcomer, others, range -> range);
     if (sameRange.size() >= Math.max(1, limit / RANGE_PART)) {
-      return taken(newcomer, oldest(sameRange, newcomer), evictions, "for another of its address");
+      return taken(
+          newcomer,
+          oldest(sameRange, newcomer),
+          evictions,
+          "another peer at this address needs the slot");
     }
     List<Slot> sameNetwork = rivals(newcomer, others, AddressRange::network);
     if (sameNetwork.size() >= Math.max(1, limit / NETWORK_PART)) {
       return taken(
-          newcomer, oldest(sameNetwork, newcomer), evictions, "for another of its network");
+          newcomer,
+          oldest(sameNetwork, newcomer),
+          evictions,
+          "another peer in this subnet needs the slot");
     }
     if (hasFree(newcomer, others)) {
       return new Allocation(true, evictions);
     }
     boolean keepsJoiners = !newcomer.isJoiner() && joiners(others) <= limit / JOINERS_PART;
     List<Slot> contested = others.stream().filter(s -> !(s.isJoiner() && keepsJoiners)).toList();
-    return taken(newcomer, oldest(contested, newcomer), evictions, "others wait");
+    return taken(newcomer, oldest(contested, newcomer), evictions, "another peer needs the slot");
   }
 
-  /** Strangers that share something of their addresses with the newcomer. */
+  /** Returns the untrusted peers in the same IP range or subnet as the newcomer. */
   private static List<Slot> rivals(
       Slot newcomer, List<Slot> others, Function<AddressRange, Object> shared) {
     Optional<Object> wanted = newcomer.range().map(shared);
@@ -135,7 +161,10 @@ record ConnectionSlots(PublicKey self, int limit) {
         .toList();
   }
 
-  /** Whom this node dialed it needs: it may be the only honest one for a joiner. */
+  /**
+   * Returns whether a slot is free for the newcomer. Outbound connections may use the joiners'
+   * slots, because they may lead to this node's only honest peer.
+   */
   private boolean hasFree(Slot newcomer, List<Slot> others) {
     return others.size() < limit
         && (newcomer.isJoiner()
@@ -163,7 +192,7 @@ record ConnectionSlots(PublicKey self, int limit) {
                     new Eviction(
                         newcomer.connection(),
                         GoodbyeReason.PLACE_NEEDED,
-                        "all places are taken")));
+                        "all connection slots are taken")));
     return new Allocation(giving.isPresent(), evictions);
   }
 
@@ -180,7 +209,8 @@ record ConnectionSlots(PublicKey self, int limit) {
   }
 
   /**
-   * Of two connections between the same nodes both sides keep the one dialed by the smaller key.
+   * Returns whether this duplicate connection is kept. Both nodes keep the connection that the node
+   * with the smaller key dialed.
    */
   private boolean isPreferred(PeerConnection connection) {
     boolean smaller = self.compareTo(connection.nodeKey()) < 0;

@@ -1,17 +1,17 @@
 package org.alphadelta.actor.peer;
 
 /**
- * What use of this node is counted against: a holder, which belongs to a group. Groups share
- * equally, and so do the holders of a group, so that many holders in one group get no more than one
- * holder in another.
+ * The account to which a peer's resource use is charged: a holder (such as an IP range) within a
+ * group (such as a subnet). Groups get equal shares, and each group's share is divided among its
+ * holders. An attacker therefore gains nothing from many addresses in one subnet.
  */
 public record CostAccount(Object group, Object holder) {
-  /** Addresses of a stranger, in the network that they are part of. */
+  /** Returns the account of an untrusted peer's IP range, grouped by its subnet. */
   public static CostAccount of(AddressRange range) {
     return new CostAccount(range.network(), range);
   }
 
-  /** A holder that is a group by itself. */
+  /** Returns an account that forms its own group. */
   static CostAccount single(Object holder) {
     return new CostAccount(holder, holder);
   }

@@ -4,7 +4,10 @@ import akka.actor.typed.ActorRef;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Whose account a connection uses: that of a stranger's addresses, of the node key of a pinned
- * peer, of a member's validator. {@code peer} is the connection itself.
+ * Identifies the payer for a connection's resource use.
+ *
+ * @param account the IP range of an untrusted peer, the node key of a pinned peer, or the validator
+ *     key of a member
+ * @param peer the connection's actor
  */
 record CostOwner(PeerClass peerClass, CostAccount account, ActorRef<Peer.Command> peer) {}

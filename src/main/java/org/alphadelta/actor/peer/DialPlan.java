@@ -12,24 +12,26 @@ import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Wanted;
 
 /**
- * Which addresses to dial now: members of the pairs that this node serves and, while a genesis is
- * searched, first whom the operator and the pins name, then few of the others. Time comes in as an
- * argument.
+ * Decides which addresses to dial. It dials the committee members of the served chain pairs. During
+ * the search for a genesis it also dials configured peers, pinned governors and a few gossiped
+ * addresses.
  */
 final class DialPlan {
   /**
-   * Addresses told by peers that are dialed or connected at once while a genesis is searched: what
-   * they say has to be judged, and all of them may belong to one liar.
+   * The maximum number of gossiped addresses in use at once during the search for a genesis. Their
+   * responses cost CPU to verify, and they may all belong to one attacker.
    */
   static final int MAX_TOLD = 8;
 
   /**
-   * Dials begun at once. Hundreds of handshakes that begin together also end together, and an
-   * honest peer among silent ones would be heard last.
+   * The maximum number of dials started at once. Hundreds of simultaneous handshakes would delay
+   * the honest peers among them.
    */
   private static final int MOST_AT_ONCE = 16;
 
-  /** After that time such a peer gives way to an address that was not tried yet. */
+  /**
+   * The time after which a peer at a gossiped address is dropped in favour of an untried address.
+   */
   static final long TOLD_STAY_MILLIS = 5_000;
 
   private final PeerSettings settings;
@@ -52,7 +54,7 @@ final class DialPlan {
     this.dialing = dialing;
   }
 
-  /** First those that were tried least often. */
+  /** Returns the dial attempts to start now, least often tried first. */
   List<Dialing.Attempt> due(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     return all(connected, nowMillis).stream()
         .sorted(Comparator.comparingInt(dialing::tries))
@@ -80,7 +82,10 @@ final class DialPlan {
     return due;
   }
 
-  /** Told peers that have had their time while there are addresses that had none. */
+  /**
+   * Returns the peers at gossiped addresses that should be dropped so that untried addresses can be
+   * dialed.
+   */
   List<PeerConnection> exhausted(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     boolean others =
         served.isSearching()
@@ -120,7 +125,10 @@ final class DialPlan {
         .toList();
   }
 
-  /** Whether the node at an address is this one, or connected for the same purpose. */
+  /**
+   * Returns whether the address leads to this node itself, or to a node that is already connected
+   * for the same purpose.
+   */
   boolean isConnected(Dialing.Attempt attempt, Collection<ConnectionSlots.Slot> connected) {
     return book.nodeAt(attempt.address())
         .filter(

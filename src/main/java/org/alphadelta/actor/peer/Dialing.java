@@ -8,12 +8,9 @@ import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Wanted;
 
-/**
- * Dial attempts under way, and when a failed one may be repeated: the pause doubles with every
- * failure up to a limit. Time comes in as an argument.
- */
+/** Tracks the dial attempts in progress and the exponential backoff of failed attempts. */
 final class Dialing {
-  /** An address and the purpose of dialing it. */
+  /** An address and the chain pair or genesis for which it is dialed. */
   record Attempt(ListenAddress address, Wanted wanted) {}
 
   private record Backoff(int failures, long notBeforeMillis) {}
@@ -21,7 +18,7 @@ final class Dialing {
   static final long FIRST_BACKOFF_MILLIS = 250;
   static final long LONGEST_BACKOFF_MILLIS = 5_000;
 
-  /** Failed attempts that are remembered; a forgotten one is repeated without its pause. */
+  /** The maximum number of remembered failures. An evicted attempt is retried without backoff. */
   static final int MAX_BACKOFFS = 4_096;
 
   private final Map<Attempt, ActorRef<Peer.Command>> dialing = new LinkedHashMap<>();
@@ -37,7 +34,7 @@ final class Dialing {
     return dialing.containsKey(attempt);
   }
 
-  /** How often this was tried, as far as it is remembered. */
+  /** Returns how often this attempt has been made, as far as it is remembered. */
   int tries(Attempt attempt) {
     return tries.get(attempt).orElse(0);
   }
@@ -47,7 +44,10 @@ final class Dialing {
     dialing.put(attempt, peer);
   }
 
-  /** The attempt that led to this peer, if it was dialed; resets its failures. */
+  /**
+   * Resets the backoff of the attempt that created this peer and returns the attempt. Returns empty
+   * for an inbound peer.
+   */
   Optional<Attempt> established(ActorRef<Peer.Command> peer) {
     Optional<Attempt> attempt =
         dialing.entrySet().stream()
@@ -58,7 +58,7 @@ final class Dialing {
     return attempt;
   }
 
-  /** The connection of an attempt has ended. */
+  /** Records that the attempt's connection has closed. */
   void ended(Attempt attempt) {
     dialing.remove(attempt);
   }

@@ -13,11 +13,11 @@ import org.alphadelta.wire.FrameReader;
 import org.alphadelta.wire.Phase;
 
 /**
- * Takes frames out of the bytes of one connection: what the peer may send now, each large frame
- * only once memory for it is reserved.
+ * Splits a connection's incoming bytes into frames. It accepts only the frames that the peer may
+ * send now, and reads a large frame only after memory has been reserved for it.
  */
 final class FrameReceiver {
-  /** A frame's bytes, and the message that is decoded from them. */
+  /** A frame occupies memory twice: as raw bytes and as a decoded message. */
   static final int COPIES = 2;
 
   private final PeerMemory memory;
@@ -28,7 +28,10 @@ final class FrameReceiver {
   private Optional<PeerMemory.Lease> room = Optional.empty();
   private boolean asked;
 
-  /** {@code roomFound} runs on any thread when a frame that waited for memory can be read on. */
+  /**
+   * Creates a receiver. {@code roomFound} is called on any thread when memory has become available
+   * for a waiting frame.
+   */
   FrameReceiver(PeerMemory memory, Supplier<CostOwner> holder, Runnable roomFound) {
     this.memory = memory;
     this.holder = holder;
@@ -39,7 +42,7 @@ final class FrameReceiver {
     reader.feed(Bytes.of(bytes.toArray()));
   }
 
-  /** We sent this kind; if it is a question, large answers are accepted. */
+  /** Records a sent frame. If it is a request, a large response is accepted from now on. */
   void asked(FrameKind sent) {
     expected.asked(sent);
   }
@@ -53,17 +56,19 @@ final class FrameReceiver {
     return read;
   }
 
-  /** Whether the frame that was taken last answers a question of ours. */
+  /** Returns whether the last frame was a response to a request from this node. */
   boolean wasAsked() {
     return asked;
   }
 
-  /** Whether a frame waits for memory; until then nothing more is to be received. */
+  /**
+   * Returns whether a frame is waiting for memory. No more bytes may be fed in until it has some.
+   */
   boolean waits() {
     return room.filter(lease -> !lease.isHeld()).isPresent();
   }
 
-  /** The memory of the frame that was taken last, which whoever keeps its content releases. */
+  /** Hands over the memory lease of the last frame. The caller must release it. */
   Optional<PeerMemory.Lease> takeRoom() {
     Optional<PeerMemory.Lease> taken = room;
     room = Optional.empty();
@@ -80,7 +85,7 @@ final class FrameReceiver {
 
     @Override
     public Optional<Rejection> refuse(FrameKind kind, long length) {
-      // Once there is room for a frame it was accepted, whatever has become of its sender.
+      // A frame with reserved memory stays accepted, even if its sender's class has changed.
       return room.isPresent()
           ? Optional.empty()
           : expected.refuse(phase, holder.get().peerClass(), kind, length);

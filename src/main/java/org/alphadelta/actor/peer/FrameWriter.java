@@ -9,11 +9,14 @@ import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Writes a connection's messages: they wait in a {@link SendQueue} until the socket takes the next
- * piece.
+ * Writes a connection's outgoing messages. They wait in a {@link SendQueue} until the socket is
+ * writable.
  */
 final class FrameWriter {
-  /** A frame that waits takes some 150 bytes beside its own, and a pong has six. */
+  /**
+   * The number of frames is limited too, because each queued frame has about 150 bytes of overhead
+   * and a pong has only 6 bytes.
+   */
   static final int MOST_FRAMES_OF_STRANGER = 512;
 
   private static final int MOST_FRAMES = 8_192;
@@ -32,7 +35,10 @@ final class FrameWriter {
     this.other = other;
   }
 
-  /** Queues a message; false when there is no room. {@code then} runs once the socket took it. */
+  /**
+   * Queues a frame, or returns false if the queue is full. {@code then} runs once the frame is
+   * written to the socket.
+   */
   boolean send(SharedFrame frame, Runnable then) {
     boolean stranger = other.peerClass() == PeerClass.STRANGER;
     if (queue.size() >= (stranger ? MOST_FRAMES_OF_STRANGER : MOST_FRAMES)) {
@@ -49,12 +55,12 @@ final class FrameWriter {
       return false;
     }
     if (socket.isWritable()) {
-      socket.wake(); // frames that are sent until then share its record
+      socket.wake(); // frames queued before the wake-up share a TLS record
     }
     return true;
   }
 
-  /** A large answer counts until the peer has read it. */
+  /** Charges a large response to the peer's memory budget until the peer has read it. */
   private Optional<PeerMemory.Lease> roomFor(SharedFrame frame) {
     int bytes = frame.bytes().length();
     return frame.message().frameKind().question().isPresent() && bytes > Limits.UNASKED_BYTES
@@ -62,7 +68,7 @@ final class FrameWriter {
         : Optional.empty();
   }
 
-  /** The socket can take a piece now. */
+  /** Handles a completed write and schedules the next write. */
   void writable() {
     progress.heard();
     List<Runnable> done = written;
@@ -73,7 +79,7 @@ final class FrameWriter {
     }
   }
 
-  /** Ends an interval; whether the peer has taken nothing for two of them. */
+  /** Ends a monitoring interval. Returns whether the peer has read nothing for two intervals. */
   boolean isStuck() {
     if (socket.isWritable()) {
       progress.heard();
@@ -81,13 +87,13 @@ final class FrameWriter {
     return progress.ended() == IdleDetector.Interval.SILENT;
   }
 
-  /** What waits will not be written. */
+  /** Releases the memory of the frames that will never be written. */
   void release() {
     leases.forEach(PeerMemory.Lease::release);
     leases.clear();
   }
 
-  /** Gives the socket its next piece, if it takes one. */
+  /** Writes the next piece if the socket is writable. */
   void flush() {
     if (!socket.isWritable()) {
       return;

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What waits, by account: groups take turns, and so do the holders of each group. */
+/**
+ * A queue that is served round-robin on two levels: over the groups of {@link CostAccount}s, and
+ * over the holders within each group.
+ */
 public final class GroupedQueue<T> {
   private final Map<Object, Map<Object, Deque<T>>> groups = new LinkedHashMap<>();
 
@@ -20,7 +23,7 @@ public final class GroupedQueue<T> {
     return groups.values().stream().mapToInt(GroupedQueue::size).sum();
   }
 
-  /** How many of this holder wait. */
+  /** Returns the number of items queued for this account. */
   int size(CostAccount account) {
     return Optional.ofNullable(groups.get(account.group()))
         .map(holders -> holders.get(account.holder()))
@@ -35,12 +38,12 @@ public final class GroupedQueue<T> {
         .add(item);
   }
 
-  /** Whose turn it is; it stays. Not to be called when nothing waits. */
+  /** Returns the next item without removing it. The queue must not be empty. */
   public T first() {
     return first(first(groups).getValue()).getValue().getFirst();
   }
 
-  /** Takes out whose turn it is. Its group and its holder wait for their next turn. */
+  /** Removes the next item, round-robin over groups and then over their holders. */
   public T remove() {
     Map.Entry<Object, Map<Object, Deque<T>>> group = first(groups);
     Map.Entry<Object, Deque<T>> holder = first(group.getValue());
@@ -56,7 +59,7 @@ public final class GroupedQueue<T> {
     return item;
   }
 
-  /** Takes out an item that waits, before its turn. */
+  /** Removes a specific queued item. */
   public void remove(CostAccount account, T item) {
     Map<Object, Deque<T>> holders = Objects.requireNonNull(groups.get(account.group()));
     Deque<T> own = Objects.requireNonNull(holders.get(account.holder()));
@@ -70,8 +73,8 @@ public final class GroupedQueue<T> {
   }
 
   /**
-   * Takes out the newest item of the holder with the most, in the group with the most; of equal
-   * ones the last to come.
+   * Removes the newest item of the largest holder in the largest group. Ties go to the candidate
+   * that is last in the queue.
    */
   T removeFromLargest() {
     Map.Entry<Object, Map<Object, Deque<T>>> group =

@@ -11,11 +11,11 @@ import org.alphadelta.wire.Handshake;
 import org.alphadelta.wire.Hello;
 import org.alphadelta.wire.Wanted;
 
-/** Creates this node's side of handshakes: its hello and its admission. */
+/** Creates this node's side of each handshake. */
 record HandshakeFactory(PeerSettings settings, NodeEnvironment environment, Admission admission) {
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** {@code proven}: the node key that the other side has proven in TLS. */
+  /** Starts a handshake. {@code proven} is the node key that the peer authenticated with in TLS. */
   Handshake begin(ConnectionOrigin origin, PublicKey proven) {
     Optional<Signer> validator = environment.validator();
     Wanted wanted = origin.wanted(environment.pins());

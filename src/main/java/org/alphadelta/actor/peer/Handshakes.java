@@ -10,31 +10,33 @@ import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Order of incoming connections up to the end of their handshake, which costs more than what it
- * takes to ask for one. Networks, and their addresses, take turns at a bounded pace; hosts that the
- * operator or a committee named do not wait for strangers. {@code C} is a connection that waits,
- * {@code P} one whose handshake has begun. Time comes in as an argument.
+ * Rate-limits inbound handshakes, which cost this node more than they cost the dialer. Untrusted
+ * hosts are served round-robin by subnet and IP range. {@link KnownHosts} do not wait behind them.
+ *
+ * @param <C> a queued connection
+ * @param <P> a connection whose handshake has started
  */
 final class Handshakes<C, P> {
-  /** Handshakes at once, of strangers and as many of known hosts. */
+  /** The maximum number of concurrent handshakes, for untrusted hosts and for known hosts each. */
   static final int MOST_OF_A_KIND = 32;
 
   static final int MOST = 2 * MOST_OF_A_KIND;
 
-  /** Connections that wait for their handshake. */
+  /** The maximum number of connections queued for a handshake. */
   static final int MOST_WAITING = 256;
 
   static final int MOST_WAITING_OF_RANGE = 8;
 
-  /** A handshake that takes longer gives way when others wait. */
+  /** A handshake that takes longer than this is aborted if other connections are queued. */
   static final long GRACE_MILLIS = 2_500;
 
-  /** All strangers' handshakes together take the share of strangers. */
+  /** The interval between untrusted handshakes that keeps them within the untrusted CPU budget. */
   static final long PACE_MILLIS =
       Cost.HANDSHAKE.toMillis() * 1_000 / WorkBudget.share(PeerClass.STRANGER);
 
   /**
-   * Handshakes that a known host may begin at once; then it has the pace of strangers for itself.
+   * The number of handshakes that a known host may start in a burst. After that it is limited to
+   * one per {@link #PACE_MILLIS}.
    */
   static final int BURST_OF_KNOWN = 128;
 
@@ -50,7 +52,7 @@ final class Handshakes<C, P> {
   }
 
   /**
-   * A new connection of a stranger; returns the one that has to be closed, if there are too many.
+   * Queues a connection from an untrusted host. Returns a connection to close if the queue is full.
    */
   Optional<C> offer(AddressRange range, C connection) {
     CostAccount account = CostAccount.of(range);
@@ -64,8 +66,8 @@ final class Handshakes<C, P> {
   }
 
   /**
-   * Whether a known host's handshake can begin at once, which counts against its pace: strangers
-   * may share its address.
+   * Returns whether a known host's handshake may start immediately, and if so counts it. Known
+   * hosts are rate-limited too, because untrusted peers may share their address.
    */
   boolean admitsKnown(AddressRange host, long nowMillis) {
     paidMillis.values().removeIf(until -> until <= nowMillis);
@@ -81,12 +83,12 @@ final class Handshakes<C, P> {
     running.put(connection, new Running(known, nowMillis));
   }
 
-  /** The handshake is complete, or the connection has ended. */
+  /** Records that a handshake has completed or its connection has closed. */
   void ended(P connection) {
     running.remove(connection);
   }
 
-  /** The next stranger whose handshake begins now. */
+  /** Returns the next queued connection, if its handshake may start now. */
   Optional<C> next(long nowMillis) {
     if (waiting.isEmpty() || nowMillis < nextMillis || count(false) >= MOST_OF_A_KIND) {
       return Optional.empty();
@@ -95,7 +97,7 @@ final class Handshakes<C, P> {
     return Optional.of(waiting.remove());
   }
 
-  /** Handshakes of strangers that take too long while others wait. */
+  /** Returns the slow untrusted handshakes that should be aborted because others are queued. */
   List<P> late(long nowMillis) {
     List<P> late = new ArrayList<>();
     if (!waiting.isEmpty() && count(false) >= MOST_OF_A_KIND) {

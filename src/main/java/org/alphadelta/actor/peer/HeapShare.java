@@ -4,14 +4,14 @@ import java.util.Optional;
 import org.alphadelta.wire.Limits;
 
 /**
- * The part of the heap that bytes of peers may take: a fixed allowance of each connection, and the
- * rest in two equal parts, one for members and pinned peers, one for strangers.
+ * Divides the share of the heap that peers' data may occupy. Each connection gets a fixed
+ * allowance. Half of the rest is for members and pinned peers, and half is for untrusted peers.
  */
 public record HeapShare(long heapBytes, int percent, int maxPeers) {
-  /** A connection's small frames: read, unhandled and queued. */
+  /** The allowance for a connection's small frames, whether being read, unhandled or queued. */
   static final int CONNECTION_BYTES = 256 * 1024;
 
-  /** A connection before the end of its handshake. */
+  /** The allowance for a connection that is still in its handshake. */
   static final int HANDSHAKE_BYTES = 64 * 1024;
 
   private static final long LARGEST_FRAME =
@@ -20,7 +20,7 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
 
   private static final int MIB = 1024 * 1024;
 
-  /** Bytes of each of the two parts. */
+  /** Returns the size of each half, in bytes. */
   long part() {
     return (heapBytes * percent / 100 - connections()) / 2;
   }
@@ -29,20 +29,20 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
     return (long) maxPeers * CONNECTION_BYTES + (long) Handshakes.MOST * HANDSHAKE_BYTES;
   }
 
-  /** What the operator has to change, if the largest frame does not fit. */
+  /** Returns an error message for the operator if the heap is too small for the largest frame. */
   public Optional<String> problem() {
     if (part() >= LARGEST_FRAME) {
       return Optional.empty();
     }
     long least = (connections() + 2 * LARGEST_FRAME) * 100 / percent;
     return Optional.of(
-        "the heap of java: found "
+        "the Java heap is too small: found "
             + heapBytes / MIB
             + " MiB, expected at least "
             + (least / MIB + 1)
             + " MiB (-Xmx) for "
             + maxPeers
-            + " peers (adn.p2p.max-peers) in "
+            + " peers (adn.p2p.max-peers) to fit into "
             + percent
             + " % of it (adn.p2p.memory)");
   }

@@ -1,13 +1,13 @@
 package org.alphadelta.actor.peer;
 
-/** Detects an idle connection, at regular intervals measured by its caller. */
+/** Detects an idle connection. The caller ends each measuring interval with {@link #ended}. */
 final class IdleDetector {
-  /** Activity in an interval. */
+  /** The activity during an interval. */
   enum Interval {
     HEARD,
-    /** Nothing was received: send a ping. */
+    /** Nothing was received in this interval, so a ping is due. */
     QUIET,
-    /** Nothing was received in the previous interval either. */
+    /** Nothing was received in this interval or in the previous interval. */
     SILENT
   }
 
@@ -18,7 +18,7 @@ final class IdleDetector {
     heard = true;
   }
 
-  /** Ends the interval and begins the next. */
+  /** Ends the current interval, starts the next, and returns the activity. */
   Interval ended() {
     Interval interval = heard ? Interval.HEARD : quietBefore ? Interval.SILENT : Interval.QUIET;
     quietBefore = !heard;

@@ -5,18 +5,19 @@ import java.util.Optional;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
- * A validator's newest endpoint, who told it, and since when. The newest is the one with the
- * greatest serial, the time at which its validator signed it. A clock that was wrong then does no
- * harm for long: an endpoint that is not renewed ages out, gives way to any other, and does not
- * come back.
+ * A validator's newest signed endpoint, the peer that sent it, and the time of arrival.
  *
- * @param outdated serial of the endpoint that aged out before
+ * <p>The endpoint with the highest serial (its signing time) wins. To limit the harm of a wrong
+ * clock, an endpoint expires unless it is renewed. Any other endpoint may then replace it, and it
+ * is not accepted again.
+ *
+ * @param outdated the serial of the expired endpoint that was replaced
  */
 record KnownEndpoint(
     SignedEndpoint signed, Object teller, long sinceMillis, Optional<Long> outdated) {
   static final Duration LIFE = Duration.ofHours(1);
 
-  /** How often a validator signs its endpoint again. */
+  /** The interval at which a validator signs its endpoint again. */
   static final Duration RENEWAL = LIFE.dividedBy(3);
 
   static KnownEndpoint first(SignedEndpoint signed, Object teller, long nowMillis) {

@@ -4,8 +4,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The entries of an {@link AddressBook}, which outlive it in a process that runs one node after
- * another: a machine that takes the seat may have been told of no peer but the one that is lost.
+ * The entries of the {@link AddressBook}, kept across node restarts within a process. A machine
+ * that takes over signing in a cluster needs them, because its only configured peer may be the
+ * machine that failed.
  */
 public final class KnownEndpoints {
   final Map<AddressBook.Entry, KnownEndpoint> entries = new TreeMap<>();

@@ -9,15 +9,18 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Hosts whose connections share no thread and no queue with strangers: those that the operator or a
- * committee named, and those from which a member came although nobody named them. Time comes in as
- * an argument.
+ * Tracks the hosts whose connections share no thread or queue with untrusted peers. These are the
+ * hosts of configured peers, pinned governors and members, and other hosts from which a member has
+ * connected.
  */
 final class KnownHosts {
-  /** Hosts of a validator that nobody named, as many as it has machines with a place. */
+  /**
+   * The maximum number of unadvertised hosts per validator. It equals the validator's reserved
+   * slots.
+   */
   static final int MOST_OF_VALIDATOR = ConnectionSlots.RESERVED_PER_VALIDATOR;
 
-  /** A host that is forgotten is learned again with its next connection. */
+  /** How long a learned host is remembered. It is learned again when it next connects. */
   static final long STAY_MILLIS = Duration.ofHours(1).toMillis();
 
   private final AddressBook book;
@@ -43,7 +46,10 @@ final class KnownHosts {
     return isNamed(range) || learned.values().stream().anyMatch(hosts -> hosts.containsKey(range));
   }
 
-  /** Whether a peer is a member whose host was unknown, and is known from now on. */
+  /**
+   * Remembers the host of a member that connected from an unknown host. Returns whether the host
+   * was added.
+   */
   boolean learn(PeerConnection peer, long nowMillis) {
     Optional<AddressRange> range = peer.standing().range().filter(from -> !isKnown(from));
     if (peer.peerClass() != PeerClass.MEMBER || range.isEmpty()) {

@@ -11,17 +11,19 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Routes received messages of one connection to recipients, by the table of {@link
- * org.alphadelta.wire.FrameKind}. A question whose answer may be large waits until its recipient
- * owes this peer nothing, and then until there is memory for the answer. So nobody keeps memory by
- * not taking the answers before. A message without a recipient is dropped; agreement hears members
- * only.
+ * Routes a connection's incoming messages to actors, according to {@link
+ * org.alphadelta.wire.FrameKind}. Messages without a recipient are dropped, and so are consensus
+ * messages from non-members.
+ *
+ * <p>A request with a potentially large response is held back until the recipient's previous
+ * response to this peer has been written and memory is available. A peer therefore cannot tie up
+ * memory by not reading its responses.
  */
 final class MessageRouter {
-  /** Questions that may wait for memory while the connection is read on. */
+  /** The maximum number of held-back requests before the node stops reading the connection. */
   static final int MAX_WAITING = 16;
 
-  /** A message, the bytes it took on the wire, and the memory that is reserved for it. */
+  /** A message, its size on the wire, and the memory that is reserved for it. */
   record Arrived(PeerMessage message, int bytes, Optional<PeerMemory.Lease> lease) {}
 
   private final PeerMemory memory;
@@ -31,10 +33,13 @@ final class MessageRouter {
   private final Deque<Arrived> waiting = new ArrayDeque<>();
   private Optional<List<Recipient<?>>> recipients = Optional.empty();
 
-  /** For the answer to the first that waits. */
+  /** The memory for the response to the first held-back request. */
   private Optional<PeerMemory.Lease> room = Optional.empty();
 
-  /** {@code roomFound} runs on any thread when {@link #routeWaiting} has something to do. */
+  /**
+   * Creates a router. {@code roomFound} is called on any thread when {@link #routeWaiting} should
+   * run.
+   */
   MessageRouter(PeerMemory memory, Supplier<CostOwner> holder, Runnable roomFound, ReadGate gate) {
     this.memory = memory;
     this.holder = holder;
@@ -46,7 +51,10 @@ final class MessageRouter {
     recipients = Optional.of(List.copyOf(to));
   }
 
-  /** Whether the next message can be routed; before it is, nothing more is to be received. */
+  /**
+   * Returns whether another message can be routed. The caller must stop reading while this is
+   * false.
+   */
   boolean isReady() {
     return recipients.isPresent() && waiting.size() < MAX_WAITING;
   }
@@ -77,7 +85,7 @@ final class MessageRouter {
     return room.filter(PeerMemory.Lease::isHeld).isPresent();
   }
 
-  /** The connection has ended, and nobody would read the answers. */
+  /** Drops the held-back requests, because the connection has closed. */
   void dropWaiting() {
     waiting.clear();
     room.ifPresent(PeerMemory.Lease::release);
@@ -97,7 +105,7 @@ final class MessageRouter {
     if (to.isEmpty()) {
       arrived.lease().ifPresent(PeerMemory.Lease::release);
     }
-    // All are counted before one of them can have handled its message.
+    // Register all deliveries first, so that the shared memory is not released too early.
     List<Long> numbers =
         to.stream()
             .map(

@@ -30,61 +30,69 @@ import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
 /**
- * One connection to another operator's node: handshake, frames, limits, and the reason it ended.
- * Each message goes to the recipients of its kind.
+ * Runs one connection to another node: the handshake, reading and writing frames, and closing.
+ *
+ * <pre>
+ * TLS         -> handshake    the peer has proven its node key
+ * handshake   -> established  both sides have accepted each other's hello
+ * any of them -> closing      a side refuses or says goodbye, or the peer is slow or silent
+ * any of them -> draining     the socket closes, or the handshake times out
+ * closing     -> draining     the peer has had time to read the goodbye
+ * draining    -> stopped      all received messages are handled, or a minute has passed
+ * </pre>
  */
 public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
-  /** Send this message, in the order of its lane. */
+  /** Queues a message in its priority lane. {@code written} runs once the socket has taken it. */
   public record Send(SharedFrame frame, Optional<Runnable> written) implements Command {
     public WireMessage message() {
       return frame.message();
     }
   }
 
-  /** A recipient has handled the message with this number. */
+  /** A recipient has handled the message with this delivery number. */
   public record Handled(long delivery) implements Command {}
 
-  /** Send a goodbye and close the connection. */
+  /** Sends a goodbye and closes the connection. */
   public record Close(GoodbyeReason reason, String text) implements Command {}
 
-  /** The recipients of messages, from now on. */
+  /** Sets the actors that receive this connection's messages. */
   record Route(List<Recipient<?>> recipients) implements Command {
     Route {
       recipients = List.copyOf(recipients);
     }
   }
 
-  /** The socket has something to do. */
+  /** The socket is ready for reading or writing. */
   private record SocketDue() implements Command {}
 
-  /** The records that came over the socket are paid for. */
+  /** The throttling delay for incoming TLS records is over. */
   private record RecordsPaid() implements Command {}
 
   private record GoodbyeOver() implements Command {}
 
-  /** The pause of a peer that caused too much work is over. */
+  /** The throttling delay of a peer that exceeded its CPU budget is over. */
   private record PauseOver() implements Command {}
 
-  /** There is memory for a frame or an answer that waited for it. */
+  /** Memory has become available for a waiting frame or response. */
   private record RoomFound() implements Command {}
 
   private record RecipientStopped(ActorRef<?> recipient) implements Command {}
 
-  /** Recipients have had time enough for the last messages of a connection that has ended. */
+  /** The recipients have not handled the last messages of a closed connection in time. */
   private record HandlingLate() implements Command {}
 
   private record HandshakeLate() implements Command {}
 
   private record Quiet() implements Command {}
 
-  /** Time for the other side to read a goodbye. */
+  /** The time that the peer gets to read a goodbye. */
   private static final Duration GOODBYE_TIME = Duration.ofMillis(500);
 
   /**
-   * After its end a connection counts as long as its messages are in mailboxes, but not for ever.
+   * The maximum time for which a closed connection's unhandled messages count against the limits.
    */
   private static final Duration HANDLING_TIME = Duration.ofMinutes(1);
 
@@ -104,7 +112,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private Optional<Handshake> handshake = Optional.empty();
   private HandshakeState state = new HandshakeState.AwaitsHello();
 
-  /** What all connections of a node have in common. */
+  /** The dependencies that all connections of a node share. */
   record Shared(HandshakeFactory handshakes, PeerBudgets budgets, ActorRef<Peers.Command> peers) {}
 
   static Behavior<Command> create(Shared shared, PeerSocket.Connection connection) {
@@ -162,7 +170,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       }
       case RecordsPaid paid -> socket.pauseOver();
       case GoodbyeOver over -> {
-        return gone("closed here");
+        return gone("closed by this node");
       }
       case PauseOver over -> reader.pauseOver();
       case Handled handled -> {
@@ -185,7 +193,10 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       case Close close -> close(close.reason(), close.text());
       case HandshakeLate late -> {
         if (other.connection().isEmpty()) {
-          return gone("no handshake in " + settings.handshakeTimeout().toMillis() + " ms");
+          return gone(
+              "the handshake did not complete within "
+                  + settings.handshakeTimeout().toMillis()
+                  + " ms");
         }
       }
       case Quiet quiet -> quiet();
@@ -233,14 +244,14 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     return ended && reader.isIdle() ? Behaviors.stopped() : this;
   }
 
-  /** What the reader makes this connection do. */
+  /** The callbacks through which the reader acts on this connection. */
   private final class Read implements PeerReader.Connection {
     @Override
     public void onHandshake(HandshakeMessage message) {
       handshake.ifPresent(h -> step(h.on(state, message)));
     }
 
-    /** A pong counts as activity and needs nothing more. */
+    /** Handles a control message. A pong needs no action, because any frame counts as activity. */
     @Override
     public void onControl(PeerMessage message) {
       if (message instanceof PeerMessage.Ping ping) {
@@ -318,7 +329,10 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     end(Duration.ZERO);
   }
 
-  /** A peer that is not read gets no pong, and would take this node for silent without a ping. */
+  /**
+   * Runs the keep-alive check. A throttled peer is also pinged, because its own pings are not read
+   * and it would consider this node dead.
+   */
   private void quiet() {
     IdleDetector.Interval interval = reader.heard();
     if (other.connection().isPresent()
@@ -326,7 +340,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       send(new PeerMessage.Ping(0));
     }
     if (interval == IdleDetector.Interval.SILENT) {
-      close(GoodbyeReason.SILENT, "nothing heard in " + settings.silence().toMillis() + " ms");
+      close(GoodbyeReason.SILENT, "nothing received for " + settings.silence().toMillis() + " ms");
     } else if (writer.isStuck()) {
       slow();
     }
@@ -334,11 +348,11 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   private void close(GoodbyeReason reason, String text) {
     if (closing) {
-      return; // another goodbye would only give the peer more time
+      return; // a second goodbye would only restart the timer
     }
     log.closing(reason, text);
     if (other.connection().isEmpty()) {
-      end(Duration.ZERO); // before the handshake there is no goodbye
+      end(Duration.ZERO); // the protocol has no goodbye before the handshake is complete
     } else {
       send(new PeerMessage.Goodbye(reason, Text.sentence(text)));
       end(GOODBYE_TIME);
@@ -351,7 +365,10 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     timers.startSingleTimer(new GoodbyeOver(), after);
   }
 
-  /** The socket is closed; what the peer has sent counts on until it is handled. */
+  /**
+   * Closes the socket. The actor stays alive until the peer's messages are handled, so that they
+   * still count against the limits.
+   */
   private Behavior<Command> gone(String reason) {
     log.gone(reason);
     socket.close();

@@ -1,4 +1,4 @@
 package org.alphadelta.actor.peer;
 
-/** What all connections of this node share. */
+/** The memory and CPU budgets that all connections of this node share. */
 record PeerBudgets(PeerMemory memory, WorkBudget work) {}

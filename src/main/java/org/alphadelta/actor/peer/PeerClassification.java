@@ -4,15 +4,15 @@ import java.util.Optional;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * What changes about one connected peer: its class, with the committees that this node serves, and
- * the upgrade that it announces. Any thread may read it.
+ * The mutable facts about a connected peer: its class, which changes with the committees, and the
+ * upgrade that it announces. Any thread may read them.
  */
 public final class PeerClassification {
   private final Optional<AddressRange> range;
   private volatile PeerClass current;
   private volatile Optional<Long> activation = Optional.empty();
 
-  /** {@code range}: where an incoming connection came from. */
+  /** Creates the classification. {@code range} is the IP range of an inbound connection. */
   public PeerClassification(PeerClass first, Optional<AddressRange> range) {
     this.range = range;
     this.current = first;
@@ -30,7 +30,7 @@ public final class PeerClassification {
     current = next;
   }
 
-  /** The height at which the peer says that its Alpha activates an upgrade. */
+  /** Returns the activation height of the upgrade that the peer has announced, if any. */
   public Optional<Long> activation() {
     return activation;
   }

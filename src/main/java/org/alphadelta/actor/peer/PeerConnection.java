@@ -12,7 +12,8 @@ import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
 
 /**
- * An established connection to another operator's node, for one genesis pair or for finding one.
+ * An established connection to another node. It serves either one chain pair or the search for a
+ * genesis.
  */
 public record PeerConnection(
     ActorRef<Peer.Command> peer,
@@ -24,13 +25,13 @@ public record PeerConnection(
     String address,
     PeerClassification standing) {
 
-  /** Each connection has an actor of its own; hundreds of them are looked up all the time. */
+  /** Hashes only the actor reference, which is unique per connection and fast to hash. */
   @Override
   public int hashCode() {
     return peer.hashCode();
   }
 
-  /** What the peer is to this node now. */
+  /** Returns the peer's current class: member, pinned or untrusted. */
   public PeerClass peerClass() {
     return standing.current();
   }
@@ -40,15 +41,15 @@ public record PeerConnection(
   }
 
   /**
-   * Sends a message, and tells {@code to} once it has left for the socket. Whoever serves a peer's
-   * wishes waits for that before it makes the next answer, so that a peer that does not read costs
-   * one answer. Nothing is told when the connection ends: that is a {@link Closed}.
+   * Sends a message, and sends {@code written} to {@code to} once the socket has taken it. Servers
+   * wait for this before they build the next response, so a peer that does not read holds only one
+   * response in memory. If the connection closes first, only {@link Closed} is sent.
    */
   public <T> void send(PeerMessage message, ActorRef<T> to, T written) {
     peer.tell(new Peer.Send(new SharedFrame(message), Optional.of(() -> to.tell(written))));
   }
 
-  /** Sends one message to many, encoded once. */
+  /** Sends a message to several peers and encodes it only once. */
   public static void broadcast(Collection<PeerConnection> to, PeerMessage message) {
     SharedFrame frame = new SharedFrame(message);
     to.forEach(connection -> connection.peer().tell(new Peer.Send(frame, Optional.empty())));
@@ -58,12 +59,12 @@ public record PeerConnection(
     return wanted.pairId();
   }
 
-  /** Name of the peer in agreement and logs. */
+  /** Returns the peer's node key in hex, which identifies it in consensus and in logs. */
   public String name() {
     return nodeKey.hex();
   }
 
-  /** Events of connections, for their recipients. */
+  /** An event of a connection, sent to each {@link Recipient}. */
   public sealed interface Event extends LocalMessage {
     PeerConnection connection();
   }
@@ -73,10 +74,11 @@ public record PeerConnection(
   public record Closed(PeerConnection connection) implements Event {}
 
   /**
-   * A message from the peer. Its recipient calls {@link #done} once it holds nothing of it any
-   * more, and, for a question, once its answer is sent: a peer is read on only while little of it
-   * is unhandled, so that nobody can fill a mailbox. {@code delivery} numbers the messages of one
-   * connection.
+   * A message from the peer. The recipient must call {@link #done} when it has finished with the
+   * message, which for a request means after the response is sent. The node stops reading from a
+   * peer with too many unhandled messages, so no peer can flood a mailbox.
+   *
+   * @param delivery the message's sequence number on this connection
    */
   public record Received(PeerConnection connection, PeerMessage message, long delivery)
       implements Event {

@@ -14,13 +14,15 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * The bytes that peers make this process hold beyond the fixed allowance of each connection: large
- * frames, from before their first byte until their recipients have handled them, and large answers,
- * from the question until the socket took them. Members have a part that strangers cannot use. Who
- * finds no room waits; holders are served in turn. Any thread may call it.
+ * Limits the memory that peers' large messages occupy, beyond each connection's fixed allowance.
+ * Thread-safe.
+ *
+ * <p>A large frame is counted from its first byte until it has been handled. A large response is
+ * counted from the request until the socket has taken it. Untrusted peers have a separate pool from
+ * members and pinned peers. When a pool is exhausted, requests wait and are served round-robin.
  */
 final class PeerMemory {
-  /** Peers that share a number of bytes. */
+  /** The two memory pools. */
   enum Part {
     TRUSTED,
     STRANGERS;
@@ -33,10 +35,10 @@ final class PeerMemory {
     }
   }
 
-  /** How long a slow peer keeps its memory while others wait. */
+  /** How long a slow peer may hold memory while other peers are waiting for it. */
   static final long GRACE_MILLIS = 2_000;
 
-  /** Bytes that one holder uses or waits for. Released once; later calls do nothing. */
+  /** A granted or pending memory reservation. Releasing it more than once has no effect. */
   final class Lease {
     private final Part part;
     private final CostOwner holder;
@@ -60,7 +62,7 @@ final class PeerMemory {
       }
     }
 
-    /** The peer has done its part; how long the memory is needed now depends on this node. */
+    /** Records that the frame has fully arrived, so further delay is not the peer's fault. */
     void arrived() {
       synchronized (PeerMemory.this) {
         awaitsPeer = false;
@@ -82,7 +84,7 @@ final class PeerMemory {
   private final Map<Part, GroupedQueue<Lease>> waiting = new EnumMap<>(Part.class);
   private final Set<Lease> leases = new LinkedHashSet<>();
 
-  /** {@code limit}: bytes of each part. */
+  /** Creates the pools. {@code limit} is the size of each pool in bytes. */
   PeerMemory(long limit, MonotonicClock clock) {
     this.limit = limit;
     this.clock = clock;
@@ -92,19 +94,19 @@ final class PeerMemory {
     }
   }
 
-  /** Asks for memory that is needed until the peer has sent so much. */
+  /** Requests memory for an incoming frame. */
   Lease forFrame(CostOwner holder, long bytes, Runnable then) {
     return ask(new Lease(holder, bytes, then), true);
   }
 
-  /** Asks for memory for what this node will make. */
+  /** Requests memory for a response that this node is about to build. */
   Lease forAnswer(CostOwner holder, long bytes, Runnable then) {
     return ask(new Lease(holder, bytes, then), false);
   }
 
   /**
-   * Counts bytes that exist already, because their room was reserved with the question that they
-   * answer. They are needed until the peer has read them.
+   * Counts a finished response until the peer has read it. This never waits, because the memory was
+   * reserved when the request arrived.
    */
   synchronized Lease ofAnswer(CostOwner holder, long bytes) {
     Lease lease = new Lease(holder, bytes, () -> {});
@@ -113,11 +115,11 @@ final class PeerMemory {
     return lease;
   }
 
-  /** Either held at once, or later, when {@code then} runs. */
+  /** Grants the lease now, or queues it and runs its callback when it is granted. */
   private synchronized Lease ask(Lease lease, boolean awaitsPeer) {
     if (lease.bytes > limit) {
       throw new IllegalStateException(
-          "found a frame that takes " + lease.bytes + " bytes, expected at most " + limit);
+          "A frame needs " + lease.bytes + " bytes, but the whole memory pool has only " + limit);
     }
     lease.awaitsPeer = awaitsPeer;
     GroupedQueue<Lease> queue = waiting(lease.part);
@@ -160,7 +162,7 @@ final class PeerMemory {
     served.forEach(next -> next.then.run());
   }
 
-  /** One request of each holder in turn, as long as the next one fits. */
+  /** Grants queued leases round-robin, as long as the next lease fits. */
   private List<Lease> serve(Part part) {
     List<Lease> served = new ArrayList<>();
     GroupedQueue<Lease> queue = waiting(part);
@@ -175,7 +177,7 @@ final class PeerMemory {
   }
 
   /**
-   * The connection that others wait for: of those whose peer is slow, the one with the most bytes.
+   * Returns the connection to close for blocking other peers: the slow peer with the largest lease.
    */
   synchronized Optional<ActorRef<Peer.Command>> slowest() {
     long now = clock.millis();

@@ -16,12 +16,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.alphadelta.wire.ListenAddress;
 
-/** TCP connections of peers: those that come to this node's port, and those that it dials. */
+/** Accepts and dials the TCP connections to other nodes. */
 public final class PeerPort {
   private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(5);
   private static final int BACKLOG = 100;
 
-  /** A connection that came to the port. */
+  /** An accepted inbound connection. */
   record Accepted(SocketChannel channel, InetSocketAddress from) {}
 
   private final ServerSocketChannel port;
@@ -29,7 +29,10 @@ public final class PeerPort {
   private final AcceptPause pause;
   private final Thread acceptor;
 
-  /** Some wait for a handshake, and no actor closes those when the node ends. */
+  /**
+   * The accepted sockets. They are closed at shutdown, because those still queued for a handshake
+   * have no actor that would close them.
+   */
   private final List<SocketChannel> accepted = new ArrayList<>();
 
   private PeerPort(ServerSocketChannel port, Consumer<Accepted> taker, AcceptPause pause) {
@@ -40,9 +43,9 @@ public final class PeerPort {
   }
 
   /**
-   * Listens until the actor system ends; connections go to {@code peers}.
+   * Listens until the actor system terminates, and sends accepted connections to {@code peers}.
    *
-   * @throws IOException when the port is in use or the host is not local
+   * @throws IOException if the port is in use or the host is not a local address
    */
   public static void bind(
       ActorSystem<?> system, PeerSettings settings, ActorRef<Peers.Command> peers)
@@ -57,12 +60,12 @@ public final class PeerPort {
     }
   }
 
-  /** Listens until {@link #end}; {@code taker} runs on the port's thread. */
+  /** Listens until {@link #end} is called. {@code taker} runs on the accepting thread. */
   static PeerPort open(ListenAddress address, Consumer<Accepted> taker, AcceptPause pause)
       throws IOException {
     ServerSocketChannel channel = ServerSocketChannel.open();
     try {
-      // Connections of the previous process may still linger.
+      // Connections of the previous process may still be in TIME_WAIT.
       channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
       channel.socket().bind(resolved(address), BACKLOG);
     } catch (IOException e) {
@@ -105,9 +108,9 @@ public final class PeerPort {
     }
   }
 
-  /** The port is free on return: a machine of several starts its next node on it. */
+  /** Closes the port and waits until it is free, so that a clustered machine can bind it again. */
   void end() {
-    // No interrupt: the JDK would drop a connection that it accepts just then, and never close it.
+    // Do not interrupt the thread: the JDK would leak a connection that it accepts at that moment.
     close(port);
     try {
       acceptor.join();
@@ -116,7 +119,7 @@ public final class PeerPort {
     }
   }
 
-  /** Connects on a thread of its own, because looking up a name blocks. */
+  /** Connects on a separate thread, because the DNS lookup blocks. */
   static CompletableFuture<SocketChannel> dial(ListenAddress address) {
     CompletableFuture<SocketChannel> connected = new CompletableFuture<>();
     Runnable dialing =
@@ -146,7 +149,7 @@ public final class PeerPort {
     try {
       channel.close();
     } catch (IOException e) {
-      // The system has taken its descriptor back all the same.
+      // The operating system has released the descriptor anyway.
     }
   }
 }

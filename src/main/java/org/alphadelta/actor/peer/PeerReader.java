@@ -18,24 +18,27 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.WireMessage;
 
 /**
- * The receiving half of one connection: takes frames one by one, only as fast as this node can
- * handle them, and lets the socket go on when it wants more.
+ * The receiving half of a connection. It decodes frames one at a time, and asks the socket for more
+ * bytes only as fast as this node can handle them.
  */
 final class PeerReader {
-  /** What the connection does with what is read. */
+  /** The callbacks through which the reader acts on its connection. */
   interface Connection {
     void onHandshake(HandshakeMessage message);
 
-    /** A message for the connection itself. */
+    /** Handles a control message, such as a ping or a goodbye. */
     void onControl(PeerMessage message);
 
-    /** Call {@link #pauseOver} after that time. */
+    /** Schedules a call of {@link #pauseOver} after the given time. */
     void pause(Duration pause);
 
     void close(GoodbyeReason reason, String text);
   }
 
-  /** Of a long frame so many bytes are paid for at a time: all strangers wait for a debt of one. */
+  /**
+   * A long frame is charged in instalments of this size, because one large charge would delay all
+   * untrusted peers.
+   */
   private static final int INSTALMENT_BYTES = 16 * 1024;
 
   private final RemotePeer other;
@@ -49,10 +52,16 @@ final class PeerReader {
   private Optional<Runnable> unread = Optional.empty();
   private boolean stopped;
 
-  /** An uninvited peer pays for bytes as they come, whatever becomes of them. */
+  /**
+   * Received bytes that are not charged yet. Untrusted inbound peers pay for all bytes, even if
+   * they never complete a frame.
+   */
   private long unpaidBytes;
 
-  /** {@code roomFound} runs on any thread; {@link #roomFound} is to be called then. */
+  /**
+   * Creates a reader. {@code roomFound} is called on any thread and must cause the actor to call
+   * {@link #roomFound}.
+   */
   PeerReader(
       RemotePeer other,
       Connection connection,
@@ -67,7 +76,7 @@ final class PeerReader {
     this.router = new MessageRouter(budgets.memory(), other::holder, roomFound, gate);
   }
 
-  /** {@code more} runs when these bytes are taken, and the next may come. */
+  /** Processes received bytes. {@code more} runs when the reader is ready for further bytes. */
   void received(ByteString bytes, Runnable more) {
     receiver.feed(bytes);
     unpaidBytes += other.isUninvited() ? bytes.length() : 0;
@@ -76,8 +85,8 @@ final class PeerReader {
   }
 
   /**
-   * The recipients of messages, from now on. Whoever connects again still owes what it owed, or
-   * each connection would have a message for nothing, however costly.
+   * Sets the recipients of messages. Any earlier CPU debt of the peer applies first, or it could
+   * send one expensive message for free on each reconnection.
    */
   void route(List<Recipient<?>> recipients) {
     router.open(recipients);
@@ -105,8 +114,8 @@ final class PeerReader {
   }
 
   /**
-   * We send a message: a question, whose answer may be large, or an answer, which is work that the
-   * peer has caused.
+   * Accounts for an outgoing frame. A request permits a large response, and a response is charged
+   * to the peer.
    */
   void sending(SharedFrame frame) {
     FrameKind kind = frame.message().frameKind();
@@ -119,12 +128,17 @@ final class PeerReader {
             });
   }
 
-  /** Whether the peer is not silent but waits for this node. */
+  /**
+   * Returns whether this node has paused reading, in which case silence is not the peer's fault.
+   */
   boolean isWaitedFor() {
     return !isReading() || receiver.waits();
   }
 
-  /** Ends an interval. Only whole frames count: bytes now and then keep no connection. */
+  /**
+   * Ends an idle-detection interval. Only complete frames count, so trickling bytes cannot keep a
+   * connection open.
+   */
   IdleDetector.Interval heard() {
     if (isWaitedFor()) {
       idle.heard();
@@ -132,23 +146,23 @@ final class PeerReader {
     return idle.ended();
   }
 
-  /** Takes nothing more, however much the peer sends. */
+  /** Stops reading permanently. */
   void stop() {
     stopped = true;
   }
 
-  /** Whether recipients have handled everything. */
+  /** Returns whether the recipients have handled all messages. */
   boolean isIdle() {
     return gate.isIdle();
   }
 
-  /** The socket is closed; only what recipients hold still counts. */
+  /** Releases the memory of undelivered messages after the socket has closed. */
   void release() {
     receiver.takeRoom().ifPresent(PeerMemory.Lease::release);
     router.dropWaiting();
   }
 
-  /** Recipients are not waited for any longer. */
+  /** Releases all memory, including that of delivered but unhandled messages. */
   void giveUp() {
     release();
     gate.giveUp();
@@ -207,7 +221,10 @@ final class PeerReader {
     }
   }
 
-  /** An answer costs nothing but its frame, unless anybody can come and have itself asked. */
+  /**
+   * Returns the CPU cost of a message in nanoseconds. A requested response costs only the base
+   * price of a frame, except from untrusted inbound peers, which could provoke requests at will.
+   */
   private long price(PeerMessage message, int bytes) {
     if (other.isUninvited()) {
       return message.costNanos();
@@ -217,7 +234,7 @@ final class PeerReader {
         : message.costNanos() + bytes * Cost.BYTE.toNanos();
   }
 
-  /** Charges the peer for work; returns how long it is not to be read. */
+  /** Charges the peer for CPU time. Returns how long reading from it must pause. */
   Duration spend(long workNanos) {
     CostOwner holder = other.holder();
     return budgets.work().spend(holder.peerClass(), holder.account(), workNanos, clock.nanos());

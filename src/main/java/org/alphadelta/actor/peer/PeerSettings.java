@@ -14,10 +14,13 @@ import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
- * Settings for connections to other nodes: this node's key and certificate, its listening and
- * advertised addresses, the configured peers (with the expected key, if given), the addresses that
- * it has learned, and limits. {@code clock} dates the advertised address, {@code ticks} measures
- * everything else.
+ * The settings for connections to other nodes.
+ *
+ * @param peers the configured peers, each with its expected node key if the operator gave one
+ * @param endpoints the addresses learned through gossip
+ * @param silence the idle time after which a connection is closed
+ * @param clock timestamps the advertised address
+ * @param ticks measures all intervals
  */
 public record PeerSettings(
     Signer nodeKeys,
@@ -45,8 +48,8 @@ public record PeerSettings(
   }
 
   /**
-   * The advertised endpoint of a validator on a network. The serial is the time of the start, so
-   * that the newest counts.
+   * Returns this validator's signed endpoint for a network. Its serial is the current time, so that
+   * it supersedes older endpoints.
    */
   Optional<SignedEndpoint> ownEndpoint(Optional<Signer> validator, NetworkId network) {
     return validator.flatMap(

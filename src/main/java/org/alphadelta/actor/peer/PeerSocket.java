@@ -18,33 +18,35 @@ import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.wire.Side;
 
 /**
- * The socket of a {@link Peer}, under TLS 1.3: bytes in as they are asked for, bytes out one piece
- * at a time. It never blocks, and only its actor calls it, which runs on a {@link SocketLoop}.
+ * The non-blocking TLS 1.3 socket of a {@link Peer}. It reads on demand and writes one piece at a
+ * time. Only the owning actor may call it, and that actor must run on a {@link SocketLoop}.
  */
 final class PeerSocket {
-  /** A TCP connection that is open, or will be. */
+  /** A TCP connection that is open or still being dialed. */
   record Connection(ConnectionOrigin origin, CompletableFuture<SocketChannel> channel) {
     SSLEngine engine(NodeTls tls) {
       return origin.side() == Side.DIALER ? tls.clientEngine() : tls.serverEngine();
     }
   }
 
-  /** What {@link #advance} has led to. */
+  /** An event that {@link #advance} reports. */
   sealed interface Event {}
 
-  /** The key that the other side has proven in TLS; the first event. */
+  /** The peer has authenticated with this key in TLS. This precedes all data events. */
   record Identified(PublicKey key) implements Event {}
 
-  /** No more bytes come before {@link #askForMore}. */
+  /** Decrypted bytes. No more are delivered until {@link #askForMore} is called. */
   record Received(ByteString bytes) implements Event {}
 
-  /** The last piece is written; send the next. */
+  /** The previous piece has been written, and the socket can take the next piece. */
   record Writable() implements Event {}
 
-  /** The other side has to pay for its records: call {@link #pauseOver} after that time. */
+  /**
+   * The peer's TLS records have exceeded its CPU budget. Call {@link #pauseOver} after the delay.
+   */
   record Paused(Duration pause) implements Event {}
 
-  /** The other side has made TLS work for nothing; {@link Closed} follows. */
+  /** The peer has sent too many TLS records without application data. {@link Closed} follows. */
   record Flooded() implements Event {}
 
   record Closed(String reason) implements Event {}
@@ -58,7 +60,9 @@ final class PeerSocket {
   private final AtomicBoolean told = new AtomicBoolean();
   private Optional<Open> open = Optional.empty();
 
-  /** Decrypted ahead, so that the end of a connection shows while nobody asks for more. */
+  /**
+   * Bytes that were decrypted in advance, so that a disconnect is noticed while reading is paused.
+   */
   private ByteString ahead = ByteString.emptyByteString();
 
   private boolean asked = true;
@@ -67,7 +71,10 @@ final class PeerSocket {
   private boolean identified;
   private boolean closed;
 
-  /** {@code due} runs on any thread; {@link #advance} is to be called then. */
+  /**
+   * Creates the socket. {@code due} is called on any thread and must cause the actor to call {@link
+   * #advance}.
+   */
   PeerSocket(Connection connection, NodeTls tls, TlsRecords records, Runnable due) {
     this.channel = connection.channel();
     this.engine = connection.engine(tls);
@@ -76,19 +83,22 @@ final class PeerSocket {
     channel.whenComplete((connected, failure) -> wake());
   }
 
-  /** Asks for a call of {@link #advance}, behind the messages that wait for the actor. */
+  /**
+   * Schedules a call of {@link #advance} after the messages that are already in the actor's
+   * mailbox.
+   */
   void wake() {
     if (told.compareAndSet(false, true)) {
       due.run();
     }
   }
 
-  /** Whether it takes a piece now. */
+  /** Returns whether {@link #write} may be called now. */
   boolean isWritable() {
     return identified && !writing && !closed;
   }
 
-  /** Takes a piece for the next {@link #advance}. */
+  /** Accepts a piece, which the next {@link #advance} writes. */
   void write(ByteString piece) {
     open.orElseThrow().tls().write(piece);
     writing = true;
@@ -106,7 +116,7 @@ final class PeerSocket {
     wake();
   }
 
-  /** Writes one piece and reads one buffer, as far as the socket allows. */
+  /** Writes one piece and reads one buffer, as far as that is possible without blocking. */
   List<Event> advance() {
     told.set(false);
     List<Event> events = new ArrayList<>();
@@ -165,13 +175,16 @@ final class PeerSocket {
       }
     }
     if (drained && ahead.isEmpty() && tls.hasHungUp()) {
-      events.add(new Closed("the other side hung up"));
+      events.add(new Closed("closed by the peer"));
     }
     int read = tls.canFill() ? SelectionKey.OP_READ : 0;
     socket.key().interestOps(read | (tls.awaitsSocket() ? SelectionKey.OP_WRITE : 0));
   }
 
-  /** Decrypts what is here and paid for, unless content waits; whether no whole record is left. */
+  /**
+   * Decrypts the buffered records, unless the peer is throttled or earlier data is undelivered.
+   * Returns whether no complete record is left.
+   */
   private boolean decrypt(TlsChannel tls, List<Event> events) throws IOException {
     if (ahead.nonEmpty() || records.isPaused()) {
       return false;
@@ -188,7 +201,7 @@ final class PeerSocket {
     return true;
   }
 
-  /** Closes the connection, also one that is still being dialed; what is unwritten is lost. */
+  /** Closes the connection, even if it is still being dialed. Unwritten data is lost. */
   void close() {
     if (!closed) {
       closed = true;

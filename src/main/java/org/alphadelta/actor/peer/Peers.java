@@ -30,16 +30,20 @@ import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Scope;
 
 /**
- * Listens, dials, and tells the chains and the genesis store about connections. Of messages it
- * handles only addresses of nodes.
+ * Manages all peer connections. It allocates connection slots, introduces each connection to the
+ * actors that receive its messages, and gossips addresses. {@link PeerConnector} opens the
+ * connections.
  */
 public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * Dial for this pair, and accept dialers for it; slots of committee members are reserved.
-   * Messages for the pair go to {@code recipients}, to which later calls may add.
+   * Serves a chain pair to peers. The command can be repeated to add recipients.
+   *
+   * @param dial whether to dial the pair's committee
+   * @param members the committee, whose members get reserved connection slots
+   * @param recipients the actors that receive the pair's messages
    */
   public record Serve(
       GenesisPairId pair,
@@ -53,32 +57,37 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     }
   }
 
-  /** Dial to find a genesis, or stop doing so. */
+  /** Starts dialing peers to find a genesis, or stops doing so if {@code to} is empty. */
   public record Bootstrap(Optional<Recipient<?>> to) implements Command {}
 
   /**
-   * The genesis store, which takes part in every connection; {@code refusals} takes the
-   * certificates of peers that refused us.
+   * Registers the genesis store, which takes part in every connection. {@code refusals} receives
+   * the upgrade certificates that peers attach when they refuse a handshake.
    */
   public record ServeGenesis(Recipient<?> store, Consumer<List<UpgradeCertificate>> refusals)
       implements Command {}
 
-  /** From now on refusals to dialers of other chains name this pair as the one that is run. */
+  /** Sets the current chain pair, which is named when a peer of another chain is refused. */
   public record Run(GenesisPairId current) implements Command {}
 
-  /** From now on refusals to dialers of other chains carry these certificates. */
+  /** Sets the upgrade certificates that are attached when a peer of another chain is refused. */
   public record Explain(List<UpgradeCertificate> certificates) implements Command {
     public Explain {
       certificates = List.copyOf(certificates);
     }
   }
 
-  /** This pair's Alpha will activate an upgrade at this height: hellos announce it from now on. */
+  /** Announces to peers that this pair will activate an upgrade at the given Alpha height. */
   public record Schedule(GenesisPairId pair, long activation) implements Command {}
 
   public record Connected(ActorRef<Connections> replyTo) implements Command {}
 
-  /** {@code upgrade}: who knows of the upgrade of the pair that runs; empty before one does. */
+  /**
+   * The established connections.
+   *
+   * @param upgrade the peers' announcements of an upgrade of the current pair; empty if no pair
+   *     runs yet
+   */
   public record Connections(List<PeerConnection> all, Optional<UpgradeAnnouncements> upgrade) {
     public Connections {
       all = List.copyOf(all);
@@ -88,21 +97,21 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   /** A peer's handshake is complete. */
   record Established(PeerConnection connection) implements Command {}
 
-  /** The socket of a connection is closed; some of its messages are still being handled. */
+  /** A connection's socket has closed, but some of its messages are still being handled. */
   record HungUp(ActorRef<Peer.Command> peer) implements Command {}
 
-  /** Nothing of a connection is left; {@code dialed} is its attempt. */
+  /** A connection's actor has stopped. {@code dialed} is present for an outbound connection. */
   record Ended(ActorRef<Peer.Command> peer, Optional<Dialing.Attempt> dialed) implements Command {}
 
-  /** A peer sent addresses of nodes. */
+  /** A peer has gossiped addresses. */
   private record AddressesCame(PeerConnection.Event event) implements Command {}
 
   private record AddressesChecked(AddressGossip.Checked checked) implements Command {}
 
-  /** A peer of another chain refused us, with certificates that explain why. */
+  /** A peer of another chain refused the handshake and attached these upgrade certificates. */
   record RefusedWith(List<UpgradeCertificate> certificates) implements Command {}
 
-  /** The node that was dialed here refused us, and says that it runs a later network. */
+  /** The node at this address refused the handshake because it has moved to a later network. */
   record WentOn(ListenAddress address) implements Command {}
 
   record Ban(ConnectionOrigin origin) implements Command {}
@@ -115,7 +124,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private static final Duration DIAL_EVERY = Duration.ofMillis(200);
 
-  /** TLS and frames of hosts that nobody named never keep a vote waiting for a thread. */
+  /** Untrusted hosts have their own thread, so that their TLS and frames never delay a vote. */
   private static final String STRANGERS_DISPATCHER = "adn-strangers-dispatcher";
 
   private static final String MEMBERS_DISPATCHER = "adn-members-dispatcher";
@@ -139,10 +148,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final StaleNodes stale;
   private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
 
-  /** Connections of which anything is left, in any phase. */
+  /** The number of live {@link Peer} actors, including those in a handshake or closing. */
   private int alive;
 
-  /** Starts on a socket that is already bound, see {@link PeerPort#bind}. */
+  /** Creates the actor. {@link PeerPort#bind} supplies the inbound connections. */
   public static Behavior<Command> create(PeerSettings settings, NodeEnvironment environment) {
     return Behaviors.setup(
         context ->
@@ -170,7 +179,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.stale = new StaleNodes(settings.nodeKey());
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesCame::new);
     for (String loop : List.of(MEMBERS_DISPATCHER, STRANGERS_DISPATCHER)) {
-      // A loop takes file descriptors when it starts, and later there may be none.
+      // Start the socket loops now, because they need file descriptors that may run out later.
       context
           .getSystem()
           .dispatchers()
@@ -226,7 +235,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
             .forEach(
                 told ->
                     told.peer()
-                        .tell(new Peer.Close(GoodbyeReason.PLACE_NEEDED, "others are asked now")));
+                        .tell(
+                            new Peer.Close(
+                                GoodbyeReason.PLACE_NEEDED, "trying other peers for the genesis")));
         plan.due(connections.values(), now()).forEach(this::dial);
       }
     }
@@ -245,16 +256,16 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     List<Recipient<?>> fresh = served.serve(serve);
     connections().forEach(book::classify);
     if (fresh.isEmpty()) {
-      return; // a repeated event would make a recipient start over with a connection
+      return; // a second Opened event would reset a recipient's state for the connection
     }
     connections().stream()
         .filter(connection -> connection.pair().equals(Optional.of(serve.pair())))
         .forEach(connection -> introduce(connection, fresh));
-    // At once: a validator that has changed machines misses votes until it is connected.
+    // Dial immediately: after a failover the validator misses votes until it is connected.
     plan.due(connections.values(), now()).forEach(this::dial);
   }
 
-  /** A recipient knows a connection before the first message of it can arrive. */
+  /** Notifies new recipients of a connection before any of its messages is routed to them. */
   private void introduce(PeerConnection connection, List<Recipient<?>> fresh) {
     fresh.stream()
         .filter(to -> to.hears(connection.scope()))
@@ -278,12 +289,16 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         .late(now())
         .forEach(
             peer ->
-                peer.tell(new Peer.Close(GoodbyeReason.PLACE_NEEDED, "no handshake, others wait")));
+                peer.tell(new Peer.Close(GoodbyeReason.PLACE_NEEDED, "the handshake is too slow")));
     budgets
         .memory()
         .slowest()
         .ifPresent(
-            peer -> peer.tell(new Peer.Close(GoodbyeReason.MISBEHAVED, "too slow, others wait")));
+            peer ->
+                peer.tell(
+                    new Peer.Close(
+                        GoodbyeReason.MISBEHAVED,
+                        "the transfer is too slow and holds memory that other peers need")));
     if (alive < settings.maxPeers() + 2 * Handshakes.MOST) {
       handshakes.next(now()).ifPresent(connection -> begin(connection, false));
     }
@@ -313,7 +328,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       getContext()
           .getLog()
           .warn(
-              "{} is banned for a minute: it sent TLS without content (said once a minute)",
+              "{} is banned for a minute: it sent too many TLS records without data (logged "
+                  + "at most once a minute)",
               origin.address());
     }
   }
@@ -358,8 +374,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         .established(connection.peer())
         .ifPresent(attempt -> book.found(attempt.address(), connection.nodeKey()));
     book.classify(connection);
-    if (hosts.learn(connection, now())) { // or it would stay on the strangers' thread
-      connection.peer().tell(new Peer.Close(GoodbyeReason.PLACE_NEEDED, "connect as a member now"));
+    if (hosts.learn(connection, now())) { // it must reconnect to get the members' thread
+      connection
+          .peer()
+          .tell(
+              new Peer.Close(
+                  GoodbyeReason.PLACE_NEEDED, "reconnect to be served as a committee member"));
       return;
     }
     ConnectionSlots.Slot slot =
@@ -377,7 +397,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     connections.put(connection.peer(), slot);
     introduce(connection, served.recipients(connection));
     gossip.greet(connection, now());
-    served.announceUpgrade(connection); // it may be certain only since our hello was written
+    served.announceUpgrade(connection); // it may have been scheduled after the hello
   }
 
   private void hungUp(ActorRef<Peer.Command> peer) {

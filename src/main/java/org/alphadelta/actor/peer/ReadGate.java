@@ -8,15 +8,17 @@ import java.util.Optional;
 import org.alphadelta.wire.FrameKind;
 
 /**
- * Whether a connection may be read on: not during the pause of a peer that caused too much work,
- * and only while its recipients hold little of what it sent. Memory that was reserved for a message
- * is released when its last recipient has handled it, or has stopped.
+ * Applies backpressure to a connection. Reading pauses while the peer is over its CPU budget or has
+ * too many unhandled messages. A message's memory is released when its last recipient has handled
+ * it or has stopped.
  */
 final class ReadGate {
-  /** Bytes of delivered messages that may be unhandled while reading goes on. */
+  /** The maximum size of unhandled messages before reading pauses. */
   static final int WINDOW_BYTES = 64 * 1024;
 
-  /** Messages, because small ones cost more than their bytes. */
+  /**
+   * The maximum number of unhandled messages. Small messages cost more than their size suggests.
+   */
   static final int WINDOW_MESSAGES = 256;
 
   private record Delivery(
@@ -35,7 +37,7 @@ final class ReadGate {
     paused = false;
   }
 
-  /** A message goes to this recipient; returns the number that says when it was handled. */
+  /** Records a delivery to a recipient. Returns the delivery number for {@link #handled}. */
   long delivered(
       ActorRef<?> recipient, FrameKind kind, int size, Optional<PeerMemory.Lease> lease) {
     last++;
@@ -44,7 +46,7 @@ final class ReadGate {
     return last;
   }
 
-  /** A recipient has handled its message; only the first call counts. */
+  /** Records that a delivery has been handled. Repeated calls have no effect. */
   void handled(long delivery) {
     Delivery done = unhandled.remove(delivery);
     if (done != null) {
@@ -56,7 +58,10 @@ final class ReadGate {
     }
   }
 
-  /** The answer to a question of this kind exists, so no room needs to be kept for it. */
+  /**
+   * Releases the memory reserved for a response to this kind of request, because the response is
+   * now built.
+   */
   void answered(FrameKind question) {
     unhandled.values().stream()
         .filter(delivery -> delivery.kind() == question)
@@ -66,13 +71,13 @@ final class ReadGate {
         .ifPresent(PeerMemory.Lease::release);
   }
 
-  /** Whether this recipient still has a question, or its answer has not left yet. */
+  /** Returns whether this recipient has a request whose response has not been written yet. */
   boolean awaitsAnswer(ActorRef<?> recipient) {
     return unhandled.values().stream()
         .anyMatch(d -> d.recipient().equals(recipient) && d.kind().answerBytes() > 0);
   }
 
-  /** A recipient has stopped and will handle nothing more. */
+  /** Treats all deliveries to a stopped recipient as handled. */
   void stopped(ActorRef<?> recipient) {
     List.copyOf(unhandled.entrySet()).stream()
         .filter(entry -> entry.getValue().recipient().equals(recipient))
@@ -83,12 +88,12 @@ final class ReadGate {
     return !paused && bytes <= WINDOW_BYTES && unhandled.size() <= WINDOW_MESSAGES;
   }
 
-  /** Whether everything that was delivered is handled. */
+  /** Returns whether all deliveries have been handled. */
   boolean isIdle() {
     return unhandled.isEmpty();
   }
 
-  /** Nobody waits for the recipients any longer. */
+  /** Treats all outstanding deliveries as handled. */
   void giveUp() {
     List.copyOf(unhandled.keySet()).forEach(this::handled);
   }

@@ -11,8 +11,9 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Scope;
 
 /**
- * An actor that is a destination of messages, for one chain or for all: it learns of each
- * connection before any message of it. The sender calls {@code as} on any thread.
+ * An actor that receives a certain group of peer messages. It is notified of each connection before
+ * any message from that connection. {@code as} wraps events in the actor's command type and may be
+ * called on any thread.
  */
 public record Recipient<T>(
     Destination destination,
@@ -20,13 +21,13 @@ public record Recipient<T>(
     ActorRef<T> actor,
     Function<PeerConnection.Event, T> as) {
 
-  /** A recipient for every chain, or for none. */
+  /** Returns a recipient that is not restricted to one chain. */
   public static <T> Recipient<T> of(
       Destination destination, ActorRef<T> actor, Function<PeerConnection.Event, T> as) {
     return new Recipient<>(destination, Optional.empty(), actor, as);
   }
 
-  /** A recipient for a pair's chain of that kind. */
+  /** Returns a recipient for the messages of Alpha only or of Delta only. */
   public static <T> Recipient<T> of(
       Destination destination,
       ChainKind chain,
@@ -43,8 +44,8 @@ public record Recipient<T>(
   }
 
   /**
-   * Whether peers with this scope send anything for it. Otherwise it never hears of them: what it
-   * would tell them is refused in the same way.
+   * Returns whether peers with this scope may send messages to this recipient. If not, the
+   * recipient is not notified of them, because they would reject its messages too.
    */
   boolean hears(Scope scope) {
     return Arrays.stream(FrameKind.values())

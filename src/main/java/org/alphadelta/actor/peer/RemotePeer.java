@@ -7,13 +7,12 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Phase;
 import org.alphadelta.wire.Side;
 
-/** What is known about the other side of a connection: where it is and, once proven, who it is. */
+/** The remote side of a connection: its address and, after the handshake, its identity. */
 final class RemotePeer {
   private final ConnectionOrigin origin;
   private final ActorRef<Peer.Command> peer;
   private Phase phase;
 
-  /** Its streams read it too. */
   private volatile Optional<PeerConnection> connection = Optional.empty();
 
   RemotePeer(ConnectionOrigin origin, ActorRef<Peer.Command> peer) {
@@ -26,27 +25,27 @@ final class RemotePeer {
     return origin.address();
   }
 
-  /** Of the conversation with it, which decides what it may send. */
+  /** Returns the protocol phase, which determines the frames that the peer may send. */
   Phase phase() {
     return phase;
   }
 
-  /** Present after the handshake. */
+  /** Returns the established connection, or empty before the handshake is complete. */
   Optional<PeerConnection> connection() {
     return connection;
   }
 
-  /** Before the handshake everybody is a stranger. */
+  /** Returns the peer's class. Every peer is untrusted until its handshake is complete. */
   PeerClass peerClass() {
     return connection.map(PeerConnection::peerClass).orElse(PeerClass.STRANGER);
   }
 
-  /** Whether it is a stranger that this node did not dial. */
+  /** Returns whether this is an untrusted inbound peer. */
   boolean isUninvited() {
     return origin.side() == Side.LISTENER && peerClass() == PeerClass.STRANGER;
   }
 
-  /** Whose account the connection uses. */
+  /** Returns the payer for this connection's resource use. */
   CostOwner holder() {
     PeerClass current = peerClass();
     CostAccount account =
@@ -59,7 +58,7 @@ final class RemotePeer {
     return new CostOwner(current, account, peer);
   }
 
-  /** The handshake is complete. */
+  /** Records the completed handshake and returns the established connection. */
   PeerConnection proven(HandshakeResult shaken) {
     phase = shaken.scope().phase();
     PeerConnection proven =

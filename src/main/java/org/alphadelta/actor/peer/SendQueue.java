@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.wire.Lane;
 
-/** Frames waiting to be sent to one peer, by lane, each lane bounded in bytes. */
+/** Queues a peer's outgoing frames in priority lanes. Each lane has a limit in bytes. */
 final class SendQueue {
   /**
-   * Most bytes written at once: small frames share a TLS record, and a large one shows how fast the
-   * peer reads.
+   * The maximum size of one write. Small frames are batched, and large frames are split so that a
+   * slow reader is noticed.
    */
   static final int PIECE_BYTES = 64 * 1024;
 
-  /** The next bytes, and what runs once the socket took them. */
+  /** The bytes of one write, and the callbacks to run once the socket has taken them. */
   record Piece(ByteString bytes, List<Runnable> then) {}
 
   private record Entry(ByteString frame, Runnable then) {}
@@ -26,12 +26,12 @@ final class SendQueue {
   private final Map<Lane, Deque<Entry>> lanes = new EnumMap<>(Lane.class);
   private final Map<Lane, Integer> held = new EnumMap<>(Lane.class);
 
-  /** The rest of a frame that was written in part; nothing may come between. */
+  /** The rest of a partly written frame, which must be sent before any other frame. */
   private Optional<Entry> started = Optional.empty();
 
   private int size;
 
-  /** Queues a frame; false when there is no room, because the peer does not read. */
+  /** Queues a frame. Returns false if its lane is full because the peer is not reading. */
   boolean put(SharedFrame frame, Runnable then) {
     Lane lane = frame.message().frameKind().lane();
     int bytes = held.getOrDefault(lane, 0) + frame.bytes().length();
@@ -44,17 +44,20 @@ final class SendQueue {
     return true;
   }
 
-  /** How many frames wait. */
+  /** Returns the number of queued frames. */
   int size() {
     return size;
   }
 
-  /** Whether nothing waits, nor the rest of a frame. */
+  /** Returns whether nothing is left to write, not even part of a frame. */
   boolean isEmpty() {
     return started.isEmpty() && size() == 0;
   }
 
-  /** The next piece, most urgent first; empty when nothing waits. */
+  /**
+   * Removes the next piece, taking the most urgent lanes first. The piece is empty if nothing is
+   * queued.
+   */
   Piece take() {
     ByteString bytes = ByteString.emptyByteString();
     List<Runnable> then = new ArrayList<>();

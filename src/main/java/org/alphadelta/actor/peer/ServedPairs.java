@@ -16,7 +16,10 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Scope;
 
-/** What this node serves: the pairs, their members, and the recipients of messages. */
+/**
+ * Tracks the chain pairs that this node serves, their committees, and the recipients of their
+ * messages.
+ */
 final class ServedPairs {
   private final Map<GenesisPairId, Peers.Serve> served = new LinkedHashMap<>();
   private Optional<Recipient<?>> search = Optional.empty();
@@ -26,12 +29,12 @@ final class ServedPairs {
   private final Map<GenesisPairId, Long> activations = new LinkedHashMap<>();
   private final NetworkId pinned;
 
-  /** {@code pinned}: the network of the pins, which is served even without a pair. */
+  /** Creates the registry. {@code pinned} is the pin file's network, which is always served. */
   ServedPairs(NetworkId pinned) {
     this.pinned = pinned;
   }
 
-  /** Serves a pair from now on; returns the recipients that are new. */
+  /** Adds or updates a served pair. Returns the recipients that were not registered before. */
   List<Recipient<?>> serve(Peers.Serve serve) {
     Optional<Peers.Serve> before = Optional.ofNullable(served.put(serve.pair(), serve));
     return serve.recipients().stream()
@@ -59,19 +62,19 @@ final class ServedPairs {
     certificates = found;
   }
 
-  /** An upgrade of this pair is certain; returns whether that is news. */
+  /** Records the activation height of a pair's upgrade. Returns whether the height is new. */
   boolean schedule(GenesisPairId pair, long activation) {
     return !Long.valueOf(activation).equals(activations.put(pair, activation));
   }
 
-  /** Tells a connected peer of the upgrade that is certain on its pair. */
+  /** Sends a peer the activation height of its pair's upgrade, if an upgrade is scheduled. */
   void announceUpgrade(PeerConnection to) {
     to.pair()
         .map(activations::get)
         .ifPresent(activation -> to.send(new PeerMessage.UpgradeScheduled(activation)));
   }
 
-  /** What the members of the current pair announce about its upgrade. */
+  /** Returns the peers' announcements of an upgrade of the current pair. */
   Optional<UpgradeAnnouncements> announcements(Collection<PeerConnection> connections) {
     return current
         .flatMap(pair -> Optional.ofNullable(served.get(pair)))
@@ -90,8 +93,8 @@ final class ServedPairs {
   }
 
   /**
-   * The pairs that this node dials for. A closed one is among them until its successor runs: a
-   * blocked upgrade may need a parameter file of a peer.
+   * Visits the pairs for which this node dials peers. A closed pair is included until its successor
+   * runs, because a blocked upgrade may need a parameter file from a peer.
    */
   void forEachDialed(BiConsumer<GenesisPairId, Peers.Serve> action) {
     served.forEach(
@@ -103,8 +106,8 @@ final class ServedPairs {
   }
 
   /**
-   * The networks of the pairs, and those from which certificates lead here: more than one after an
-   * upgrade to another network.
+   * Returns the networks of the pin file, the served pairs and the sources of known upgrades. There
+   * are several only after an upgrade to another network.
    */
   Set<NetworkId> networks() {
     Set<NetworkId> networks = EnumSet.of(pinned);

@@ -23,11 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The one thread of a dispatcher whose actors own sockets. It runs their mailboxes and waits for
- * their sockets in turn, so a frame wakes no other thread between its socket and its recipient.
+ * A single-threaded Akka executor for actors that own sockets. It alternates between polling the
+ * sockets and running the actors' mailboxes, which saves a thread switch for each frame.
  */
 public final class SocketLoop extends AbstractExecutorService {
-  /** Named as {@code executor} of a dispatcher in {@code adn-akka.conf}. */
+  /** The factory that {@code adn-akka.conf} names as a dispatcher's {@code executor}. */
   public static final class Configurator extends ExecutorServiceConfigurator {
     public Configurator(Config config, DispatcherPrerequisites prerequisites) {
       super(config, prerequisites);
@@ -43,7 +43,7 @@ public final class SocketLoop extends AbstractExecutorService {
     }
   }
 
-  /** Most runs of mailboxes between two looks at the sockets. */
+  /** The maximum number of mailbox runs between two polls of the sockets. */
   private static final int MOST_TASKS = 32;
 
   private static final ThreadLocal<SocketLoop> OF_THREAD = new ThreadLocal<>();
@@ -51,7 +51,7 @@ public final class SocketLoop extends AbstractExecutorService {
   private final Selector selector;
   private final Thread thread;
 
-  /** A mailbox is here once at most. */
+  /** The mailboxes that are ready to run. Each is queued at most once, which bounds the queue. */
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
   private final AtomicBoolean sleeping = new AtomicBoolean();
@@ -68,24 +68,25 @@ public final class SocketLoop extends AbstractExecutorService {
       loop.thread.start();
       return loop;
     } catch (IOException e) {
-      throw new UncheckedIOException("no selector for the sockets of peers", e);
+      throw new UncheckedIOException("Cannot open a selector for the peer sockets", e);
     }
   }
 
   /**
-   * Has the loop of the calling actor watch a channel. {@code ready} runs again and again while an
-   * operation of interest to the key is possible, and only sends a message.
+   * Registers a channel with the calling actor's loop. {@code ready} is called repeatedly while the
+   * channel is ready for an operation of interest, and must do nothing but send a message.
    */
   static SelectionKey watch(SelectableChannel channel, Runnable ready)
       throws ClosedChannelException {
-    SocketLoop loop = Objects.requireNonNull(OF_THREAD.get(), "not the thread of a socket loop");
+    SocketLoop loop =
+        Objects.requireNonNull(OF_THREAD.get(), "The caller is not running on a socket loop");
     return channel.register(loop.selector, 0, ready);
   }
 
   @Override
   public void execute(Runnable task) {
     if (ending) {
-      throw new RejectedExecutionException(thread.getName() + " has ended");
+      throw new RejectedExecutionException(thread.getName() + " has been shut down");
     }
     tasks.add(task);
     if (sleeping.compareAndSet(true, false)) {
@@ -98,19 +99,19 @@ public final class SocketLoop extends AbstractExecutorService {
     try (selector) {
       while (!ending || !tasks.isEmpty()) {
         select();
-        // Only those that wait now: one that comes again with each piece of a long answer would
-        // keep the votes in other sockets waiting.
+        // Run only the tasks that are queued now. A task that requeues itself for each piece of a
+        // long response must not delay votes on other sockets.
         for (int due = Math.min(tasks.size(), MOST_TASKS); due > 0; due--) {
           tasks.remove().run();
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the sockets of peers cannot be watched", e);
+      throw new UncheckedIOException("Cannot poll the peer sockets", e);
     }
   }
 
   private void select() throws IOException {
-    // Set first: whoever adds a task after the look below finds it set.
+    // Set the flag first, so that a task added after the check below wakes the selector.
     sleeping.set(true);
     if (tasks.isEmpty()) {
       selector.select();

@@ -9,9 +9,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * What the log says of nodes that do not know of an upgrade: one line for each, once it had time to
- * execute the block that makes the upgrade certain. Strangers are not worth a line. Time comes in
- * as an argument.
+ * Produces one warning for each node that does not know of a scheduled upgrade. A node first gets
+ * some time to execute the block that schedules the upgrade. Untrusted peers are not reported.
  */
 final class StaleNodes {
   static final long PATIENCE_MILLIS = 2_000;
@@ -21,7 +20,7 @@ final class StaleNodes {
   private final PublicKey self;
   private final Map<PublicKey, Stale> stale = new LinkedHashMap<>();
 
-  /** {@code self}: this node's key. */
+  /** Creates the tracker. {@code self} is this node's key. */
   StaleNodes(PublicKey self) {
     this.self = self;
   }
@@ -30,7 +29,7 @@ final class StaleNodes {
     Map<PublicKey, String> sentences = new LinkedHashMap<>();
     String upgrade = "the upgrade at height " + now.activation().orElse(0L);
     if (now.isStale()) {
-      sentences.put(self, "this node is stale: its Alpha does not know of " + upgrade);
+      sentences.put(self, "this node is stale: its Alpha chain does not yet show " + upgrade);
     }
     for (PeerConnection peer : now.peers()) {
       if (now.isStale(peer) && peer.peerClass() != PeerClass.STRANGER) {

@@ -14,40 +14,44 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.NodeTls;
 
 /**
- * The JDK's TLS over a channel that never blocks, one record at a time. It has three buffers of one
- * record each, and keeps from the engine what would make that grow or work for nothing. One thread
- * at a time.
+ * Runs the JDK's TLS engine over a non-blocking channel, one record at a time. It uses three fixed
+ * buffers and rejects input that would make the engine grow its buffers or waste CPU. Not
+ * thread-safe.
  */
 final class TlsChannel {
-  /** A record that came in: its bytes on the wire, and its content, which may be empty. */
+  /** A received record: its size on the wire and its application data, which may be empty. */
   record Decrypted(int wireBytes, ByteString content) {}
 
-  /** The other side has sent more messages of TLS itself than any handshake has. */
+  /** The peer has sent more TLS control data than any handshake needs. */
   static final class Flooded extends SSLException {
     private static final long serialVersionUID = 1L;
 
     private Flooded(int bytes) {
       super(
-          "found "
+          "received "
               + bytes
-              + " bytes of TLS without content, expected at most "
+              + " bytes of TLS records without application data; the limit is "
               + MOST_OF_TLS_BYTES);
     }
   }
 
-  /** A record with an update of keys or an alert, padded; {@link TlsRecords} has its price. */
+  /**
+   * The size of a padded key update or alert. Such short records are charged by {@link TlsRecords}
+   * instead.
+   */
   private static final int SHORT_RECORD_BYTES = 64;
 
   /**
-   * Longer records without content, together: a handshake and its tickets take less than half. The
-   * JDK keeps every ticket, and derives keys for each of three thousand updates in one record.
+   * The limit on the total size of longer records without application data. A handshake with its
+   * session tickets needs less than half of it. Without a limit, the JDK would store every ticket
+   * and derive keys for up to 3,000 key updates per record.
    */
   static final int MOST_OF_TLS_BYTES = 6 * 1024;
 
   private final SocketChannel channel;
   private final SSLEngine engine;
 
-  /** Between two calls each buffer is ready to be read from. */
+  /** Between calls, the buffers are flipped for reading. */
   private final ByteBuffer in;
 
   private final ByteBuffer out;
@@ -66,27 +70,27 @@ final class TlsChannel {
     engine.beginHandshake();
   }
 
-  /** The key that the other side has proven; empty until the handshake of TLS is over. */
+  /** Returns the peer's authenticated key, or empty until the TLS handshake is complete. */
   Optional<PublicKey> peerKey() {
     return peerKey;
   }
 
-  /** Takes bytes for {@link #flush}; only while {@link #isFlushed}. */
+  /** Accepts bytes for {@link #flush}. May be called only while {@link #isFlushed} is true. */
   void write(ByteString bytes) {
     unsent = ByteBuffer.wrap(bytes.toArrayUnsafe());
   }
 
-  /** Whether the socket has taken everything. */
+  /** Returns whether all output has been written to the socket. */
   boolean isFlushed() {
     return !out.hasRemaining() && !unsent.hasRemaining();
   }
 
-  /** Whether the socket has refused bytes. */
+  /** Returns whether encrypted output is waiting for the socket to become writable. */
   boolean awaitsSocket() {
     return out.hasRemaining();
   }
 
-  /** Writes as much as the socket takes: what TLS has to say, and after its handshake content. */
+  /** Writes as much as the socket accepts. Application data is written only after the handshake. */
   void flush() throws IOException {
     while (!out.hasRemaining() || (channel.write(out) > 0 && !out.hasRemaining())) {
       boolean due =
@@ -111,12 +115,12 @@ final class TlsChannel {
     return result.bytesProduced() > 0;
   }
 
-  /** Whether {@link #fill} has room and the other side may still send. */
+  /** Returns whether the input buffer has free space and the peer may still send. */
   boolean canFill() {
     return !hungUp && in.remaining() < in.capacity();
   }
 
-  /** Reads what the socket has, as far as there is room. */
+  /** Reads available bytes from the socket into the input buffer. */
   void fill() throws IOException {
     try {
       hungUp |= channel.read(in.compact()) < 0;
@@ -125,15 +129,16 @@ final class TlsChannel {
     }
   }
 
-  /** Whether the other side will send no more than is here. */
+  /** Returns whether the peer has closed its side of the connection. */
   boolean hasHungUp() {
     return hungUp;
   }
 
-  /** The next record; empty while it is not whole, or TLS has something to send first. */
+  /**
+   * Decrypts the next record. Returns empty if it is incomplete or TLS must send something first.
+   */
   Optional<Decrypted> next() throws SSLException {
-    // The engine would go on, and queue an answer to each update of keys for a peer that reads
-    // none.
+    // Otherwise the engine would queue a reply to every key update from a peer that never reads.
     boolean owes = awaitsSocket() && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP;
     if (!in.hasRemaining() || engine.isInboundDone() || owes) {
       return Optional.empty();
@@ -156,7 +161,10 @@ final class TlsChannel {
             new Decrypted(result.bytesConsumed(), ByteString.fromByteBuffer(content.flip())));
   }
 
-  /** Some JDKs pass on unchanged what the parser of a certificate throws. */
+  /**
+   * Decrypts a record. Some JDKs let runtime exceptions of the certificate parser escape, so they
+   * are wrapped.
+   */
   private SSLEngineResult decrypt() throws SSLException {
     try {
       return engine.unwrap(in, content.clear());
@@ -167,7 +175,7 @@ final class TlsChannel {
 
   private void follow(SSLEngineResult result) throws SSLException {
     if (result.getStatus() == Status.BUFFER_OVERFLOW) {
-      throw tooLong(); // the JDK would grow its buffers for a sender that breaks RFC 8446, 5.2
+      throw tooLong(); // the record violates RFC 8446, 5.2; do not grow the buffers
     }
     if (result.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
       for (Runnable task; (task = engine.getDelegatedTask()) != null; ) {
@@ -179,17 +187,17 @@ final class TlsChannel {
   }
 
   private SSLException tooLong() {
-    return new SSLException("a record of more than " + in.capacity() + " bytes");
+    return new SSLException("a TLS record is longer than " + in.capacity() + " bytes");
   }
 
-  /** Tells the other side that this is the end, or why, if the socket takes that at once. */
+  /** Sends the TLS close notification or error alert, if that is possible without blocking. */
   void sayClosed() {
     try {
       unsent = ByteBuffer.allocate(0);
       engine.closeOutbound();
       flush();
     } catch (IOException e) {
-      // It learns of the end from its socket.
+      // The peer will notice the closed socket instead.
     }
   }
 }

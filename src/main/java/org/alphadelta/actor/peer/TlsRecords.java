@@ -5,15 +5,16 @@ import java.util.function.LongFunction;
 import org.alphadelta.wire.Cost;
 
 /**
- * Charges for the records of TLS that come in over one connection (RFC 8446, 5.1). Each is work,
- * also one that carries nothing for this node, such as an update of keys, and that no frame pays
- * for. A sender in debt waits first and is charged then: otherwise whoever hangs up and comes again
- * would pile up debts for all strangers. One thread at a time.
+ * Charges a connection's incoming TLS records (RFC 8446, 5.1) to the peer's CPU budget. This covers
+ * records that contain no frame, such as key updates. Not thread-safe.
+ *
+ * <p>A peer that is over budget waits first and is charged afterwards. Otherwise it could reconnect
+ * repeatedly and run up a debt that all untrusted peers would share.
  */
 final class TlsRecords {
   /**
-   * Records are paid for together: an honest peer sends few and seldom waits, and nobody is charged
-   * for much before it is done.
+   * The number of records that are charged together. An honest peer seldom reaches it, and the
+   * amount of uncharged work stays small.
    */
   static final int PAID_TOGETHER = 64;
 
@@ -24,12 +25,15 @@ final class TlsRecords {
   private long unpaidNanos;
   private boolean paused;
 
-  /** {@code charge} takes nanoseconds of work, and says how long to read nothing. */
+  /**
+   * Creates the counter. {@code charge} takes CPU time in nanoseconds and returns how long reading
+   * must pause.
+   */
   TlsRecords(LongFunction<Duration> charge) {
     this.charge = charge;
   }
 
-  /** Counts a record of so many bytes, with its header; returns how long to take no other. */
+  /** Counts a record whose size includes its header. Returns how long reading must pause. */
   Duration add(int bytes) {
     unpaidNanos += Cost.recordNanos(bytes - HEADER_BYTES);
     if (++unpaid < PAID_TOGETHER) {

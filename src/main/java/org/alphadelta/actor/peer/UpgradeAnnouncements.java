@@ -12,10 +12,11 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * The nodes that know of a chain's upgrade. A node is stale when the upgrade is certain and it does
- * not know its height: it is behind, or runs something else than the others.
+ * Compares the upgrade that this node and its peers know of. A node is stale if an upgrade is
+ * certain but the node does not know its activation height. Such a node is behind or runs different
+ * software.
  *
- * @param own the height that this node's own chain state makes certain
+ * @param own the activation height according to the local chain state
  * @param members the chain's committee
  * @param peers the connections for this chain
  */
@@ -26,8 +27,9 @@ public record UpgradeAnnouncements(
   }
 
   /**
-   * The height of the upgrade: this node's own, else the one that members of more than a third of
-   * the weight announce, because one of them is honest.
+   * Returns the activation height from the local chain state. If there is none, returns a height
+   * that more than a third of the committee announces, because at least one announcer is then
+   * honest.
    */
   public Optional<Long> activation() {
     Map<Long, SortedSet<PublicKey>> said = new TreeMap<>();
@@ -49,12 +51,12 @@ public record UpgradeAnnouncements(
                 .map(Map.Entry::getKey));
   }
 
-  /** Whether this node does not know of an upgrade that it has to believe in. */
+  /** Returns whether enough members announce an upgrade that the local chain does not show yet. */
   public boolean isStale() {
     return own.isEmpty() && activation().isPresent();
   }
 
-  /** Whether a peer does not know of this chain's upgrade. */
+  /** Returns whether a peer does not know of this chain's upgrade. */
   public boolean isStale(PeerConnection peer) {
     return peers.contains(peer)
         && activation().isPresent()

@@ -1,10 +1,13 @@
 /**
- * Connections to other operators' nodes: sockets under TLS, the shell of the handshake, dialing and
- * listening, slots, send queues, and message routing. The other packages use {@link
+ * Connections to other nodes: TLS sockets, handshakes, dialing, connection slots, resource limits
+ * and message routing. Other packages use a connection through {@link
  * org.alphadelta.actor.peer.PeerConnection}.
  *
- * <p>Must not know: what a message means to a chain or to a genesis, nor any other package of
- * shells. Read first: {@link org.alphadelta.actor.peer.Peers}, then {@link
+ * <p>Peers fall into three classes: committee members, pinned peers (configured by the operator)
+ * and untrusted peers ({@code STRANGER}). Each class has its own limits.
+ *
+ * <p>This package must not depend on the other actor subpackages or interpret chain and genesis
+ * messages. Start reading at {@link org.alphadelta.actor.peer.Peers}, then {@link
  * org.alphadelta.actor.peer.Peer}.
  */
 @NullMarked
