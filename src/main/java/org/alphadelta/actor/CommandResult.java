@@ -7,6 +7,11 @@ import org.alphadelta.core.Rejection;
  * The result of an operator's command. In a clustered validator it may come from another machine.
  */
 public sealed interface CommandResult extends ClusterMessage {
+  /** Returns the refusal of a command that may succeed later. */
+  static CommandResult notReady(String message) {
+    return new Refused(Rejection.of("not-ready", message));
+  }
+
   /**
    * The command was accepted. {@code id} is the hash of the resulting transaction or stored file.
    */

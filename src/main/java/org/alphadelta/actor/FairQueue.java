@@ -13,21 +13,20 @@ import org.alphadelta.core.TimeDebt;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Work for peers that waits its turn: the peers of a class take turns, whatever each has waiting,
- * and a class that has used up its share of a processor rests. Time comes in as an argument.
- * Confined to one thread or guarded by its owner.
+ * Schedules work for peers fairly. The peers of a class are served round-robin, however much each
+ * has queued. A class that has used up its CPU budget must wait. Not thread-safe.
  *
  * @param <T> a piece of work
  */
 public final class FairQueue<T> {
-  /** Time that an idle class saves up. */
+  /** The maximum credit that an idle class can accumulate. */
   static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** Members are first in line. */
+  /** The classes in order of priority. */
   private static final List<PeerClass> ORDER =
       List.of(PeerClass.MEMBER, PeerClass.PINNED, PeerClass.STRANGER);
 
-  /** One piece of work, taken out; report its cost with {@link #spent}. */
+  /** A piece of work that was removed from the queue. Report its cost with {@link #spent}. */
   public record Turn<T>(PeerClass from, String peer, T work) {}
 
   private static final class Line<T> {
@@ -43,8 +42,10 @@ public final class FairQueue<T> {
   private final Map<PeerClass, Line<T>> lines = new EnumMap<>(PeerClass.class);
 
   /**
-   * @param percent of one processor's time that this work may take for members; for each other
-   *     class it is half of that
+   * Creates an empty queue.
+   *
+   * @param percent the members' CPU budget in percent of one core; each other class gets half as
+   *     much
    */
   public FairQueue(int percent, long nowNanos) {
     this.percent = percent;
@@ -53,12 +54,14 @@ public final class FairQueue<T> {
     }
   }
 
-  /** Adds work behind the other work of its peer. */
+  /** Adds work to the end of its peer's queue. */
   public void add(PeerClass from, String peer, T work) {
     line(from).peers.computeIfAbsent(peer, key -> new ArrayDeque<>()).addLast(work);
   }
 
-  /** Puts unfinished work back: it is the next of its peer, which waits for the others first. */
+  /**
+   * Puts unfinished work back at the front of its peer's queue. The other peers are served first.
+   */
   public void again(Turn<T> turn) {
     line(turn.from())
         .peers
@@ -66,12 +69,12 @@ public final class FairQueue<T> {
         .addFirst(turn.work());
   }
 
-  /** Drops the work of a peer. */
+  /** Drops all work of a peer. */
   public void forget(String peer) {
     lines.values().forEach(line -> line.peers.remove(peer));
   }
 
-  /** The next piece of work of a class that has time left, members first. */
+  /** Removes the next piece of work from the first class that is within its budget. */
   public Optional<Turn<T>> next(long nowNanos) {
     for (PeerClass from : ORDER) {
       Line<T> line = line(from);
@@ -87,17 +90,17 @@ public final class FairQueue<T> {
     Deque<T> waiting = line.peers.remove(peer);
     T work = waiting.removeFirst();
     if (!waiting.isEmpty()) {
-      line.peers.put(peer, waiting); // behind the others
+      line.peers.put(peer, waiting); // move the peer to the end
     }
     return new Turn<>(from, peer, work);
   }
 
-  /** Charges a class for work that took so long. */
+  /** Charges a class for {@code nanos} of CPU time. */
   public void spent(PeerClass from, long nanos, long nowNanos) {
     line(from).debt.charge(nanos * 100 / percent(from), nowNanos);
   }
 
-  /** How long until {@link #next} has something; empty when nothing waits. */
+  /** Returns the time until {@link #next} will return work, or empty if nothing is queued. */
   public Optional<Long> pauseNanos(long nowNanos) {
     return lines.values().stream()
         .filter(line -> !line.peers.isEmpty())

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.RateLimitedLog;
-import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
@@ -198,9 +197,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     switch (response.decode()) {
       case Decoded.Malformed<List<CertifiedBlock>> malformed -> {
         sync.answered(connection, List.of(), head, clock.millis());
-        connection
-            .peer()
-            .tell(new Peer.Close(GoodbyeReason.MALFORMED, malformed.rejection().sentence()));
+        connection.close(GoodbyeReason.MALFORMED, malformed.rejection().sentence());
       }
       case Decoded.Ok<List<CertifiedBlock>> ok -> {
         if (ok.value().isEmpty()) {
@@ -277,7 +274,6 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void refused(CertifiedBlock block, Rejection why) {
     SyncRule.evidence(head, block.certificate(), verifier)
         .forEach(found -> evidence.tell(new Consensus.EvidenceFound(head.kind(), found)));
-    sync.refused(clock.millis())
-        .ifPresent(s -> s.peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, why.sentence())));
+    sync.refused(clock.millis()).ifPresent(s -> s.close(GoodbyeReason.MISBEHAVED, why.sentence()));
   }
 }

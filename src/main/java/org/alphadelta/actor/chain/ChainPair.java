@@ -10,7 +10,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,8 +19,6 @@ import java.util.Set;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.actor.peer.Peers;
-import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -32,7 +29,6 @@ import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.wire.Scope;
 
 /**
  * Runs the Alpha and Delta chains of one genesis pair. It opens their stores and starts their
@@ -109,16 +105,14 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   public record Unsafe(GenesisPairId pair, String reason) implements Notification {}
 
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
-  private static final int MOST_EARLY_LOOKS = 64;
 
   private final GenesisPair pair;
   private final ChainEnvironment environment;
   private final PairLinks links;
   private final OpenChain.Opener opener;
   private final Map<ChainKind, OpenChain> chains = new EnumMap<>(ChainKind.class);
-  private final Map<ChainKind, ChainLedger.View> views = new EnumMap<>(ChainKind.class);
   private final Set<ChainKind> marked = EnumSet.noneOf(ChainKind.class);
-  private final List<Look> earlyLooks = new ArrayList<>();
+  private final ChainViews views = new ChainViews();
   private final PairMonitor watch;
   private final PairReports reports;
   private final ActorRef<SnapshotWriter.Command> snapshots;
@@ -163,7 +157,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             "snapshots",
             DispatcherSelector.blocking());
     chains.put(ChainKind.ALPHA, opener.alpha());
-    serve();
+    links.serve(pair, chains, closed);
     timers.startTimerWithFixedDelay(new LookDue(), LOOK_EVERY);
   }
 
@@ -183,7 +177,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case StartDelta start -> loadDelta();
       case DeltaLoaded loaded -> {
         chains.put(ChainKind.DELTA, opener.run(delta.orElseThrow().get()));
-        serve();
+        links.serve(pair, chains, closed);
       }
       case LeaveAlpha leave ->
           chain(ChainKind.ALPHA).consensus().tell(new Consensus.StopAfter(leave.height()));
@@ -197,10 +191,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
               .ifPresentOrElse(
                   chain -> chain.broadcast(transaction, replyTo),
                   () -> replyTo.tell(notOpen(transaction.transaction().chain().kind())));
-      case Look look -> show(look);
+      case Look look -> views.answer(look, chains.containsKey(look.kind()));
       case Certify(Hash proposal, List<SignedAttestation> attestations, var replyTo) ->
           replyTo.tell(
-              view(ChainKind.ALPHA)
+              views
+                  .get(ChainKind.ALPHA)
                   .flatMap(
                       alpha ->
                           UpgradeCertificates.ofChain(
@@ -209,28 +204,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case Agreement agreement -> onAgreement(agreement.notification());
       case LookDue due -> look();
       case Looked looked -> {
-        watch.looked(looked.standing(), view(looked.kind()), lifecycle().awaited(looked.kind()));
+        watch.looked(
+            looked.standing(), views.get(looked.kind()), lifecycle().awaited(looked.kind()));
         if (looked.kind() == ChainKind.ALPHA) {
-          view(ChainKind.ALPHA).ifPresent(reports::alphaStands);
+          views.get(ChainKind.ALPHA).ifPresent(reports::alphaStands);
         }
         progress(looked.kind());
       }
     }
     return this;
-  }
-
-  /**
-   * Replies with a chain's view. If the ledger has started but not reported yet, the request waits,
-   * because an empty reply would mean that the chain is not open.
-   */
-  private void show(Look look) {
-    if (chains.containsKey(look.kind())
-        && view(look.kind()).isEmpty()
-        && earlyLooks.size() < MOST_EARLY_LOOKS) {
-      earlyLooks.add(look);
-    } else {
-      look.replyTo().tell(view(look.kind()).map(view -> view));
-    }
   }
 
   private void loadDelta() {
@@ -239,30 +221,6 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       delta = Optional.of(loading);
       getContext().pipeToSelf(loading.loading(), (loaded, failure) -> new DeltaLoaded());
     }
-  }
-
-  /**
-   * Registers the pair with {@link Peers}. Once this validator has left the pair, it is served
-   * read-only and takes no transactions.
-   */
-  private void serve() {
-    chains.forEach(
-        (kind, chain) -> {
-          if (closed) {
-            links.relays().close(pair.id().chain(kind));
-          } else {
-            links.relays().open(pair.id().chain(kind), chain.peerSide().relay());
-          }
-        });
-    links
-        .peers()
-        .tell(
-            new Peers.Serve(
-                pair.id(),
-                closed ? Scope.READ_ONLY : Scope.FULL,
-                !closed,
-                pair.committee(),
-                chains.values().stream().flatMap(c -> c.recipients().stream()).toList()));
   }
 
   private Optional<OpenChain> to(ChainKind kind) {
@@ -275,7 +233,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private static CommandResult notOpen(ChainKind kind) {
-    return new CommandResult.Refused("not-ready", kind + " that is not open yet", "an open chain");
+    return CommandResult.notReady(
+        "The " + kind + " chain is not open on this node yet. Try again later.");
   }
 
   private void onLedger(ChainLedger.Notification notification) {
@@ -291,7 +250,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void onAgreement(Consensus.Notification notification) {
     switch (notification) {
-      case Consensus.EvidenceFound found -> keep(found.kind(), found.evidence());
+      case Consensus.EvidenceFound found ->
+          links.keep(pair.id().chain(found.kind()), found.evidence());
       case Consensus.Marked mark -> {
         marked.add(mark.kind());
         if (mark.kind() == ChainKind.ALPHA) {
@@ -303,15 +263,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
   }
 
-  private void keep(ChainKind kind, Evidence found) {
-    Optional.ofNullable(links.evidence().get(kind))
-        .ifPresent(keeper -> keeper.tell(new EvidenceKeeper.Keep(pair.id().chain(kind), found)));
-  }
-
   private void advanced(ChainLedger.Advanced advanced) {
-    views.put(advanced.kind(), advanced.view());
-    earlyLooks.forEach(getContext().getSelf()::tell);
-    earlyLooks.clear();
+    views.update(advanced.kind(), advanced.view(), getContext().getSelf());
     chain(advanced.kind()).advanced(advanced);
     snapshots.tell(new SnapshotWriter.Advanced(advanced.kind(), advanced.view()));
     agree(advanced.kind());
@@ -336,20 +289,16 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private PairLifecycle lifecycle() {
     return new PairLifecycle(
         environment.self(),
-        view(ChainKind.ALPHA).map(ChainLedger.View::head),
-        view(ChainKind.DELTA).map(ChainLedger.View::head),
+        views.get(ChainKind.ALPHA).map(ChainLedger.View::head),
+        views.get(ChainKind.DELTA).map(ChainLedger.View::head),
         closed);
-  }
-
-  private Optional<ChainLedger.View> view(ChainKind kind) {
-    return Optional.ofNullable(views.get(kind));
   }
 
   private void closeIfOver() {
     boolean allMarked = marked.size() == ChainKind.values().length;
     if (!closed && allMarked && lifecycle().over()) {
       closed = true;
-      serve();
+      links.serve(pair, chains, closed);
       links.node().tell(new Closed(pair.id()));
       progress(ChainKind.DELTA);
     }
@@ -368,7 +317,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private void progress(ChainKind kind) {
-    view(kind)
+    views
+        .get(kind)
         .ifPresent(
             view -> {
               links

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.consensus.engine.Effect;
 import org.alphadelta.consensus.engine.Engine;
@@ -288,10 +287,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private void refused(Effect.PeerRefused refused) {
     Optional.ofNullable(connections.get(refused.peer().name()))
-        .ifPresent(
-            s ->
-                s.peer()
-                    .tell(new Peer.Close(GoodbyeReason.MISBEHAVED, refused.reason().sentence())));
+        .ifPresent(s -> s.close(GoodbyeReason.MISBEHAVED, refused.reason().sentence()));
   }
 
   /**

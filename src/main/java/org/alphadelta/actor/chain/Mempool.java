@@ -191,8 +191,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         new Check.Refused(
             Rejection.of(
                 LedgerRejections.MEMPOOL_FULL,
-                waiting + " transactions that wait for a late block",
-                "fewer; try again"));
+                waiting + " transactions are waiting for an overdue block. Try again later."));
     return IntStream.range(0, checks.size())
         .mapToObj(
             i ->
@@ -218,8 +217,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private void submit(Submit submit) {
     CommandResult result =
         self.isEmpty() || pool.isEmpty()
-            ? new CommandResult.Refused(
-                "not-ready", "a node that cannot sign yet", "a validator on an open chain")
+            ? CommandResult.notReady(
+                "This node cannot sign: it has no validator key, or the chain is not open yet.")
             : submit(self.get(), pool.get(), submit.payload());
     submit.replyTo().ifPresent(to -> to.tell(result));
   }

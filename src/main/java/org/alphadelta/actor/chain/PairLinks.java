@@ -6,8 +6,12 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.GovernanceSnapshot;
+import org.alphadelta.wire.Scope;
 
 /**
  * The actors that a {@link ChainPair} talks to.
@@ -24,5 +28,33 @@ public record PairLinks(
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade) {
   public PairLinks {
     evidence = Map.copyOf(evidence);
+  }
+
+  /**
+   * Registers the pair with {@link Peers}. Once this validator has left the pair, it is served
+   * read-only and takes no transactions.
+   */
+  void serve(GenesisPair pair, Map<ChainKind, OpenChain> chains, boolean closed) {
+    chains.forEach(
+        (kind, chain) -> {
+          if (closed) {
+            relays.close(pair.id().chain(kind));
+          } else {
+            relays.open(pair.id().chain(kind), chain.peerSide().relay());
+          }
+        });
+    peers.tell(
+        new Peers.Serve(
+            pair.id(),
+            closed ? Scope.READ_ONLY : Scope.FULL,
+            !closed,
+            pair.committee(),
+            chains.values().stream().flatMap(c -> c.recipients().stream()).toList()));
+  }
+
+  /** Sends evidence of misbehaviour to the actor that journals it. */
+  void keep(ChainId chain, Evidence found) {
+    Optional.ofNullable(evidence.get(chain.kind()))
+        .ifPresent(keeper -> keeper.tell(new EvidenceKeeper.Keep(chain, found)));
   }
 }

@@ -3,7 +3,6 @@ package org.alphadelta.actor.chain;
 import akka.actor.typed.ActorRef;
 import java.util.List;
 import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.ledger.SignedTransaction;
@@ -61,7 +60,7 @@ sealed interface TransactionBatch {
     /** Disconnects the peer, because honest nodes verify transactions before they forward them. */
     @Override
     public void forged(Rejection reason) {
-      message.connection().peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, reason.sentence()));
+      message.connection().close(GoodbyeReason.MISBEHAVED, reason.sentence());
     }
 
     @Override
@@ -97,8 +96,7 @@ sealed interface TransactionBatch {
     public void answer(List<Check> results) {
       replyTo.tell(
           results.isEmpty()
-              ? new CommandResult.Refused(
-                  "not-ready", "a chain that is not open yet", "an open chain")
+              ? CommandResult.notReady("The chain is not open on this node yet. Try again later.")
               : Mempool.result(transaction, results.getFirst()));
     }
 

@@ -11,14 +11,18 @@ record CheckedAttestations(
     PeerConnection.Received message, SignatureChecks.Checked<SignedAttestation> result) {
 
   /**
-   * Verifies attestations in the background. {@code then} runs on another thread and must do
-   * nothing but send a message.
+   * Verifies attestations in the background, or just acknowledges the message if there are none.
+   * {@code then} runs on another thread and must do nothing but send a message.
    */
   static void check(
       SignatureChecks checks,
       PeerConnection.Received message,
       List<SignedAttestation> claims,
       Consumer<CheckedAttestations> then) {
+    if (claims.isEmpty()) {
+      message.done();
+      return;
+    }
     PeerConnection from = message.connection();
     checks.check(
         from.peerClass(),

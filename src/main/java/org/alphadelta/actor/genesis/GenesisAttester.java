@@ -69,7 +69,7 @@ final class GenesisAttester {
             "the signing state "
                 + sign.path()
                 + " is missing although this node has run the chain before. The disk may have "
-                + "been restored from a backup; see docs/damage.md");
+                + "been restored from a backup; see docs/run-a-validator.md");
       }
       try {
         sign.ensure();

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.actor.BoundedMap;
-import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -145,7 +144,7 @@ final class GenesisSearch {
   }
 
   private static void leave(PeerConnection connection, Rejection why) {
-    connection.peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, why.sentence()));
+    connection.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
 
   void closed(PeerConnection connection) {

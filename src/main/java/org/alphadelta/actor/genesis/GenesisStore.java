@@ -19,7 +19,7 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.RateLimitedLog;
-import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.actor.peer.Recipient;
@@ -32,12 +32,10 @@ import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.StateMessage;
 
 /**
@@ -120,17 +118,17 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   private static final int MAX_FOLLOWERS = 8;
 
-  private final NodeEnvironment environment;
   private final ActorRef<Peers.Command> peers;
   private final ActorRef<Notification> node;
   private final ParameterFetches parameters;
   private final HeldCertificates certificates;
   private final AttestationPool pool;
+  private final GenesisGossip gossip;
+  private final SignatureChecks checks;
   private final RateLimitedLog refusal = new RateLimitedLog(MonotonicClock.system());
   private final ActorRef<GenesisServer.Command> server;
   private final ActorRef<StateFetcher.Command> fetcher;
 
-  private final Set<PeerConnection> connections = new LinkedHashSet<>();
   private final Set<ActorRef<CertificatesHeld>> certificateFollowers = new LinkedHashSet<>();
   private final Set<ActorRef<ContradictionFound>> contradictionFollowers = new LinkedHashSet<>();
 
@@ -149,10 +147,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       ActorRef<Peers.Command> peers,
       ActorRef<Notification> node) {
     super(context);
-    this.environment = environment;
     this.peers = peers;
     this.node = node;
+    this.checks = environment.checks();
     this.pool = new AttestationPool(environment);
+    this.gossip = new GenesisGossip(pool, this::offer, this::accuse);
     this.fetcher = spawn(StateFetcher.create(environment), "state-fetcher");
     this.parameters =
         new ParameterFetches(
@@ -188,22 +187,17 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Event event -> onEvent(event.event());
-      case Hold hold -> hold(hold);
+      case Hold hold -> gossip.hold(hold);
       case Certified certified -> certified(certified.certificates());
       case FindSuccessor(GenesisPairId source) ->
-          pool.ofAlpha(source.alpha()).ifPresent(this::findSuccessor);
-      case Checked(CheckedAttestations checked) -> checked(checked);
-      case Contradicted known -> {
-        for (DoubleAttestation found : pool.contradicted(known.evidence())) {
-          passOn(found.first(), Optional.empty());
-          passOn(found.second(), Optional.empty());
-        }
-        offer();
-      }
-      case Fetch fetch -> ask(parameters.fetch(fetch.cid(), fetch.replyTo()));
+          pool.ofAlpha(source.alpha()).ifPresent(gossip::findSuccessor);
+      case Checked(CheckedAttestations checked) -> gossip.checked(checked);
+      case Contradicted known -> gossip.publish(known.evidence());
+      case Fetch fetch -> gossip.ask(parameters.fetch(fetch.cid(), fetch.replyTo()));
       case Keep keep -> parameters.keep(keep.pinned());
       case FetchState(StateFetcher.Command wanted) -> fetcher.tell(wanted);
-      case AccountsFetched(boolean usable) -> ask(usable ? parameters.requests() : List.of());
+      case AccountsFetched(boolean usable) ->
+          gossip.ask(usable ? parameters.requests() : List.of());
       case FollowCertificates follow -> {
         follow(certificateFollowers, follow.replyTo());
         follow.replyTo().tell(new CertificatesHeld(certificates.all()));
@@ -214,7 +208,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
           served.replyTo().tell(pool.served(served.pair(), certificates.proven()));
       case FetchDue due -> {
         writeCertificates();
-        ask(parameters.tick()); // a peer may have the files by now
+        gossip.ask(parameters.tick()); // a peer may have the files by now
       }
     }
     return this;
@@ -224,19 +218,17 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     PeerConnection connection = event.connection();
     switch (event) {
       case PeerConnection.Opened opened -> {
-        connections.add(connection);
+        gossip.opened(connection);
         fetcher.tell(new StateFetcher.Opened(connection));
-        pool.ids().forEach(id -> askAttestations(connection, id));
-        askSuccessor(connection);
         parameters.requests().forEach(connection::send);
       }
       case PeerConnection.Closed closed -> {
-        connections.remove(connection);
+        gossip.closed(connection);
         fetcher.tell(new StateFetcher.Closed(connection));
         server.tell(new GenesisServer.Gone(connection));
       }
       case PeerConnection.Received received -> {
-        if (connections.contains(connection)) {
+        if (gossip.isOpen(connection)) {
           heard(received);
         } else {
           received.done(); // the connection is closed, but waits for this acknowledgement
@@ -267,12 +259,19 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     }
   }
 
+  /**
+   * Verifies new attestations in the background. Known attestations and those from non-governors
+   * are skipped.
+   */
+  private void check(PeerConnection.Received received, List<SignedAttestation> attestations) {
+    List<SignedAttestation> news = attestations.stream().filter(pool::isNews).toList();
+    ActorRef<Command> self = getContext().getSelf();
+    CheckedAttestations.check(checks, received, news, checked -> self.tell(new Checked(checked)));
+  }
+
   private void take(PeerConnection from, GenesisMessage.ParametersResponse answer) {
     if (!parameters.take(answer)) {
-      from.peer()
-          .tell(
-              new Peer.Close(
-                  GoodbyeReason.MISBEHAVED, "the parameter file does not match its content id"));
+      from.close(GoodbyeReason.MISBEHAVED, "the parameter file does not match its content id");
     }
   }
 
@@ -297,86 +296,13 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     }
   }
 
-  /**
-   * Verifies new attestations in the background. Known attestations and those from non-governors
-   * are skipped.
-   */
-  private void check(PeerConnection.Received received, List<SignedAttestation> attestations) {
-    List<SignedAttestation> news = attestations.stream().filter(pool::isNews).toList();
-    if (news.isEmpty()) {
-      received.done();
-      return;
-    }
-    ActorRef<Command> self = getContext().getSelf();
-    CheckedAttestations.check(
-        environment.checks(), received, news, checked -> self.tell(new Checked(checked)));
-  }
-
-  private void checked(CheckedAttestations checked) {
-    PeerConnection from = checked.from();
-    for (SignedAttestation attestation : checked.result().valid()) {
-      if (pool.keep(attestation)) {
-        passOn(attestation, Optional.of(from));
-        offer();
-      }
-      accuse(attestation);
-    }
-    if (checked.result().forged().isPresent()) {
-      from.peer()
-          .tell(
-              new Peer.Close(GoodbyeReason.MISBEHAVED, "an attestation has an invalid signature"));
-    }
-    checked.message().done();
-  }
-
   /** Sends the current data to the server actor. */
   private void offer() {
     server.tell(new GenesisServer.Offer(pool.files(), pool.attestations(), certificates.proven()));
   }
 
-  private void accuse(SignedAttestation attestation) {
-    pool.contradiction(attestation)
-        .ifPresent(
-            found -> contradictionFollowers.forEach(to -> to.tell(new ContradictionFound(found))));
-  }
-
-  private void hold(Hold hold) {
-    pool.hold(hold.pair(), hold.attestations())
-        .forEach(attestation -> passOn(attestation, Optional.empty()));
-    offer();
-    hold.attestations().forEach(this::accuse);
-    connections.forEach(connection -> askAttestations(connection, hold.pair().id()));
-  }
-
-  /**
-   * Asks an outbound peer for the certificate of its pair's upgrade. Inbound peers are not asked,
-   * because anyone could then make this node verify certificates at will.
-   */
-  private static void askSuccessor(PeerConnection of) {
-    of.pair()
-        .filter(pair -> !of.inbound())
-        .map(pair -> new GenesisMessage.CertificatesRequest(pair.network(), pair.generation()))
-        .ifPresent(of::send);
-  }
-
-  private void findSuccessor(GenesisPair source) {
-    GenesisPairId id = source.id();
-    connections.stream()
-        .filter(
-            of -> !of.inbound() || of.validator().filter(source.committee()::contains).isPresent())
-        .forEach(
-            of -> of.send(new GenesisMessage.CertificatesRequest(id.network(), id.generation())));
-  }
-
-  private static void askAttestations(PeerConnection of, GenesisPairId id) {
-    of.send(new GenesisMessage.AttestationsRequest(id.network(), id.generation()));
-  }
-
-  private void passOn(SignedAttestation attestation, Optional<PeerConnection> from) {
-    PeerMessage gossip = new GenesisMessage.Attestations(List.of(attestation));
-    connections.stream()
-        .filter(s -> from.isEmpty() || !from.get().equals(s))
-        .forEach(s -> s.send(gossip));
+  private void accuse(DoubleAttestation found) {
+    contradictionFollowers.forEach(to -> to.tell(new ContradictionFound(found)));
   }
 
   private void certified(List<UpgradeCertificate> found) {
@@ -395,13 +321,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
             announceCertificates();
           }
         };
-    // Two cases cannot tolerate a failed write. A joining node must not start an outdated
-    // generation, and conflicting certificates must stop the node.
-    boolean urgent =
-        certificates.hasUnwritten()
-            && (!environment.disk().exists(environment.home().current())
-                || UpgradeCertificates.contradiction(certificates.proven()).isPresent());
-    if (urgent) {
+    if (certificates.mustWrite()) {
       writing.run();
     } else {
       unlessRefused(writing);
@@ -422,9 +342,5 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
           "Cannot add a subscriber to " + followers + ": the limit is " + MAX_FOLLOWERS);
     }
     followers.add(one);
-  }
-
-  private void ask(List<GenesisMessage.ParametersRequest> requests) {
-    requests.forEach(request -> connections.forEach(connection -> connection.send(request)));
   }
 }

@@ -59,8 +59,14 @@ final class HeldCertificates {
         && unwritten.add(certificate);
   }
 
-  boolean hasUnwritten() {
-    return !unwritten.isEmpty();
+  /**
+   * Returns whether a failed {@link #write} must stop the node. A joining node would otherwise
+   * start an outdated generation, and conflicting certificates would go unreported.
+   */
+  boolean mustWrite() {
+    return !unwritten.isEmpty()
+        && (!environment.disk().exists(environment.home().current())
+            || UpgradeCertificates.contradiction(proven()).isPresent());
   }
 
   /**

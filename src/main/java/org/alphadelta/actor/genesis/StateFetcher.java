@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -227,7 +226,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
             why.sentence());
     liars.add(from.nodeKey());
     closed(from);
-    from.peer().tell(new Peer.Close(GoodbyeReason.MISBEHAVED, why.sentence()));
+    from.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
 
   /** Starts the verification once the last chunk has arrived. */

@@ -22,7 +22,6 @@ import org.alphadelta.actor.chain.Submission;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -34,11 +33,8 @@ import org.alphadelta.governance.GovernorCommand;
 import org.alphadelta.governance.GovernorDecision;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
-import org.alphadelta.governance.Proposal;
-import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.journal.Linked;
-import org.alphadelta.ledger.Payload;
 
 /**
  * Takes part in on-chain governance for this node. It journals proposals and votes, fetches and
@@ -87,25 +83,19 @@ public final class Governor extends GovernorJournal<Governor.Command> {
       Optional<ActorRef<UpgradeProtocol.Command>> upgrade) {}
 
   private final Links links;
-  private final ActorRef<GenesisStore.Stored> parameters;
   private final NodeEnvironment environment;
+  private final GovernorDuties duties;
   private final FollowUpEvents followUps;
 
   /** The newest state of each local Alpha chain, least recently updated first. */
   private final BoundedMap<Hash, Observe> chains = new BoundedMap<>(MAX_CHAINS);
 
-  private final SentTransactions sent = new SentTransactions();
   private final TimerScheduler<Command> timers;
   private final ActorRef<Command> selfRef;
   private Optional<EarlyYes> early = Optional.empty();
 
-  /** The parameter files requested by this process. An evicted entry is simply requested again. */
-  private final BoundedMap<Cid, Boolean> requested = new BoundedMap<>(MAX_REQUESTED);
-
   /** Each upgrade adds a chain. Evicting an old chain is harmless, because it no longer changes. */
   private static final int MAX_CHAINS = 16;
-
-  private static final int MAX_REQUESTED = 1_024;
 
   /**
    * How long a Yes vote waits for its parameter files. A proposal appears on chain slightly before
@@ -132,9 +122,13 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     this.timers = timers;
     this.selfRef = context.getSelf();
     this.links = links;
-    this.parameters =
-        context.messageAdapter(
-            GenesisStore.Stored.class, stored -> new ParametersStored(stored.cid(), stored.size()));
+    this.duties =
+        new GovernorDuties(
+            environment.validator().map(Signer::publicKey),
+            links,
+            context.messageAdapter(
+                GenesisStore.Stored.class,
+                stored -> new ParametersStored(stored.cid(), stored.size())));
     this.environment = environment;
     this.followUps = new FollowUpEvents(environment, context.getLog());
   }
@@ -180,7 +174,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         journal,
         new GovernorCommand.Observe(
             snapshot.chain(), snapshot.height(), snapshot.state(), snapshot.source()),
-        after -> proceed(after, observed),
+        after -> duties.proceed(after, observed),
         refused -> {});
   }
 
@@ -189,13 +183,14 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     Optional<Signer> self = environment.validator();
     Optional<Observe> chain = chainOf(cast.proposal());
     if (self.isEmpty() || chain.isEmpty()) {
-      cast.replyTo()
-          .tell(
-              new CommandResult.Refused(
-                  "unknown-proposal",
-                  cast.proposal().hex()
-                      + (self.isEmpty() ? " on a node without a validator key" : ""),
-                  "an open proposal of the chain this node runs"));
+      String why =
+          self.isEmpty()
+              ? "this node has no validator key."
+              : "this node does not know it. Check the id, and that the node is in sync.";
+      refuse(
+          cast,
+          Rejection.of(
+              "unknown-proposal", "Cannot vote on proposal " + cast.proposal().hex() + ": " + why));
       return Effect().none();
     }
     GovernanceSnapshot snapshot = chain.get().snapshot();
@@ -208,14 +203,10 @@ public final class Governor extends GovernorJournal<Governor.Command> {
             cast.proposal(),
             cast.ballot(),
             cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty()),
-        after -> {
-          Payload vote = new Payload.CastVote(cast.proposal(), cast.ballot());
-          sent.sent(vote, snapshot.height());
-          chain.get().replyTo().tell(new Submission(vote, Optional.of(cast.replyTo())));
-        },
+        after -> duties.sendVote(chain.get(), cast),
         refused -> {
           if (refused.code().equals(GovernanceRejections.GENESIS_NOT_REBUILT)) {
-            fetchBoth(snapshot, cast.proposal());
+            duties.fetchBoth(snapshot, cast.proposal());
           }
           whenRefused.accept(refused);
         });
@@ -246,16 +237,6 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         .map(GenesisPair::id);
   }
 
-  /** Fetches both parameter files again, in case a local copy was lost. */
-  private void fetchBoth(GovernanceSnapshot snapshot, Hash proposal) {
-    ProposalTerms terms = snapshot.state().proposal(proposal).orElseThrow().terms();
-    List.of(terms.alphaParams(), terms.deltaParams()).forEach(this::fetch);
-  }
-
-  private void fetch(Cid cid) {
-    links.genesisStore().tell(new GenesisStore.Fetch(cid, parameters));
-  }
-
   private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> stored(
       Journaled<GovernorEvent, GovernorState> journal, ParametersStored stored) {
     Optional<GovernanceSnapshot> asking =
@@ -273,67 +254,12 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         journal,
         new GovernorCommand.PinParameters(asking.get().chain(), stored.cid(), stored.size()),
         after -> {
-          chains.values().forEach(chain -> proceed(after, chain));
+          chains.values().forEach(chain -> duties.proceed(after, chain));
           if (early.flatMap(yes -> after.rebuilt(yes.cast().proposal())).isPresent()) {
             selfRef.tell(new YesDue());
           }
         },
         refused -> {});
-  }
-
-  /** Performs the outstanding work that the chain's newest state requires of this node. */
-  private void proceed(GovernorState state, Observe chain) {
-    for (Proposal proposal : chain.snapshot().state().proposals().values()) {
-      if (proposal.status() == ProposalStatus.OPEN) {
-        fetchMissing(state, proposal.terms());
-      }
-    }
-    environment.validator().map(Signer::publicKey).ifPresent(self -> act(state, chain, self));
-  }
-
-  /**
-   * Requests missing parameter files. Journaled files are also requested once per process, because
-   * the journal may have moved to a machine that lacks them.
-   */
-  private void fetchMissing(GovernorState state, ProposalTerms terms) {
-    for (Cid cid : List.of(terms.alphaParams(), terms.deltaParams())) {
-      if (requested.get(cid).isEmpty() || !state.pinned().containsKey(cid)) {
-        requested.put(cid, true);
-        fetch(cid);
-      }
-    }
-  }
-
-  private void act(GovernorState state, Observe chain, PublicKey self) {
-    GovernanceSnapshot snapshot = chain.snapshot();
-    state
-        .votesToSend(snapshot.chain(), snapshot.state(), self, snapshot.height() + 1)
-        .forEach(vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot())));
-    state
-        .readinessToSend(
-            snapshot.chain(),
-            snapshot.state(),
-            self,
-            snapshot.height() + 1,
-            snapshot.parameters().freeze())
-        .forEach(
-            ready ->
-                send(
-                    chain,
-                    new Payload.AttestReadiness(ready.proposal(), ready.alpha(), ready.delta())));
-    links
-        .upgrade()
-        .ifPresent(
-            upgrade ->
-                new PendingUpgrades(state, snapshot, self).commands().forEach(upgrade::tell));
-  }
-
-  private void send(Observe chain, Payload payload) {
-    long height = chain.snapshot().height();
-    if (sent.isDue(payload, height)) {
-      sent.sent(payload, height);
-      chain.replyTo().tell(new Submission(payload, Optional.empty()));
-    }
   }
 
   /** Persists the events of a command together with their {@link FollowUpEvents}. */

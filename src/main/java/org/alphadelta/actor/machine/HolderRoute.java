@@ -22,10 +22,8 @@ import org.alphadelta.ledger.Payload;
 public final class HolderRoute implements ValidatorPort {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final CommandResult NO_HOLDER =
-      new CommandResult.Refused(
-          "not-ready",
-          "no machine in reach that holds the seat",
-          "one; 'adn cluster status' names it");
+      CommandResult.notReady(
+          "Cannot reach the machine that holds the seat and signs. Run 'adn cluster status'.");
 
   record Holder(ActorRef<MachineAgent.Command> agent, Scheduler scheduler) {}
 

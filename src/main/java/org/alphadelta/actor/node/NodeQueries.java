@@ -15,6 +15,7 @@ import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Payload;
@@ -126,7 +127,8 @@ final class NodeQueries {
     Optional<Hash> proposal = board.upgrade();
     return proposal.isPresent() && children.retryUpgrade(UpgradeProtocol.Occasion.OPERATOR)
         ? new CommandResult.Accepted(proposal.get())
-        : new CommandResult.Refused("no-upgrade", "none", "an upgrade that this node has taken up");
+        : new CommandResult.Refused(
+            Rejection.of("no-upgrade", "This node has no upgrade to retry."));
   }
 
   private void submit(Submit submit) {
@@ -141,7 +143,7 @@ final class NodeQueries {
                 submit
                     .replyTo()
                     .tell(
-                        new CommandResult.Refused(
-                            "not-ready", "no chain yet", "a verified genesis")));
+                        CommandResult.notReady(
+                            "The node has no verified genesis yet. Try again later.")));
   }
 }

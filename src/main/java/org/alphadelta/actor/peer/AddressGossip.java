@@ -73,8 +73,7 @@ final class AddressGossip {
       tell(connections.stream().filter(c -> !c.equals(from)).toList(), learned);
     }
     if (checked.endpoints().forged().isPresent()) {
-      from.peer()
-          .tell(new Peer.Close(GoodbyeReason.MISBEHAVED, "an address has an invalid signature"));
+      from.close(GoodbyeReason.MISBEHAVED, "an address has an invalid signature");
     }
     checked.message().done();
   }

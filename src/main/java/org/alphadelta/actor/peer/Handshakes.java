@@ -111,10 +111,6 @@ final class Handshakes<C, P> {
     return late;
   }
 
-  boolean isWaiting() {
-    return !waiting.isEmpty();
-  }
-
   private long count(boolean known) {
     return running.values().stream().filter(begun -> begun.known() == known).count();
   }

@@ -14,19 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.Handshake;
 import org.alphadelta.wire.HandshakeMessage;
-import org.alphadelta.wire.HandshakeRejection;
-import org.alphadelta.wire.HandshakeResult;
-import org.alphadelta.wire.HandshakeState;
-import org.alphadelta.wire.HandshakeStep;
 import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.RefusalCode;
 import org.alphadelta.wire.Text;
-import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
 /**
@@ -89,16 +80,15 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private record Quiet() implements Command {}
 
   /** The time that the peer gets to read a goodbye. */
-  private static final Duration GOODBYE_TIME = Duration.ofMillis(500);
+  static final Duration GOODBYE_TIME = Duration.ofMillis(500);
 
   /**
    * The maximum time for which a closed connection's unhandled messages count against the limits.
    */
   private static final Duration HANDLING_TIME = Duration.ofMinutes(1);
 
-  private final HandshakeFactory handshakes;
   private final PeerSettings settings;
-  private final ConnectionOrigin origin;
+  private final PeerHandshake handshake;
   private final ActorRef<Peers.Command> peers;
   private final TimerScheduler<Command> timers;
   private final PeerSocket socket;
@@ -109,8 +99,6 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final ConnectionLog log;
   private boolean closing;
   private boolean ended;
-  private Optional<Handshake> handshake = Optional.empty();
-  private HandshakeState state = new HandshakeState.AwaitsHello();
 
   /** The dependencies that all connections of a node share. */
   record Shared(HandshakeFactory handshakes, PeerBudgets budgets, ActorRef<Peers.Command> peers) {}
@@ -127,12 +115,10 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       PeerSocket.Connection connection) {
     super(context);
     this.timers = timers;
-    this.handshakes = shared.handshakes();
-    this.settings = handshakes.settings();
-    this.origin = connection.origin();
+    this.settings = shared.handshakes().settings();
     this.peers = shared.peers();
     ActorRef<Command> self = context.getSelf();
-    this.other = new RemotePeer(origin, self);
+    this.other = new RemotePeer(connection.origin(), self);
     this.log = new ConnectionLog(context::getLog, other);
     this.reader =
         new PeerReader(
@@ -148,6 +134,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
             new TlsRecords(reader::spend),
             () -> self.tell(new SocketDue()));
     this.writer = new FrameWriter(socket, shared.budgets().memory(), other);
+    this.handshake = new PeerHandshake(shared, other, log, this::send, this::end);
     timers.startSingleTimer(new HandshakeLate(), settings.handshakeTimeout());
     timers.startTimerWithFixedDelay(new Quiet(), settings.silence().dividedBy(2));
   }
@@ -212,32 +199,21 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     writer.flush();
     for (PeerSocket.Event event : socket.advance()) {
       switch (event) {
-        case PeerSocket.Identified identified -> identified(identified.key());
+        case PeerSocket.Identified identified -> {
+          if (!closing) {
+            handshake.start(identified.key());
+          }
+        }
         case PeerSocket.Received received -> reader.received(received.bytes(), socket::askForMore);
         case PeerSocket.Writable now -> writer.writable();
         case PeerSocket.Paused paused -> timers.startSingleTimer(new RecordsPaid(), paused.pause());
-        case PeerSocket.Flooded flooded -> peers.tell(new Peers.Ban(origin));
+        case PeerSocket.Flooded flooded -> peers.tell(new Peers.Ban(other.origin()));
         case PeerSocket.Closed closed -> {
           return gone(closed.reason());
         }
       }
     }
     return this;
-  }
-
-  private void identified(PublicKey key) {
-    if (closing) {
-      return;
-    }
-    Optional<PublicKey> expected = origin.expected();
-    if (expected.isPresent() && !expected.get().equals(key)) {
-      log.wrongKey(key, expected.get());
-      end(Duration.ZERO);
-      return;
-    }
-    Handshake begun = handshakes.begin(origin, key);
-    handshake = Optional.of(begun);
-    step(begun.begin());
   }
 
   private Behavior<Command> unlessOver() {
@@ -248,7 +224,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final class Read implements PeerReader.Connection {
     @Override
     public void onHandshake(HandshakeMessage message) {
-      handshake.ifPresent(h -> step(h.on(state, message)));
+      handshake.receive(message);
     }
 
     /** Handles a control message. A pong needs no action, because any frame counts as activity. */
@@ -275,39 +251,6 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     public void close(GoodbyeReason reason, String text) {
       Peer.this.close(reason, text);
     }
-  }
-
-  private void step(HandshakeStep step) {
-    step.send().forEach(this::send);
-    switch (step) {
-      case HandshakeStep.Continue next -> state = next.state();
-      case HandshakeStep.Established established -> established(established.result());
-      case HandshakeStep.Failed failed -> refused(failed.rejection());
-    }
-  }
-
-  private void established(HandshakeResult shaken) {
-    timers.cancel(new HandshakeLate());
-    peers.tell(new Peers.Established(other.proven(shaken)));
-  }
-
-  private void refused(HandshakeRejection rejection) {
-    log.refused(origin.side(), rejection);
-    if (rejection instanceof HandshakeRejection.RefusedByPeer byPeer
-        && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
-      peers.tell(new Peers.RefusedWith(byPeer.refusal().certificates()));
-      if (origin instanceof ConnectionOrigin.Dialed dialed
-          && isOfLaterNetwork(byPeer.refusal().held(), dialed.attempt().wanted())) {
-        peers.tell(new Peers.WentOn(dialed.attempt().address()));
-      }
-    }
-    end(GOODBYE_TIME);
-  }
-
-  private static boolean isOfLaterNetwork(Optional<GenesisPairId> held, Wanted wanted) {
-    return held.filter(pair -> pair.network() != wanted.network())
-        .flatMap(pair -> wanted.pairId().map(pair::isLaterThan))
-        .orElse(false);
   }
 
   private void send(WireMessage message) {

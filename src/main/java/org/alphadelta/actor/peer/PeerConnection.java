@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Scope;
@@ -53,6 +54,11 @@ public record PeerConnection(
   public static void broadcast(Collection<PeerConnection> to, PeerMessage message) {
     SharedFrame frame = new SharedFrame(message);
     to.forEach(connection -> connection.peer().tell(new Peer.Send(frame, Optional.empty())));
+  }
+
+  /** Sends a goodbye and closes the connection. */
+  public void close(GoodbyeReason reason, String text) {
+    peer.tell(new Peer.Close(reason, text));
   }
 
   public Optional<GenesisPairId> pair() {

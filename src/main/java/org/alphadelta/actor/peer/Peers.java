@@ -2,25 +2,19 @@ package org.alphadelta.actor.peer;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import java.net.InetSocketAddress;
-import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.RateLimitedLog;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -124,32 +118,20 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private static final Duration DIAL_EVERY = Duration.ofMillis(200);
 
-  /** Untrusted hosts have their own thread, so that their TLS and frames never delay a vote. */
-  private static final String STRANGERS_DISPATCHER = "adn-strangers-dispatcher";
-
-  private static final String MEMBERS_DISPATCHER = "adn-members-dispatcher";
-
   private final PeerSettings settings;
-  private final NodeEnvironment environment;
-  private final PeerBudgets budgets;
   private final ServedPairs served;
   private final Map<ActorRef<Peer.Command>, ConnectionSlots.Slot> connections =
       new LinkedHashMap<>();
-  private final Handshakes<PeerPort.Accepted, ActorRef<Peer.Command>> handshakes;
   private final Dialing dialing = new Dialing();
-  private final Bans bans = new Bans();
-  private final RateLimitedLog banned = new RateLimitedLog(MonotonicClock.system());
   private final AddressBook book;
   private final KnownHosts hosts;
   private final AddressGossip gossip;
   private final DialPlan plan;
+  private final PeerConnector connector;
   private final ConnectionSlots slots;
   private final Recipient<?> addresses;
   private final StaleNodes stale;
   private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
-
-  /** The number of live {@link Peer} actors, including those in a handshake or closing. */
-  private int alive;
 
   /** Creates the actor. {@link PeerPort#bind} supplies the inbound connections. */
   public static Behavior<Command> create(PeerSettings settings, NodeEnvironment environment) {
@@ -165,27 +147,15 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       NodeEnvironment environment) {
     super(context);
     this.settings = settings;
-    this.environment = environment;
-    this.budgets =
-        new PeerBudgets(
-            new PeerMemory(settings.memory().part(), settings.ticks()), new WorkBudget());
     this.served = new ServedPairs(environment.pins().network());
     this.book = new AddressBook(settings, environment, served, now());
     this.hosts = new KnownHosts(book, now());
     this.gossip = new AddressGossip(book, environment.checks());
     this.plan = new DialPlan(settings, environment, served, book, dialing);
     this.slots = new ConnectionSlots(settings.nodeKey(), settings.maxPeers());
-    this.handshakes = new Handshakes<>(now());
+    this.connector = new PeerConnector(context, settings, environment, served, hosts, dialing);
     this.stale = new StaleNodes(settings.nodeKey());
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesCame::new);
-    for (String loop : List.of(MEMBERS_DISPATCHER, STRANGERS_DISPATCHER)) {
-      // Start the socket loops now, because they need file descriptors that may run out later.
-      context
-          .getSystem()
-          .dispatchers()
-          .lookup(DispatcherSelector.fromConfig(loop))
-          .execute(() -> {});
-    }
     timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
     timers.startTimerWithFixedDelay(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
   }
@@ -222,9 +192,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           gossip.checked(checked, connections(), now());
       case RefusedWith refused -> refusals.accept(refused.certificates());
       case WentOn(ListenAddress address) -> book.handedOver(address);
-      case Ban(ConnectionOrigin origin) -> ban(origin);
-      case Incoming incoming -> accept(incoming.connection());
-      case HandshakeDue due -> beginHandshakes();
+      case Ban(ConnectionOrigin origin) -> connector.ban(origin);
+      case Incoming incoming -> connector.accept(incoming.connection());
+      case HandshakeDue due -> connector.beginHandshakes();
       case DialDue due -> {
         hosts.renew(now());
         gossip.renew(connections(), now());
@@ -234,11 +204,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         plan.exhausted(connections.values(), now())
             .forEach(
                 told ->
-                    told.peer()
-                        .tell(
-                            new Peer.Close(
-                                GoodbyeReason.PLACE_NEEDED, "trying other peers for the genesis")));
-        plan.due(connections.values(), now()).forEach(this::dial);
+                    told.close(GoodbyeReason.PLACE_NEEDED, "trying other peers for the genesis"));
+        plan.due(connections.values(), now()).forEach(connector::dial);
       }
     }
     return this;
@@ -262,7 +229,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         .filter(connection -> connection.pair().equals(Optional.of(serve.pair())))
         .forEach(connection -> introduce(connection, fresh));
     // Dial immediately: after a failover the validator misses votes until it is connected.
-    plan.due(connections.values(), now()).forEach(this::dial);
+    plan.due(connections.values(), now()).forEach(connector::dial);
   }
 
   /** Notifies new recipients of a connection before any of its messages is routed to them. */
@@ -275,111 +242,14 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     connection.peer().tell(new Peer.Route(all));
   }
 
-  private void accept(PeerPort.Accepted connection) {
-    AddressRange range = AddressRange.of(connection.from().getAddress());
-    if (hosts.isKnown(range) && handshakes.admitsKnown(range, now())) {
-      begin(connection, true);
-    } else {
-      handshakes.offer(range, connection).ifPresent(late -> PeerPort.close(late.channel()));
-    }
-  }
-
-  private void beginHandshakes() {
-    handshakes
-        .late(now())
-        .forEach(
-            peer ->
-                peer.tell(new Peer.Close(GoodbyeReason.PLACE_NEEDED, "the handshake is too slow")));
-    budgets
-        .memory()
-        .slowest()
-        .ifPresent(
-            peer ->
-                peer.tell(
-                    new Peer.Close(
-                        GoodbyeReason.MISBEHAVED,
-                        "the transfer is too slow and holds memory that other peers need")));
-    if (alive < settings.maxPeers() + 2 * Handshakes.MOST) {
-      handshakes.next(now()).ifPresent(connection -> begin(connection, false));
-    }
-  }
-
-  private void begin(PeerPort.Accepted connection, boolean known) {
-    InetSocketAddress from = connection.from();
-    AddressRange range = AddressRange.of(from.getAddress());
-    ConnectionOrigin origin =
-        new ConnectionOrigin.Listened(ListenAddress.of(from).toString(), range);
-    if (bans.has(origin.account(), now())) {
-      PeerPort.close(connection.channel());
-      return;
-    }
-    ActorRef<Peer.Command> peer =
-        spawn(
-            origin,
-            CompletableFuture.completedFuture(connection.channel()),
-            hosts.isKnown(range) ? MEMBERS_DISPATCHER : STRANGERS_DISPATCHER,
-            Optional.empty());
-    handshakes.begun(peer, known, now());
-  }
-
-  private void ban(ConnectionOrigin origin) {
-    bans.add(origin.account(), now());
-    if (banned.isDue()) {
-      getContext()
-          .getLog()
-          .warn(
-              "{} is banned for a minute: it sent too many TLS records without data (logged "
-                  + "at most once a minute)",
-              origin.address());
-    }
-  }
-
-  private void dial(Dialing.Attempt attempt) {
-    ConnectionOrigin origin =
-        new ConnectionOrigin.Dialed(
-            attempt,
-            Optional.ofNullable(settings.peers().get(attempt.address())).flatMap(key -> key));
-    if (bans.has(origin.account(), now())) {
-      dialing.failed(attempt, now());
-      return;
-    }
-    ActorRef<Peer.Command> peer =
-        spawn(origin, PeerPort.dial(attempt.address()), MEMBERS_DISPATCHER, Optional.of(attempt));
-    dialing.started(attempt, peer);
-  }
-
-  private ActorRef<Peer.Command> spawn(
-      ConnectionOrigin origin,
-      CompletableFuture<SocketChannel> channel,
-      String dispatcher,
-      Optional<Dialing.Attempt> attempt) {
-    ActorRef<Peer.Command> peer =
-        getContext()
-            .spawnAnonymous(
-                Peer.create(
-                    new Peer.Shared(
-                        new HandshakeFactory(settings, environment, served.admission()),
-                        budgets,
-                        getContext().getSelf()),
-                    new PeerSocket.Connection(origin, channel)),
-                DispatcherSelector.fromConfig(dispatcher));
-    alive++;
-    getContext().watchWith(peer, new Ended(peer, attempt));
-    return peer;
-  }
-
   private void established(PeerConnection connection) {
-    handshakes.ended(connection.peer());
+    connector.handshakeEnded(connection.peer());
     dialing
         .established(connection.peer())
         .ifPresent(attempt -> book.found(attempt.address(), connection.nodeKey()));
     book.classify(connection);
     if (hosts.learn(connection, now())) { // it must reconnect to get the members' thread
-      connection
-          .peer()
-          .tell(
-              new Peer.Close(
-                  GoodbyeReason.PLACE_NEEDED, "reconnect to be served as a committee member"));
+      connection.close(GoodbyeReason.PLACE_NEEDED, "reconnect to be served as a committee member");
       return;
     }
     ConnectionSlots.Slot slot =
@@ -388,7 +258,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     ConnectionSlots.Allocation allocation = slots.allocate(slot, connections.values());
     for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
       PeerConnection leaving = eviction.connection();
-      leaving.peer().tell(new Peer.Close(eviction.reason(), eviction.text()));
+      leaving.close(eviction.reason(), eviction.text());
       hungUp(leaving.peer());
     }
     if (!allocation.stays()) {
@@ -401,7 +271,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   private void hungUp(ActorRef<Peer.Command> peer) {
-    handshakes.ended(peer);
+    connector.handshakeEnded(peer);
     ConnectionSlots.Slot slot = connections.remove(peer);
     if (slot != null) {
       served
@@ -412,7 +282,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private void ended(Ended ended) {
     hungUp(ended.peer());
-    alive--;
+    connector.peerStopped();
     ended
         .dialed()
         .ifPresent(

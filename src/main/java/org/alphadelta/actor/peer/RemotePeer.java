@@ -21,6 +21,10 @@ final class RemotePeer {
     this.phase = origin.side() == Side.DIALER ? Phase.DIALING : Phase.ACCEPTING;
   }
 
+  ConnectionOrigin origin() {
+    return origin;
+  }
+
   String address() {
     return origin.address();
   }

@@ -10,14 +10,14 @@ import org.alphadelta.core.TimeDebt;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Processor time that peers may cause. It is spent by holder: a range of addresses of strangers, or
- * the key of another peer. Holders that want more than their class has share it equally, so that
- * none can take its class, whatever the number of its addresses, and connecting again refills
- * nothing. A peer in debt is read more slowly; nothing is lost. Any thread may call it; time comes
- * in as an argument.
+ * Limits the CPU time that peers can make this node spend. A peer that is over its budget is read
+ * more slowly, but none of its messages is dropped. Thread-safe.
+ *
+ * <p>Time is charged to a {@link CostAccount}, so reconnecting does not reset a budget. Busy
+ * accounts share their class's budget equally, so a single peer cannot starve its class.
  */
 final class WorkBudget {
-  /** What was not spent is saved for that long, by each holder and by a class. */
+  /** The maximum credit that an idle account or class can accumulate. */
   static final long BURST_NANOS = Duration.ofMillis(250).toNanos();
 
   private static final int WHOLE = 1_000;
@@ -25,8 +25,8 @@ final class WorkBudget {
   private final Map<PeerClass, Spending> classes = new EnumMap<>(PeerClass.class);
 
   /**
-   * Thousandths of one processor: for all strangers, for all pinned peers, and for each member, of
-   * which there are as many as a committee has.
+   * Returns the budget in thousandths of one core. Untrusted peers share one budget, pinned peers
+   * share another, and each committee member has its own.
    */
   static int share(PeerClass peerClass) {
     return switch (peerClass) {
@@ -36,7 +36,10 @@ final class WorkBudget {
     };
   }
 
-  /** Charges work; returns how long its holder has to wait before it may cause more. */
+  /**
+   * Charges CPU time to an account. Returns how long the account must wait before it may cause more
+   * work.
+   */
   synchronized Duration spend(
       PeerClass peerClass, CostAccount holder, long workNanos, long nowNanos) {
     Spending spending = classes.computeIfAbsent(peerClass, first -> new Spending(nowNanos));
@@ -71,7 +74,10 @@ final class WorkBudget {
       return accounts.computeIfAbsent(holder, unknown -> new TimeDebt(BURST_NANOS, now));
     }
 
-    /** Groups in debt and this one's, times holders of its group in debt and itself. */
+    /**
+     * Returns the divisor of this account's share: the number of busy groups times the number of
+     * busy accounts in its own group.
+     */
     private long sharers(CostAccount holder, long now) {
       Set<Object> groups = new HashSet<>(Set.of(holder.group()));
       long ofItsGroup = 1;

@@ -1,0 +1,328 @@
+package org.alphadelta.actor.genesis;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.genesis.GenesisFetcher.Command;
+import org.alphadelta.actor.genesis.GenesisFetcher.Contradicted;
+import org.alphadelta.actor.genesis.GenesisFetcher.Joiner;
+import org.alphadelta.actor.genesis.GenesisFetcher.Links;
+import org.alphadelta.actor.genesis.GenesisFetcher.NeedsPeers;
+import org.alphadelta.actor.genesis.GenesisFetcher.TooLarge;
+import org.alphadelta.actor.genesis.GenesisFetcher.Verified;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.Recipient;
+import org.alphadelta.genesis.AttestationTally;
+import org.alphadelta.genesis.ChunkRequests;
+import org.alphadelta.genesis.DoubleAttestation;
+import org.alphadelta.genesis.GenesisCommand;
+import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisState;
+import org.alphadelta.genesis.HeapShortage;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.store.genesis.ChunkFiles;
+import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.wire.Destination;
+import org.alphadelta.wire.GenesisMessage;
+
+/**
+ * Leads a node through the states that {@link GenesisFetcher} lists, from reading the cache to an
+ * accepted genesis with its initial state. It runs inside that actor, which persists each resulting
+ * {@link Step}.
+ */
+final class GenesisBootstrap {
+  /** The events to journal, and the action to run once they are durable. */
+  record Step(List<GenesisEvent> events, Consumer<GenesisState> then) {
+    static final Step NONE = run(() -> {});
+
+    /** Returns a step that journals nothing. */
+    static Step run(Runnable action) {
+      return new Step(List.of(), after -> action.run());
+    }
+  }
+
+  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+  private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
+
+  private final ActorContext<Command> context;
+  private final TimerScheduler<Command> timers;
+  private final Links links;
+  private final NodeEnvironment environment;
+  private final FollowedSuccession succession;
+  private final GenesisSearch search;
+  private final GenesisAcceptance acceptance;
+  private final ActorRef<GenesisStore.CertificatesHeld> certificates;
+  private final AwaitedState state;
+  private boolean begun;
+  private boolean verified;
+
+  /** Whether the node has already started from a genesis, possibly of an earlier generation. */
+  private boolean running;
+
+  /** Whether the state download was requested by {@link FindState}. */
+  private boolean forUpgraded;
+
+  /**
+   * Whether the genesis store is verifying a peer's certificates, which may prove a later
+   * generation.
+   */
+  private boolean verifyingCertificates;
+
+  GenesisBootstrap(
+      ActorContext<Command> context, TimerScheduler<Command> timers, Joiner joiner, Links links) {
+    this.context = context;
+    this.timers = timers;
+    this.links = links;
+    this.environment = joiner.environment();
+    this.succession = new FollowedSuccession(environment, joiner.rule());
+    this.search =
+        new GenesisSearch(
+            environment.pins(), new ChunkFiles(environment.disk(), environment.home()), HEAP_BYTES);
+    this.acceptance = new GenesisAcceptance(environment, succession);
+    this.certificates =
+        context.messageAdapter(
+            GenesisStore.CertificatesHeld.class,
+            held -> new GenesisFetcher.Certified(held.certificates()));
+    this.state =
+        new AwaitedState(
+            joiner,
+            context.messageAdapter(StateFetcher.Fetched.class, GenesisFetcher.StateFetched::new));
+    links
+        .genesisStore()
+        .tell(
+            new GenesisStore.FollowContradictions(
+                context.messageAdapter(
+                    GenesisStore.ContradictionFound.class,
+                    found -> new GenesisFetcher.Accuse(found.evidence()))));
+    askCertificates();
+  }
+
+  /**
+   * Subscribes to the store's certificates. The first reply reflects all messages sent to the store
+   * before.
+   */
+  void askCertificates() {
+    links.genesisStore().tell(new GenesisStore.FollowCertificates(certificates));
+  }
+
+  Step tick(GenesisState journal) {
+    return verified || verifyingCertificates ? Step.NONE : found(journal, search.tick());
+  }
+
+  void findState(GenesisPair upgraded) {
+    if (verified && state.genesis().isEmpty()) {
+      forUpgraded = true;
+      verified(new Verified(upgraded, List.of(), GenesisSource.CACHE));
+    }
+  }
+
+  Step verifyAndAccuse(GenesisState journal, DoubleAttestation evidence) {
+    return evidence.proves(environment.verifier()) ? accuse(journal, List.of(evidence)) : Step.NONE;
+  }
+
+  Step begin(GenesisState journal) {
+    begun = true;
+    succession.follow(new CertificateStore(environment.disk(), environment.home()).all());
+    search.begin(succession.joined(), journal.contradictions().all());
+    accused(journal);
+    Optional<HeapShortage> shortage = HeapShortage.of(acceptance.size(), HEAP_BYTES);
+    if (shortage.isPresent()) {
+      links.node().tell(new TooLarge(shortage.get()));
+      return Step.NONE;
+    }
+    return switch (acceptance.cached(journal)) {
+      case GenesisAcceptance.Usable(GenesisCandidate candidate) -> accept(journal, candidate);
+      case GenesisAcceptance.Missing(String why) -> Step.run(() -> fetch(why));
+      case GenesisAcceptance.Damaged(String reason, String sentence) -> {
+        context.getLog().warn(sentence);
+        yield new Step(
+            journal.quarantine(succession.joined().pins(), reason),
+            after -> fetch("the cache was damaged"));
+      }
+    };
+  }
+
+  /**
+   * Restarts the search if the certificates prove a later generation, even if a chain is already
+   * running.
+   */
+  Step certified(GenesisState journal, List<UpgradeCertificate> held) {
+    verifyingCertificates = false;
+    if (succession.follow(held) && begun) {
+      search.begin(succession.joined(), journal.contradictions().all());
+      verified = false;
+      forUpgraded = false;
+      state.forget();
+      fetch("upgrade certificates lead to " + succession.joined().newest().orElseThrow());
+    }
+    return verified || !begun ? Step.NONE : found(journal, search.proceed());
+  }
+
+  private void fetch(String why) {
+    links.node().tell(new NeedsPeers(why));
+    links
+        .peers()
+        .tell(
+            new Peers.Bootstrap(
+                Optional.of(
+                    Recipient.of(
+                        Destination.GENESIS_SEARCH,
+                        context.getSelf(),
+                        GenesisFetcher.Event::new))));
+    links.node().tell(search.progress());
+    timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
+  }
+
+  Step onEvent(GenesisState journal, PeerConnection.Event event) {
+    switch (event) {
+      case PeerConnection.Opened opened -> search.opened(opened.connection());
+      case PeerConnection.Closed closed -> search.closed(closed.connection());
+      case PeerConnection.Received received -> {
+        if (!verified && received.message() instanceof GenesisMessage.Attestations attestations) {
+          check(received, attestations.attestations());
+          return Step.NONE;
+        }
+        received.done();
+        if (received.message() instanceof GenesisMessage.Certificates found
+            && !found.certificates().isEmpty()) {
+          verifyingCertificates = true;
+          links.genesisStore().tell(new GenesisStore.Certified(found.certificates()));
+          askCertificates();
+        }
+        if (!verified && received.message() instanceof GenesisMessage.GenesisChunk chunk) {
+          return found(journal, search.take(received.connection(), chunk));
+        }
+      }
+    }
+    return Step.NONE;
+  }
+
+  /**
+   * Verifies new attestations in the background. Known attestations are skipped without a signature
+   * check.
+   */
+  private void check(PeerConnection.Received received, List<SignedAttestation> attestations) {
+    List<SignedAttestation> news = search.news(received.connection(), attestations);
+    if (news.isEmpty()) {
+      links.node().tell(search.progress());
+    }
+    ActorRef<Command> self = context.getSelf();
+    CheckedAttestations.check(
+        environment.checks(),
+        received,
+        news,
+        checked -> self.tell(new GenesisFetcher.Checked(checked)));
+  }
+
+  Step checked(GenesisState journal, CheckedAttestations checked) {
+    PeerConnection from = checked.from();
+    checked.message().done();
+    if (verified) {
+      return Step.NONE;
+    }
+    List<AttestationTally.Heard> heard =
+        search.count(from, checked.result().valid(), environment.verifier());
+    heard.stream()
+        .flatMap(h -> h.rejection().stream())
+        .forEach(r -> context.getLog().debug("ignoring an attestation: {}", r.sentence()));
+    links.node().tell(search.progress());
+    List<DoubleAttestation> evidence = heard.stream().flatMap(h -> h.evidence().stream()).toList();
+    GenesisSearch.Found found =
+        verifyingCertificates ? new GenesisSearch.Nothing() : search.proceed();
+    return evidence.isEmpty() ? found(journal, found) : accuse(journal, evidence);
+  }
+
+  private Step accuse(GenesisState journal, List<DoubleAttestation> found) {
+    if (journal.decide(new GenesisCommand.Accuse(found))
+            instanceof GenesisCommand.Decision.Decided(List<GenesisEvent> events)
+        && !events.isEmpty()) {
+      context
+          .getLog()
+          .warn(
+              "evidence journaled: {} governor(s) attested two different genesis pairs",
+              events.size());
+      return new Step(events, this::accused);
+    }
+    return Step.NONE;
+  }
+
+  private void accused(GenesisState state) {
+    links.node().tell(new GenesisFetcher.AttestedTwice(state.contradictions()));
+    links.genesisStore().tell(new GenesisStore.Contradicted(state.contradictions()));
+  }
+
+  private Step found(GenesisState journal, GenesisSearch.Found found) {
+    switch (found) {
+      case GenesisSearch.Nothing nothing -> {}
+      case GenesisSearch.WrongChunk wrong -> context.getLog().warn(wrong.sentence());
+      case GenesisSearch.NoRoom(HeapShortage shortage) -> links.node().tell(new TooLarge(shortage));
+      case GenesisSearch.Contradicted(String reason) -> links.node().tell(new Contradicted(reason));
+      case GenesisSearch.Whole whole -> {
+        return verifyingCertificates
+            ? Step.NONE // the next tick finds it again
+            : accept(journal, GenesisCandidate.ofPeers(whole, succession.check()));
+      }
+    }
+    return Step.NONE;
+  }
+
+  private Step accept(GenesisState journal, GenesisCandidate candidate) {
+    return switch (acceptance.accept(candidate, journal)) {
+      case GenesisAcceptance.Refused(String reason) ->
+          Step.run(() -> links.node().tell(new Contradicted(reason)));
+      case GenesisAcceptance.Accepted accepted ->
+          new Step(
+              accepted.events(),
+              after ->
+                  verified(
+                      new Verified(candidate.pair(), accepted.attestations(), candidate.source())));
+    };
+  }
+
+  /** Handles an accepted genesis. The node is notified once the initial state is available. */
+  private void verified(Verified genesis) {
+    verified = true;
+    search.finished();
+    boolean waiting = state.genesis().isPresent();
+    List<StateFetcher.Command> missing = state.missing(genesis);
+    if (missing.isEmpty()) {
+      announce(genesis);
+    } else if (!waiting) {
+      fetch("the initial state is missing");
+    }
+    missing.forEach(one -> links.genesisStore().tell(new GenesisStore.FetchState(one)));
+  }
+
+  void fetched(StateFetcher.Fetched fetched) {
+    fetched
+        .unusable()
+        .ifPresent(
+            why ->
+                links
+                    .node()
+                    .tell(
+                        new Contradicted(
+                            "the accounts of the genesis are invalid: " + why.sentence())));
+    state.genesis().filter(genesis -> fetched.unusable().isEmpty()).ifPresent(this::verified);
+  }
+
+  private void announce(Verified genesis) {
+    timers.cancel(new GenesisFetcher.TickDue());
+    links.peers().tell(new Peers.Bootstrap(Optional.empty()));
+    if (forUpgraded) {
+      links.node().tell(new GenesisFetcher.Searched());
+    } else {
+      links.node().tell(running ? new GenesisFetcher.Followed(genesis) : genesis);
+    }
+    forUpgraded = false;
+    running = true;
+  }
+}

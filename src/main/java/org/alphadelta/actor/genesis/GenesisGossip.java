@@ -1,0 +1,124 @@
+package org.alphadelta.actor.genesis;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.DoubleAttestation;
+import org.alphadelta.genesis.DoubleAttestations;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Keeps the {@link GenesisStore}'s peer connections. It gossips attestations over them, and sends
+ * the store's requests for certificates and parameter files.
+ */
+final class GenesisGossip {
+  private final Set<PeerConnection> connections = new LinkedHashSet<>();
+  private final AttestationPool pool;
+  private final Runnable changed;
+  private final Consumer<DoubleAttestation> contradicted;
+
+  /**
+   * Creates the gossip for a pool of attestations.
+   *
+   * @param changed runs after the pool has changed
+   * @param contradicted receives each newly detected double attestation
+   */
+  GenesisGossip(AttestationPool pool, Runnable changed, Consumer<DoubleAttestation> contradicted) {
+    this.pool = pool;
+    this.changed = changed;
+    this.contradicted = contradicted;
+  }
+
+  void opened(PeerConnection connection) {
+    connections.add(connection);
+    pool.ids().forEach(id -> askAttestations(connection, id));
+    askSuccessor(connection);
+  }
+
+  void closed(PeerConnection connection) {
+    connections.remove(connection);
+  }
+
+  boolean isOpen(PeerConnection connection) {
+    return connections.contains(connection);
+  }
+
+  /** Gossips both halves of each double attestation that is new to the pool. */
+  void publish(DoubleAttestations evidence) {
+    for (DoubleAttestation found : pool.contradicted(evidence)) {
+      passOn(found.first(), Optional.empty());
+      passOn(found.second(), Optional.empty());
+    }
+    changed.run();
+  }
+
+  void hold(GenesisStore.Hold hold) {
+    pool.hold(hold.pair(), hold.attestations())
+        .forEach(attestation -> passOn(attestation, Optional.empty()));
+    changed.run();
+    hold.attestations().forEach(this::accuse);
+    connections.forEach(connection -> askAttestations(connection, hold.pair().id()));
+  }
+
+  void checked(CheckedAttestations checked) {
+    PeerConnection from = checked.from();
+    for (SignedAttestation attestation : checked.result().valid()) {
+      if (pool.keep(attestation)) {
+        passOn(attestation, Optional.of(from));
+        changed.run();
+      }
+      accuse(attestation);
+    }
+    if (checked.result().forged().isPresent()) {
+      from.close(GoodbyeReason.MISBEHAVED, "an attestation has an invalid signature");
+    }
+    checked.message().done();
+  }
+
+  private void accuse(SignedAttestation attestation) {
+    pool.contradiction(attestation).ifPresent(contradicted);
+  }
+
+  void findSuccessor(GenesisPair source) {
+    GenesisPairId id = source.id();
+    connections.stream()
+        .filter(
+            of -> !of.inbound() || of.validator().filter(source.committee()::contains).isPresent())
+        .forEach(
+            of -> of.send(new GenesisMessage.CertificatesRequest(id.network(), id.generation())));
+  }
+
+  void ask(List<GenesisMessage.ParametersRequest> requests) {
+    requests.forEach(request -> connections.forEach(connection -> connection.send(request)));
+  }
+
+  /**
+   * Asks an outbound peer for the certificate of its pair's upgrade. Inbound peers are not asked,
+   * because anyone could then make this node verify certificates at will.
+   */
+  private static void askSuccessor(PeerConnection of) {
+    of.pair()
+        .filter(pair -> !of.inbound())
+        .map(pair -> new GenesisMessage.CertificatesRequest(pair.network(), pair.generation()))
+        .ifPresent(of::send);
+  }
+
+  private static void askAttestations(PeerConnection of, GenesisPairId id) {
+    of.send(new GenesisMessage.AttestationsRequest(id.network(), id.generation()));
+  }
+
+  private void passOn(SignedAttestation attestation, Optional<PeerConnection> from) {
+    PeerMessage gossip = new GenesisMessage.Attestations(List.of(attestation));
+    connections.stream()
+        .filter(s -> from.isEmpty() || !from.get().equals(s))
+        .forEach(s -> s.send(gossip));
+  }
+}

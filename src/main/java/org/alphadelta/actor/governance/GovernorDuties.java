@@ -1,0 +1,116 @@
+package org.alphadelta.actor.governance;
+
+import akka.actor.typed.ActorRef;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.BoundedMap;
+import org.alphadelta.actor.chain.Submission;
+import org.alphadelta.actor.genesis.GenesisStore;
+import org.alphadelta.actor.governance.Governor.Links;
+import org.alphadelta.actor.governance.Governor.Observe;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.governance.GovernanceSnapshot;
+import org.alphadelta.governance.GovernorState;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Payload;
+
+/**
+ * Performs the side effects that follow from the {@link Governor}'s journaled state. It fetches
+ * parameter files, sends votes and readiness attestations until a block includes them, and informs
+ * the upgrade actor.
+ */
+final class GovernorDuties {
+  private static final int MAX_REQUESTED = 1_024;
+  private final Links links;
+  private final ActorRef<GenesisStore.Stored> parameters;
+  private final SentTransactions sent = new SentTransactions();
+
+  /** The parameter files requested by this process. An evicted entry is simply requested again. */
+  private final BoundedMap<Cid, Boolean> requested = new BoundedMap<>(MAX_REQUESTED);
+
+  private final Optional<PublicKey> validator;
+
+  /** Creates the duties. {@code parameters} is notified when a requested file is stored. */
+  GovernorDuties(
+      Optional<PublicKey> validator, Links links, ActorRef<GenesisStore.Stored> parameters) {
+    this.validator = validator;
+    this.links = links;
+    this.parameters = parameters;
+  }
+
+  /** Sends a journaled vote of the operator, who gets the mempool's reply. */
+  void sendVote(Observe chain, Governor.Cast cast) {
+    Payload vote = new Payload.CastVote(cast.proposal(), cast.ballot());
+    sent.sent(vote, chain.snapshot().height());
+    chain.replyTo().tell(new Submission(vote, Optional.of(cast.replyTo())));
+  }
+
+  /** Performs the outstanding work that the chain's newest state requires of this node. */
+  void proceed(GovernorState state, Observe chain) {
+    for (Proposal proposal : chain.snapshot().state().proposals().values()) {
+      if (proposal.status() == ProposalStatus.OPEN) {
+        fetchMissing(state, proposal.terms());
+      }
+    }
+    validator.ifPresent(self -> act(state, chain, self));
+  }
+
+  /** Fetches both parameter files again, in case a local copy was lost. */
+  void fetchBoth(GovernanceSnapshot snapshot, Hash proposal) {
+    ProposalTerms terms = snapshot.state().proposal(proposal).orElseThrow().terms();
+    List.of(terms.alphaParams(), terms.deltaParams()).forEach(this::fetch);
+  }
+
+  /**
+   * Requests missing parameter files. Journaled files are also requested once per process, because
+   * the journal may have moved to a machine that lacks them.
+   */
+  private void fetchMissing(GovernorState state, ProposalTerms terms) {
+    for (Cid cid : List.of(terms.alphaParams(), terms.deltaParams())) {
+      if (requested.get(cid).isEmpty() || !state.pinned().containsKey(cid)) {
+        requested.put(cid, true);
+        fetch(cid);
+      }
+    }
+  }
+
+  private void fetch(Cid cid) {
+    links.genesisStore().tell(new GenesisStore.Fetch(cid, parameters));
+  }
+
+  private void act(GovernorState state, Observe chain, PublicKey self) {
+    GovernanceSnapshot snapshot = chain.snapshot();
+    state
+        .votesToSend(snapshot.chain(), snapshot.state(), self, snapshot.height() + 1)
+        .forEach(vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot())));
+    state
+        .readinessToSend(
+            snapshot.chain(),
+            snapshot.state(),
+            self,
+            snapshot.height() + 1,
+            snapshot.parameters().freeze())
+        .forEach(
+            ready ->
+                send(
+                    chain,
+                    new Payload.AttestReadiness(ready.proposal(), ready.alpha(), ready.delta())));
+    links
+        .upgrade()
+        .ifPresent(
+            upgrade ->
+                new PendingUpgrades(state, snapshot, self).commands().forEach(upgrade::tell));
+  }
+
+  private void send(Observe chain, Payload payload) {
+    long height = chain.snapshot().height();
+    if (sent.isDue(payload, height)) {
+      sent.sent(payload, height);
+      chain.replyTo().tell(new Submission(payload, Optional.empty()));
+    }
+  }
+}

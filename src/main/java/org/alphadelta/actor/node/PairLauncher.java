@@ -1,0 +1,166 @@
+package org.alphadelta.actor.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.ActorContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.chain.ChainEnvironment;
+import org.alphadelta.actor.chain.ChainPair;
+import org.alphadelta.actor.genesis.GenesisFetcher;
+import org.alphadelta.actor.genesis.GenesisStore;
+import org.alphadelta.actor.governance.CertificateAssembler;
+import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+
+/**
+ * Opens the node's chain pairs and decides which pair is current. It runs inside the root actor.
+ */
+final class PairLauncher {
+  private final ActorContext<Node.Command> node;
+  private final NodeSetup setup;
+  private final NodeEnvironment environment;
+  private final NodeChildren children;
+  private final OpenPairs pairs;
+  private final Runnable started;
+  private StartGate gate;
+  private boolean searched;
+
+  /** Creates the launcher. {@code started} runs once, when the first chain pair has started. */
+  PairLauncher(
+      ActorContext<Node.Command> node,
+      NodeSetup setup,
+      NodeChildren children,
+      OpenPairs pairs,
+      Runnable started) {
+    this.node = node;
+    this.setup = setup;
+    this.environment = setup.environment();
+    this.children = children;
+    this.pairs = pairs;
+    this.started = started;
+    this.gate = StartGate.closed(children.upgrade().isPresent());
+  }
+
+  /** Records that the search for a snapshot of the upgraded chain has ended. */
+  void snapshotSearched() {
+    searched = true;
+    update(UnaryOperator.identity());
+  }
+
+  /** Starts the Alpha chain that this validator's own upgrade has created. */
+  void startAlpha(GenesisPair pair, List<SignedAttestation> attestations) {
+    open(pair, attestations, false);
+    if (pairs.current().filter(now -> now.isLaterThan(pair.id())).isEmpty()) {
+      run(pair.id());
+    }
+  }
+
+  /** Updates the start gate, and starts the chains once the gate is open. */
+  void update(UnaryOperator<StartGate> change) {
+    gate = change.apply(gate);
+    if (gate.isOpen() && pairs.current().isEmpty()) {
+      StartGate.Start start =
+          gate.start(ChainDirectory.all(environment.disk(), environment.home()));
+      if (!lacksState(start)) {
+        start(start);
+      } else if (gate.verified().isPresent()) {
+        children.fetcher().tell(new GenesisFetcher.FindState(start.pair()));
+      }
+    }
+    if (pairs.current().isPresent()) {
+      gate.verified()
+          .filter(verified -> !pairs.holds(verified.pair().id()))
+          .ifPresent(this::follow);
+    }
+  }
+
+  /**
+   * Returns whether the operator has deleted the upgraded chain's directory in order to restart
+   * from a snapshot. A node that was killed during the upgrade still has the directory and does not
+   * wait for peers.
+   */
+  private boolean lacksState(StartGate.Start start) {
+    GenesisPairId id = start.pair().id();
+    return start.upgraded()
+        && !searched
+        && setup.chains().retention().blocks() > 0
+        && !environment.disk().exists(environment.home().chain(id, ChainKind.ALPHA))
+        && gate.verified().filter(verified -> !id.isLaterThan(verified.pair().id())).isEmpty();
+  }
+
+  private void start(StartGate.Start start) {
+    GenesisPairId id = start.pair().id();
+    new ChainDirectory(environment.disk(), environment.home(), id).ensure(start.pair());
+    ChainPointer pointer = new ChainPointer(environment.disk(), environment.home());
+    Optional<PublicKey> self = environment.validator().map(Signer::publicKey);
+    pointer.pointAtUnless(to -> start.keepsPointer(to, self), id);
+    for (GenesisPair pair : start.predecessors()) {
+      open(pair, gate.attestations(pair.id()), true);
+    }
+    run(id);
+    open(start.pair(), gate.attestations(id), !start.upgraded() || deltaWasStarted(id));
+    started.run();
+  }
+
+  private boolean deltaWasStarted(GenesisPairId pair) {
+    return environment.disk().exists(environment.home().blocks(pair, ChainKind.DELTA));
+  }
+
+  /**
+   * Opens a later generation that upgrade certificates prove. It becomes the current chain pair,
+   * unless this validator's own upgrade is already further. The earlier pair stays open.
+   */
+  private void follow(GenesisFetcher.Verified later) {
+    GenesisPairId id = later.pair().id();
+    ChainDirectory directory = new ChainDirectory(environment.disk(), environment.home(), id);
+    if (pairs.current().filter(id::isLaterThan).isPresent()) {
+      node.getLog()
+          .info("switching to {}, which upgrade certificates prove to be the successor", id);
+      directory.ensure(later.pair());
+      new ChainPointer(environment.disk(), environment.home()).pointAt(id);
+      run(id);
+    } else if (!directory.exists()) {
+      return;
+    }
+    open(later.pair(), later.attestations(), true);
+  }
+
+  private void open(GenesisPair pair, List<SignedAttestation> attestations, boolean withDelta) {
+    children.genesisStore().tell(new GenesisStore.Hold(pair, attestations));
+    GenesisPairId id = pair.id();
+    if (pairs.holds(id)) {
+      return;
+    }
+    ActorRef<ChainPair.Command> ref =
+        node.spawn(
+            ChainPair.create(
+                pair,
+                new ChainEnvironment(environment, setup.chains()),
+                children.links(
+                    node.messageAdapter(ChainPair.Notification.class, Node.FromPair::new))),
+            "pair-" + id.directory(),
+            DispatcherSelector.fromConfig("adn-agreement-dispatcher"));
+    node.watch(ref);
+    if (withDelta) {
+      ref.tell(new ChainPair.StartDelta());
+    }
+    pairs.hold(id, ref);
+    children.assembler().tell(new CertificateAssembler.Opened(id, ref));
+  }
+
+  private void run(GenesisPairId id) {
+    pairs.run(id);
+    setup.runs().accept(id.network());
+    children.peers().tell(new Peers.Run(id));
+  }
+}

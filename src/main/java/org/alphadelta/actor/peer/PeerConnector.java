@@ -1,0 +1,174 @@
+package org.alphadelta.actor.peer;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.ActorContext;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.RateLimitedLog;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.ListenAddress;
+
+/**
+ * Starts a {@link Peer} actor for each accepted or dialed connection, subject to bans and to the
+ * limits on handshakes. It runs inside the {@link Peers} actor.
+ */
+final class PeerConnector {
+  /** Untrusted hosts have their own thread, so that their TLS and frames never delay a vote. */
+  private static final String STRANGERS_DISPATCHER = "adn-strangers-dispatcher";
+
+  private static final String MEMBERS_DISPATCHER = "adn-members-dispatcher";
+  private final NodeEnvironment environment;
+  private final PeerBudgets budgets;
+  private final Handshakes<PeerPort.Accepted, ActorRef<Peer.Command>> handshakes;
+  private final Bans bans = new Bans();
+  private final RateLimitedLog banned = new RateLimitedLog(MonotonicClock.system());
+
+  /** The number of live {@link Peer} actors, including those in a handshake or closing. */
+  private int alive;
+
+  private final ActorContext<Peers.Command> context;
+  private final PeerSettings settings;
+  private final ServedPairs served;
+  private final KnownHosts hosts;
+  private final Dialing dialing;
+
+  PeerConnector(
+      ActorContext<Peers.Command> context,
+      PeerSettings settings,
+      NodeEnvironment environment,
+      ServedPairs served,
+      KnownHosts hosts,
+      Dialing dialing) {
+    this.context = context;
+    this.settings = settings;
+    this.environment = environment;
+    this.served = served;
+    this.hosts = hosts;
+    this.dialing = dialing;
+    this.handshakes = new Handshakes<>(settings.ticks().millis());
+    this.budgets =
+        new PeerBudgets(
+            new PeerMemory(settings.memory().part(), settings.ticks()), new WorkBudget());
+    for (String loop : List.of(MEMBERS_DISPATCHER, STRANGERS_DISPATCHER)) {
+      // Start the socket loops now, because they need file descriptors that may run out later.
+      context
+          .getSystem()
+          .dispatchers()
+          .lookup(DispatcherSelector.fromConfig(loop))
+          .execute(() -> {});
+    }
+  }
+
+  /** Records that a peer's handshake has completed or its connection has closed. */
+  void handshakeEnded(ActorRef<Peer.Command> peer) {
+    handshakes.ended(peer);
+  }
+
+  /** Records that a peer's actor has stopped. */
+  void peerStopped() {
+    alive--;
+  }
+
+  void accept(PeerPort.Accepted connection) {
+    AddressRange range = AddressRange.of(connection.from().getAddress());
+    if (hosts.isKnown(range) && handshakes.admitsKnown(range, now())) {
+      begin(connection, true);
+    } else {
+      handshakes.offer(range, connection).ifPresent(late -> PeerPort.close(late.channel()));
+    }
+  }
+
+  /** Closes connections that block other peers, and starts the next queued handshake. */
+  void beginHandshakes() {
+    handshakes
+        .late(now())
+        .forEach(
+            peer ->
+                peer.tell(new Peer.Close(GoodbyeReason.PLACE_NEEDED, "the handshake is too slow")));
+    budgets
+        .memory()
+        .slowest()
+        .ifPresent(
+            peer ->
+                peer.tell(
+                    new Peer.Close(
+                        GoodbyeReason.MISBEHAVED,
+                        "the transfer is too slow and holds memory that other peers need")));
+    if (alive < settings.maxPeers() + 2 * Handshakes.MOST) {
+      handshakes.next(now()).ifPresent(connection -> begin(connection, false));
+    }
+  }
+
+  private void begin(PeerPort.Accepted connection, boolean known) {
+    InetSocketAddress from = connection.from();
+    AddressRange range = AddressRange.of(from.getAddress());
+    ConnectionOrigin origin =
+        new ConnectionOrigin.Listened(ListenAddress.of(from).toString(), range);
+    if (bans.has(origin.account(), now())) {
+      PeerPort.close(connection.channel());
+      return;
+    }
+    ActorRef<Peer.Command> peer =
+        spawn(
+            origin,
+            CompletableFuture.completedFuture(connection.channel()),
+            hosts.isKnown(range) ? MEMBERS_DISPATCHER : STRANGERS_DISPATCHER,
+            Optional.empty());
+    handshakes.begun(peer, known, now());
+  }
+
+  void ban(ConnectionOrigin origin) {
+    bans.add(origin.account(), now());
+    if (banned.isDue()) {
+      context
+          .getLog()
+          .warn(
+              "{} is banned for a minute: it sent too many TLS records without data (logged "
+                  + "at most once a minute)",
+              origin.address());
+    }
+  }
+
+  void dial(Dialing.Attempt attempt) {
+    ConnectionOrigin origin =
+        new ConnectionOrigin.Dialed(
+            attempt,
+            Optional.ofNullable(settings.peers().get(attempt.address())).flatMap(key -> key));
+    if (bans.has(origin.account(), now())) {
+      dialing.failed(attempt, now());
+      return;
+    }
+    ActorRef<Peer.Command> peer =
+        spawn(origin, PeerPort.dial(attempt.address()), MEMBERS_DISPATCHER, Optional.of(attempt));
+    dialing.started(attempt, peer);
+  }
+
+  private ActorRef<Peer.Command> spawn(
+      ConnectionOrigin origin,
+      CompletableFuture<SocketChannel> channel,
+      String dispatcher,
+      Optional<Dialing.Attempt> attempt) {
+    ActorRef<Peer.Command> peer =
+        context.spawnAnonymous(
+            Peer.create(
+                new Peer.Shared(
+                    new HandshakeFactory(settings, environment, served.admission()),
+                    budgets,
+                    context.getSelf()),
+                new PeerSocket.Connection(origin, channel)),
+            DispatcherSelector.fromConfig(dispatcher));
+    alive++;
+    context.watchWith(peer, new Peers.Ended(peer, attempt));
+    return peer;
+  }
+
+  private long now() {
+    return settings.ticks().millis();
+  }
+}

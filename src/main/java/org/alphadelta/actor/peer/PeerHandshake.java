@@ -1,0 +1,87 @@
+package org.alphadelta.actor.peer;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.wire.Handshake;
+import org.alphadelta.wire.HandshakeMessage;
+import org.alphadelta.wire.HandshakeRejection;
+import org.alphadelta.wire.HandshakeState;
+import org.alphadelta.wire.HandshakeStep;
+import org.alphadelta.wire.RefusalCode;
+import org.alphadelta.wire.Wanted;
+import org.alphadelta.wire.WireMessage;
+
+/** Runs the handshake of one connection after TLS, and reports the result to {@link Peers}. */
+final class PeerHandshake {
+  private final Peer.Shared shared;
+  private final ConnectionOrigin origin;
+  private final RemotePeer other;
+  private final ConnectionLog log;
+  private final Consumer<WireMessage> send;
+  private final Consumer<Duration> closeAfter;
+  private Optional<Handshake> handshake = Optional.empty();
+  private HandshakeState state = new HandshakeState.AwaitsHello();
+
+  PeerHandshake(
+      Peer.Shared shared,
+      RemotePeer other,
+      ConnectionLog log,
+      Consumer<WireMessage> send,
+      Consumer<Duration> closeAfter) {
+    this.shared = shared;
+    this.origin = other.origin();
+    this.other = other;
+    this.log = log;
+    this.send = send;
+    this.closeAfter = closeAfter;
+  }
+
+  void receive(HandshakeMessage message) {
+    handshake.ifPresent(h -> step(h.on(state, message)));
+  }
+
+  /** Starts the handshake with a peer that has authenticated with this key in TLS. */
+  void start(PublicKey key) {
+    Optional<PublicKey> expected = origin.expected();
+    if (expected.isPresent() && !expected.get().equals(key)) {
+      log.wrongKey(key, expected.get());
+      closeAfter.accept(Duration.ZERO);
+      return;
+    }
+    Handshake begun = shared.handshakes().begin(origin, key);
+    handshake = Optional.of(begun);
+    step(begun.begin());
+  }
+
+  private void step(HandshakeStep step) {
+    step.send().forEach(send);
+    switch (step) {
+      case HandshakeStep.Continue next -> state = next.state();
+      case HandshakeStep.Established established ->
+          shared.peers().tell(new Peers.Established(other.proven(established.result())));
+      case HandshakeStep.Failed failed -> refused(failed.rejection());
+    }
+  }
+
+  private void refused(HandshakeRejection rejection) {
+    log.refused(origin.side(), rejection);
+    if (rejection instanceof HandshakeRejection.RefusedByPeer byPeer
+        && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
+      shared.peers().tell(new Peers.RefusedWith(byPeer.refusal().certificates()));
+      if (origin instanceof ConnectionOrigin.Dialed dialed
+          && isOfLaterNetwork(byPeer.refusal().held(), dialed.attempt().wanted())) {
+        shared.peers().tell(new Peers.WentOn(dialed.attempt().address()));
+      }
+    }
+    closeAfter.accept(Peer.GOODBYE_TIME);
+  }
+
+  private static boolean isOfLaterNetwork(Optional<GenesisPairId> held, Wanted wanted) {
+    return held.filter(pair -> pair.network() != wanted.network())
+        .flatMap(pair -> wanted.pairId().map(pair::isLaterThan))
+        .orElse(false);
+  }
+}
