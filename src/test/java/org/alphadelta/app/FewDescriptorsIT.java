@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A validator whose peer port runs out of file descriptors. */
 class FewDescriptorsIT {
   private static final String HEIGHT = "/network/alpha/height/latest";
-  private static final String SAYS = "the peer port accepts no connections";
+  private static final String SAYS = "paused accepting connections";
 
   private static final long ENOUGH = 1_024;
 

@@ -54,7 +54,7 @@ class DivergentReadinessIT {
             .containsExactlyInAnyOrderElementsOf(others.stream().map(LiveMember::address).toList());
         assertThat(tally.path("can_still_pass").asBoolean()).isTrue();
         assertThat(other.status().orElseThrow().path("warnings").toString())
-            .contains(odd.address() + " computed another genesis for proposal");
+            .contains(odd.address() + " computed a different genesis");
         assertThat(metrics(other))
             .contains("adn_readiness_divergent{validator=\"" + odd.address() + "\"} 1.0");
         await("four attestations in the journal", () -> attestations(other) == 4);

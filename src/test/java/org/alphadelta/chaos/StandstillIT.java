@@ -61,7 +61,7 @@ class StandstillIT {
         signal("CONT", network.pid(member));
       }
       all.forEach(member -> await("ready again", () -> isReady(member)));
-      assertThat(logged(network, all.getFirst(), "alpha g0 goes on at height")).isNotEmpty();
+      assertThat(logged(network, all.getFirst(), "alpha g0 has resumed at height")).isNotEmpty();
 
       gone.forEach(network::kill);
       await("not ready after the kill", () -> !isReady(all.getFirst()));
@@ -95,7 +95,7 @@ class StandstillIT {
                   .containsPattern("adn_stalled\\{chain=\"alpha\"[^\n]* 1.0")
                   .containsPattern("adn_missing_validators\\{chain=\"alpha\"[^\n]* 2.0");
             });
-    assertThat(logged(network, member, "alpha g0 stands still at height [1-9].*"))
+    assertThat(logged(network, member, "alpha g0 is stalled at height [1-9].*"))
         .filteredOn(line -> names.stream().allMatch(line::contains))
         .hasSize(1);
   }
@@ -104,7 +104,7 @@ class StandstillIT {
     return member.status().stream()
         .flatMap(status -> status.path("warnings").valueStream())
         .map(JsonNode::asText)
-        .filter(warning -> warning.startsWith("alpha g0 stands still at height "))
+        .filter(warning -> warning.startsWith("alpha g0 is stalled at height "))
         .findFirst()
         .orElse("");
   }

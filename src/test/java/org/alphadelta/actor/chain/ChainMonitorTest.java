@@ -51,8 +51,8 @@ class ChainMonitorTest {
     Liveness later = look(506_001, 8, FOUR, 0, 1);
     assertThat(later.missing()).hasSize(3).allMatch(m -> m.silentMillis().isEmpty());
     assertThat(later.sentence(NetworkId.DEVNET))
-        .startsWith("1 of 4 validators in sight, 3 needed; missing: axdev1")
-        .endsWith("(not seen since this node began)");
+        .startsWith("1 of 4")
+        .contains("3 needed", "axdev1", "not seen");
   }
 
   @Test

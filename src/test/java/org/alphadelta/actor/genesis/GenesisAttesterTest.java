@@ -43,15 +43,14 @@ class GenesisAttesterTest {
     assertThat(ofValidator(2).prepare(OTHER, false))
         .isInstanceOfSatisfying(
             GenesisAttester.Refused.class,
-            w -> assertThat(w.reason()).contains("this governor has attested " + PAIR.id()));
+            w -> assertThat(w.reason()).contains("attested " + PAIR.id()));
   }
 
   @Test
   void whoBelievedBeforeAndHasNoSignStateRunsOnARestoredDisk() {
     assertThat(ofValidator(2).prepare(PAIR, true))
         .isInstanceOfSatisfying(
-            GenesisAttester.Refused.class,
-            w -> assertThat(w.reason()).contains("found a restored disk"));
+            GenesisAttester.Refused.class, w -> assertThat(w.reason()).contains("restored"));
     assertThat(of(Optional.empty()).prepare(PAIR, true)).isEqualTo(NO_WORD);
   }
 }

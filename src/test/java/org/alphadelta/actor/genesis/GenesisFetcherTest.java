@@ -546,7 +546,7 @@ class GenesisFetcherTest extends RestartedActorTest {
     Caller peer = peer("honest");
     says(peer, Pairs.attestations(RIGHT, 2, 6));
     serve(peer, RIGHT);
-    assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("has attested");
+    assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("already attested");
     assertThat(journal()).isEmpty();
     assertThat(environment.home().genesisCache()).doesNotExist();
   }
@@ -558,7 +558,7 @@ class GenesisFetcherTest extends RestartedActorTest {
     life.close();
     Files.delete(environment.home().signState(RIGHT.id().chain(ChainKind.DELTA), Actors.v(2)));
     live();
-    assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("restored disk");
+    assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("restored");
   }
 
   @Test

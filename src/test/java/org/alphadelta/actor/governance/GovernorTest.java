@@ -399,7 +399,7 @@ class GovernorTest extends RestartedActorTest {
     environment = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty());
     live();
     prepare();
-    assertThat(refusal(proposal, Ballot.YES).found()).contains("without a validator key");
+    assertThat(refusal(proposal, Ballot.YES).found()).contains("no validator key");
   }
 
   @Tag("slow")

@@ -101,6 +101,6 @@ class StartGateTest {
     StartGate gate = RECOVERED.upgradeRecovered(Optional.of(SECOND.id())).genesisVerified(VERIFIED);
     assertThatThrownBy(() -> gate.start(List.of(FIRST)))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("no genesis in this home for " + SECOND.id());
+        .hasMessageContaining(SECOND.id().toString());
   }
 }

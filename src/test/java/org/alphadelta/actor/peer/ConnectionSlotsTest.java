@@ -245,6 +245,6 @@ class ConnectionSlotsTest {
                     new ConnectionSlots.Eviction(
                         newcomer.connection(),
                         GoodbyeReason.PLACE_NEEDED,
-                        "all places are taken"))));
+                        "all connection slots are taken"))));
   }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FewDescriptorsPeerPortTest {
   private static final String HERE = "127.0.0.1";
-  private static final String SAYS = "the peer port accepts no connections";
+  private static final String SAYS = "paused accepting connections";
 
   @TempDir private Path directory;
 
