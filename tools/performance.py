@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Measure what docs/performance.md shows, and write its tables and plots: Python 3.9 or newer, standard library only.
+"""Run the benchmarks behind docs/performance.md and generate its tables and plots. Needs only Python 3.9 or newer.
 
-    performance.py measure [RUN ...]   all runs, the most important first, or the named ones; half an hour on two processors
-    performance.py smoke [RUN ...]     the same for a moment each and with few accounts; prints the tables, keeps nothing
-    performance.py write               makes tables and plots from the results
+    performance.py measure [RUN ...]   run the named benchmarks, or all of them (half an hour on two cores)
+    performance.py smoke [RUN ...]     run them briefly with few accounts; print the tables and save nothing
+    performance.py write               regenerate the tables and plots from the saved results
 
-Results are saved in docs/performance.json after each run, with its command. Only ratios to the floor of the same run
-can be compared between machines.
+Each result is saved in docs/performance.json with its command. The "floor" is the baseline of `adn bench floor`,
+measured in the same run. Only ratios to the floor can be compared between machines.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ ADN = str(ROOT / "adn")
 GOAL_LOADS = "agreement --warm-up 45 --seconds 15 --java-option=-Xmx256m --then 1000,p2p,256 --then 1,rest,256"
 SHORT = "agreement --warm-up 20 --seconds 10 --java-option=-Xmx256m"
 
-# Arguments of `adn bench`. The start is timed here, and first: it leaves the class-data archive that nodes start from.
+# The `adn bench` arguments of each run. This script times "start" itself, and first, because that creates the JVM's class-data archive.
 RUNS = {
     "start": "",
     "goals": f"{GOAL_LOADS} --then 50,rest,1024 --floor-seconds 12",
@@ -83,7 +83,7 @@ def alpha_height(port: int) -> int:
 
 
 def first_block(home: Path, port: int) -> float:
-    """Seconds until a sole validator on one processor shows its first block, for which it has voted twice."""
+    """Returns the seconds from the start of a single validator, pinned to one core, until it serves its first block."""
     pinned = ["taskset", "-c", str(max(os.sched_getaffinity(0)))] if shutil.which("taskset") else []
     begun = time.monotonic()
     quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
@@ -91,7 +91,7 @@ def first_block(home: Path, port: int) -> float:
         try:
             while alpha_height(port) < 1:
                 if node.poll() is not None or time.monotonic() - begun > 60:
-                    raise subprocess.SubprocessError("the validator made no block")
+                    raise subprocess.SubprocessError("the validator exited or did not produce a block within 60 s")
                 time.sleep(0.05)
             return round(time.monotonic() - begun, 2)
         finally:
@@ -99,7 +99,7 @@ def first_block(home: Path, port: int) -> float:
 
 
 def start() -> Result:
-    """The first start of each kind is not counted: it makes the class-data archive."""
+    """Times `adn start` and `adn version`. The first run of each is discarded, because it creates the class-data archive."""
     with tempfile.TemporaryDirectory() as folder:
         home, made, port = Path(folder, "home"), Path(folder, "genesis"), free_port()
         ports = ["--p2p-host", "127.0.0.1", "--p2p-port", free_port(), "--rest-port", port, "--admin-port", 0]
@@ -122,7 +122,7 @@ def read() -> dict[str, Result]:
 
 
 def measure(names: list[str], smoke: bool) -> list[str]:
-    """Returns the runs that failed; the others go on."""
+    """Runs the benchmarks, continuing after failures. Returns the names of those that failed."""
     results, failed = {} if smoke else read(), []
     for name in names:
         command, begun = shortened(RUNS[name]) if smoke else RUNS[name], time.monotonic()
@@ -189,28 +189,28 @@ def goals(results: dict[str, Result]) -> str:
 
     least, most = "at least", "at most"
     rows = [
-        goal("tx/s, 50 outstanding, of the floor", least, 0.5, floor(50, "tx_per_second")),
-        goal("tx/s, 1000 outstanding, of the floor", least, 0.5, floor(1000, "tx_per_second")),
-        goal("p50 of a single transfer, of the floor", most, 2.5, floor(1, "p50_ms")),
-        goal("CPU per tx, 50 outstanding, of the floor", most, 2, floor(50, "cpu_us_per_tx")),
-        goal("CPU per tx, 1000 outstanding, of the floor", most, 2, floor(1000, "cpu_us_per_tx")),
-        goal("syncs per block, mean of four validators", most, 5, lambda: results["goals"]["syncs_per_block"]),
-        goal("10^6 accounts of 10^3: tx/s, 50 outstanding", least, 0.8, million(50, "tx_per_second")),
-        goal("10^6 accounts of 10^3: tx/s, 1000 outstanding", least, 0.8, million(1000, "tx_per_second")),
-        goal("10^6 accounts of 10^3: speed of a single transfer", least, 0.8, million(1, "p50_ms", -1)),
-        goal("10^6 accounts of 10^3: tx per CPU, 1000 outstanding", least, 0.8, million(1000, "cpu_us_per_tx", -1)),
-        goal("10^6 accounts over 10^3: resident under load, MB", most, 64, lambda: resident("million")[-1] - resident("goals")[-1]),
-        goal("10^6 accounts over 10^3: start, s", most, 1, lambda: joiner(1, "restart_s") - joiner(0, "restart_s")),
-        goal("a joiner with 10^6 accounts, s", most, 10, lambda: joiner(1, "join_s")),
-        goal("resident after ten minutes at -Xmx256m, MB", most, 400, lambda: resident("soak")[-1]),
-        goal("its peak in the last 2.5 minutes over that before, MB", most, 0, growth("resident")),
-        goal("the same without mapped files, MB", most, 0, growth("anonymous")),
-        goal("three times the load: tx/s of the peak", least, 0.9, overloaded("tx_per_second")),
-        goal("three times the load: p50 of that at the peak", most, 1, overloaded("p50_ms")),
-        goal("start to first vote on one processor, s", most, 4, lambda: results["start"]["first_vote_s"]),
+        goal("tx/s with 50 in flight, ratio to the floor", least, 0.5, floor(50, "tx_per_second")),
+        goal("tx/s with 1000 in flight, ratio to the floor", least, 0.5, floor(1000, "tx_per_second")),
+        goal("median latency of a single transfer, ratio to the floor", most, 2.5, floor(1, "p50_ms")),
+        goal("CPU per tx with 50 in flight, ratio to the floor", most, 2, floor(50, "cpu_us_per_tx")),
+        goal("CPU per tx with 1000 in flight, ratio to the floor", most, 2, floor(1000, "cpu_us_per_tx")),
+        goal("disk syncs per block, mean of four validators", most, 5, lambda: results["goals"]["syncs_per_block"]),
+        goal("ratio of 10^6 to 10^3 accounts: tx/s, 50 in flight", least, 0.8, million(50, "tx_per_second")),
+        goal("ratio of 10^6 to 10^3 accounts: tx/s, 1000 in flight", least, 0.8, million(1000, "tx_per_second")),
+        goal("ratio of 10^6 to 10^3 accounts: speed of a single transfer", least, 0.8, million(1, "p50_ms", -1)),
+        goal("ratio of 10^6 to 10^3 accounts: tx per CPU, 1000 in flight", least, 0.8, million(1000, "cpu_us_per_tx", -1)),
+        goal("extra memory under load with 10^6 accounts, MB", most, 64, lambda: resident("million")[-1] - resident("goals")[-1]),
+        goal("extra startup time with 10^6 accounts, s", most, 1, lambda: joiner(1, "restart_s") - joiner(0, "restart_s")),
+        goal("time for a new node to join with 10^6 accounts, s", most, 10, lambda: joiner(1, "join_s")),
+        goal("resident memory after ten minutes at -Xmx256m, MB", most, 400, lambda: resident("soak")[-1]),
+        goal("growth of peak memory in the last 2.5 minutes, MB", most, 0, growth("resident")),
+        goal("the same growth without mapped files, MB", most, 0, growth("anonymous")),
+        goal("threefold overload: tx/s, ratio to peak load", least, 0.9, overloaded("tx_per_second")),
+        goal("threefold overload: median latency, ratio to peak load", most, 1, overloaded("p50_ms")),
+        goal("start to first vote on one core, s", most, 4, lambda: results["start"]["first_vote_s"]),
         goal("`adn version`, s", most, 0.5, lambda: results["start"]["version_s"]),
     ]
-    return table(["goal", "must be", "is", ""], rows)
+    return table(["goal", "target", "measured", "result"], rows)
 
 
 def agreement(results: dict[str, Result]) -> str:
@@ -231,8 +231,8 @@ def agreement(results: dict[str, Result]) -> str:
         for name, run in results.items()
         for one in loads(run)
     ]
-    head = ["run", "load", "seconds", "tx/s (of the floor)", "p50 ms", "CPU us per tx", "p99 ms"]
-    return table([*head, "syncs per block", "resident MB", "others busy"], rows)
+    head = ["run", "load", "seconds", "tx/s (ratio to the floor)", "p50 ms", "CPU us per tx", "p99 ms"]
+    return table([*head, "syncs per block", "resident MB", "CPU share of other processes"], rows)
 
 
 def overload(results: dict[str, Result]) -> str:
@@ -268,17 +268,17 @@ def genesis(results: dict[str, Result]) -> str:
         for run in results.values()
         for one in run.get("genesis", [])
     ]
-    return table(["accounts", "first start, s", "join, s", "fetched, MB", "next start, s", "resident MB"], rows)
+    return table(["accounts", "first start, s", "join, s", "fetched, MB", "restart, s", "resident MB"], rows)
 
 
 def micro(results: dict[str, Result]) -> str:
     parts = {name: part for name, part in results.get("micro", {}).items() if isinstance(part, dict)}
-    return table(["part", "ns", "least", "most"], [[k.replace("_", " "), v["ns"], v["least"], v["most"]] for k, v in parts.items()])
+    return table(["operation", "median ns", "min", "max"], [[k.replace("_", " "), v["ns"], v["least"], v["most"]] for k, v in parts.items()])
 
 
 def limits(results: dict[str, Result]) -> str:
     parts = results.get("limits", {}).get("part_limits_per_second", {})
-    return table(["limit of one thread", "a second"], [[name.replace("_", " "), f"{rate:,.0f}"] for name, rate in parts.items()])
+    return table(["operation on one thread", "per second"], [[name.replace("_", " "), f"{rate:,.0f}"] for name, rate in parts.items()])
 
 
 def tables(results: dict[str, Result]) -> str:
@@ -291,7 +291,7 @@ WIDTH, HEIGHT, SPACE = 300, 160, 50
 
 
 def plot(at: int, title: str, points: list[tuple[str, float]]) -> str:
-    """One line over evenly spaced places, from zero up."""
+    """Returns the SVG of one line chart. Its points are evenly spaced, and its y axis starts at zero."""
     top = max([value for _, value in points] or [1]) or 1
     left, bottom = SPACE + at % 3 * (WIDTH + SPACE), SPACE + HEIGHT + at // 3 * (HEIGHT + 2 * SPACE)
     step = WIDTH / max(1, len(points) - 1)
@@ -319,8 +319,8 @@ def plots(results: dict[str, Result]) -> str:
     sizes = [one for one in loads(results.get("goals", {})) if one["window"] == 50]
     resident = results.get("soak", {}).get("resident_mb_each_30_s", [])
     lines = {
-        "tx/s of the floor, by validators": line({4: "goals"} | named("validators"), lambda run: ratio(run, "tx_per_second")),
-        "tx/s, by bytes": [(str(one["bytes_per_tx"]), one["tx_per_second"]) for one in sizes],
+        "tx/s relative to the floor, by validators": line({4: "goals"} | named("validators"), lambda run: ratio(run, "tx_per_second")),
+        "tx/s, by transfer size in bytes": [(str(one["bytes_per_tx"]), one["tx_per_second"]) for one in sizes],
         "tx/s, by accounts": line({1000: "goals", 1000000: "million"}, lambda run: run["tx_per_second"]),
         "ms for a block of 100, by accounts": [(str(s["accounts"]), s["block_ms"]["100"]) for s in results.get("state", {}).get("states", [])],
         "ms for a block of 100, by proposals": line(named("proposals"), lambda run: run["states"][0]["block_ms"]["100"]),
@@ -346,7 +346,7 @@ def main() -> None:
     parser.add_argument("runs", nargs="*", metavar="RUN", help=", ".join(RUNS))
     given = parser.parse_args()
     for unknown in set(given.runs) - set(RUNS):
-        parser.error(f"found {unknown}, expected one of {', '.join(RUNS)}")
+        parser.error(f"unknown run '{unknown}'; choose from {', '.join(RUNS)}")
     if given.what == "write":
         write()
     elif failed := measure(given.runs or list(RUNS), given.what == "smoke"):

@@ -1,17 +1,17 @@
 #!/usr/bin/env python3
-"""Verify the event journal of an adn node without adn: Python 3.9 or newer, standard library only.
+"""Verify the event journal of an adn node without running adn. Needs Python 3.9 or newer and no other packages.
 
-    verify_journal.py HOME              the home of a stopped node; it is only read
-    verify_journal.py EXPORT.jsonl      what `adn journal export` wrote; "-" reads stdin
+    verify_journal.py HOME              verify the home directory of a stopped node; nothing is written
+    verify_journal.py EXPORT.jsonl      verify the output of `adn journal export`; "-" reads standard input
 
-With --checkpoint also whether the journal still contains what `adn journal checkpoint` once printed.
+With --checkpoint, it also checks that the journal still contains the records of an earlier `adn journal checkpoint`.
 
-Written from docs/journal-format.md alone, so that one mistake does not hide in two programs. Checked are the bytes of
-LevelDB (checksums, batches, tables, live logs), sequence and links of every stream, the layout of every payload, the
-anchor in HOME/signing, and the certificate of every activated upgrade. What the events mean is left to
-`adn journal verify`.
+This verifier was written from docs/journal-format.md alone, so that it does not share bugs with the node. It checks
+LevelDB's files and checksums, the sequence numbers and hash links of every stream, the encoding of every payload, the
+anchor file in HOME/signing, and the certificate of every activated upgrade. To check that the events also make sense
+together, use `adn journal verify`.
 
-Exit code 0: ok. 3: wrong. 4: unknown, no error but something cannot be judged. 2: usage.
+Exit codes: 0 valid, 2 usage error, 3 invalid, 4 no error found but something could not be checked.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ ERRORS = ("wrong", "damaged", "rolled-back", "rewritten")
 
 
 class Finding(NamedTuple):
-    """One thing found: an event (stream and sequence) or a byte (file and offset), and a sentence about it."""
+    """A problem with an event (stream and sequence) or with a byte (file and offset), and its description."""
 
     kind: str
     sentence: str
@@ -48,7 +48,7 @@ class Finding(NamedTuple):
 
 
 class Report:
-    """Counts what was read and collects what was found, a bounded number of each kind."""
+    """Counts the events read and collects findings, up to a limit for each kind."""
 
     def __init__(self) -> None:
         self.events = 0
@@ -67,7 +67,7 @@ class Report:
         self.add(Finding(kind, f"{stream} {sequence}: {sentence}", stream=stream, event=str(sequence)))
 
     def file(self, kind: str, path: Path, offset: int, sentence: str) -> None:
-        """Of a file only the first damage counts: what follows it may follow from it."""
+        """Adds a finding about a file. Only its first damage is reported, because later errors may result from it."""
         if kind == "damaged":
             if path in self.damaged:
                 return
@@ -88,7 +88,7 @@ class Report:
 
 
 class Damage(Exception):
-    """Bytes that are not what was written, at an offset of a file."""
+    """Corrupted bytes at an offset of a file."""
 
     def __init__(self, path: Path, offset: int, sentence: str) -> None:
         super().__init__(sentence)
@@ -96,7 +96,7 @@ class Damage(Exception):
 
 
 class Malformed(Exception):
-    """Bytes that are not the canonical form of a value."""
+    """Bytes that are not the canonical encoding of a value."""
 
 
 # --- CRC-32C, and the bit that explains a wrong one -------------------------------------------------------------------
@@ -116,7 +116,7 @@ _ONE_BIT = {_BYTE[1 << bit] for bit in range(8)}
 
 
 def crc32c(data: bytes) -> int:
-    """CRC-32C (Castagnoli), two bytes a step."""
+    """Computes CRC-32C (Castagnoli), two bytes at a time."""
     crc = 0xFFFFFFFF
     for (pair,) in struct.iter_unpack("<H", data[: len(data) & ~1]):
         crc = crc >> 16 ^ _PAIR[(crc ^ pair) & 0xFFFF]
@@ -126,7 +126,7 @@ def crc32c(data: bytes) -> int:
 
 
 def unmasked(crc: int) -> int:
-    """LevelDB stores a CRC rotated by 15 bits plus a constant."""
+    """Undoes LevelDB's masking, which rotates a CRC by 15 bits and adds a constant."""
     rotated = (crc - 0xA282EAD8) & 0xFFFFFFFF
     return (rotated >> 17 | rotated << 15) & 0xFFFFFFFF
 
@@ -136,7 +136,7 @@ def masked(crc: int) -> int:
 
 
 def flipped_byte(length: int, difference: int) -> int | None:
-    """The offset of the byte in which one flipped bit makes this difference between two CRCs of so many bytes."""
+    """Returns the offset at which one flipped bit would cause this CRC difference in `length` bytes, if any."""
     for offset in range(length - 1, -1, -1):
         if difference in _ONE_BIT:
             return offset
@@ -146,7 +146,7 @@ def flipped_byte(length: int, difference: int) -> int | None:
 
 
 def flipped_in(data: bytes, stored: int) -> int | None:
-    """As above, of data and its masked CRC; from -4 to -1 when the flipped bit is one of the stored CRC."""
+    """Locates one flipped bit from data and its masked CRC. Returns -4 to -1 if the bit is in the CRC itself."""
     actual = crc32c(data)
     wrong_bits = stored ^ masked(actual)
     if wrong_bits & (wrong_bits - 1) == 0:
@@ -172,7 +172,7 @@ class Fragment(NamedTuple):
 
 
 def fragment_at(data: bytes, at: int, limit: int) -> Fragment | None:
-    """The fragment that begins here, if it ends before the limit and its checksum is right."""
+    """Returns the fragment at this offset, if it ends within the limit and has a correct checksum."""
     if at + LOG_HEADER > limit:
         return None
     stored, length, kind = struct.unpack_from("<IHB", data, at)
@@ -183,11 +183,11 @@ def fragment_at(data: bytes, at: int, limit: int) -> Fragment | None:
 
 
 def changed_byte(data: bytes, at: int) -> int | None:
-    """The byte of the file in which one flipped bit explains the broken fragment that begins here."""
+    """Returns the file offset of the single flipped bit that explains the broken fragment at `at`, if any."""
     rest = data[at:].rstrip(b"\0")
     alone = rest.lstrip(b"\0")
     if len(alone) == 1 and alone[0] & (alone[0] - 1) == 0:
-        return at + len(rest) - 1  # in zeros that nobody had written yet
+        return at + len(rest) - 1  # a flipped bit in the unwritten, zero-filled tail
     if at + LOG_HEADER > len(data):
         return None
     stored, length = struct.unpack_from("<IH", data, at)
@@ -205,7 +205,7 @@ def end_of_block(data: bytes, at: int) -> int:
 
 
 def next_record(data: bytes, at: int) -> int | None:
-    """The first offset behind this one at which a record begins, wherever blocks begin: a lost byte moves them."""
+    """Returns the offset of the next valid record. It ignores block boundaries, because a lost byte shifts them."""
     for match in _BEGINNING.finditer(data, at + 1):
         fragment = fragment_at(data, match.start(), min(len(data), match.start() + LOG_BLOCK))
         if fragment and fragment.data:
@@ -214,7 +214,7 @@ def next_record(data: bytes, at: int) -> int | None:
 
 
 def is_partly_unwritten(data: bytes, at: int) -> bool:
-    """Whether a part of the fragment never reached the disk: the file ends first, or its end or a sector is zero."""
+    """Returns whether the fragment was only partly written: it is cut off, or its end or a whole sector is zero."""
     length = struct.unpack_from("<H", data, at + 4)[0] if at + LOG_HEADER <= len(data) else len(data)
     end = at + LOG_HEADER + length
     if end > len(data):
@@ -226,14 +226,14 @@ def is_partly_unwritten(data: bytes, at: int) -> bool:
 
 
 def fragments(path: Path, data: bytes, report: Report) -> Iterator[Fragment]:
-    """The fragments of a log. In the place of broken ones stands one of kind BROKEN, and the next record follows."""
+    """Yields the fragments of a log. An unreadable stretch is yielded as one fragment of kind BROKEN."""
     at: int | None = 0
     while at is not None and at < len(data):
         block = end_of_block(data, at)
         if block - at < LOG_HEADER and block % LOG_BLOCK == 0:
             padding = data[at:block]
             if any(padding):
-                report.file("damaged", path, at + len(padding) - len(padding.lstrip(b"\0")), "padding that is not zero")
+                report.file("damaged", path, at + len(padding) - len(padding.lstrip(b"\0")), "the padding is not zero")
             at = block
             continue
         fragment = fragment_at(data, at, block)
@@ -244,18 +244,18 @@ def fragments(path: Path, data: bytes, report: Report) -> Iterator[Fragment]:
 
 
 def report_broken(path: Path, data: bytes, at: int, start: int, report: Report) -> None:
-    """Tells damage from what a crash leaves, at the broken fragment or, when torn, at the start of its record."""
+    """Reports a broken fragment as damage, or as a torn write at `start` if a crash can explain it."""
     changed = changed_byte(data, at)
     if changed is not None:
-        report.file("damaged", path, changed, "one changed bit")
+        report.file("damaged", path, changed, "one bit is flipped")
     elif next_record(data, at) is None and is_partly_unwritten(data, at):
-        report.file("torn", path, start, "a crash tore the last record, which was never confirmed")
+        report.file("torn", path, start, "a crash cut off the last record before its write was confirmed")
     else:
-        report.file("damaged", path, at, "a record that was written whole and changed")
+        report.file("damaged", path, at, "a complete record was changed after it was written")
 
 
 def log_records(path: Path, report: Report) -> Iterator[tuple[int, bytes]]:
-    """Offset and content of every whole record of a log or MANIFEST."""
+    """Yields the offset and content of every complete record in a log or MANIFEST."""
     data = path.read_bytes()
     parts: list[Fragment] = []
     last = FULL
@@ -264,7 +264,7 @@ def log_records(path: Path, report: Report) -> Iterator[tuple[int, bytes]]:
         if fragment.kind == BROKEN:
             report_broken(path, data, fragment.offset, parts[0].offset if parts else fragment.offset, report)
         elif last != BROKEN and continues != bool(parts):
-            report.file("damaged", path, fragment.offset, "a part of a record that does not follow the one before it")
+            report.file("damaged", path, fragment.offset, "a record fragment does not continue the previous one")
         last = fragment.kind
         parts = parts + [fragment] if continues and parts else [fragment]
         if parts[0].kind in (FULL, FIRST) and last in (FULL, LAST):
@@ -272,18 +272,18 @@ def log_records(path: Path, report: Report) -> Iterator[tuple[int, bytes]]:
         if last in (FULL, LAST, BROKEN):
             parts = []
     if parts:
-        report.file("torn", path, parts[0].offset, "the file ends within a record, which was never confirmed")
+        report.file("torn", path, parts[0].offset, "the file ends inside a record whose write was never confirmed")
 
 
 # --- LevelDB: numbers, batches, the MANIFEST --------------------------------------------------------------------------
 
 
 def varint(data: bytes, at: int) -> tuple[int, int]:
-    """An unsigned varint and the offset behind it."""
+    """Reads an unsigned varint. Returns its value and the offset after it."""
     value = shift = 0
     while True:
         if at >= len(data) or shift > 63:
-            raise Malformed("a number that does not end")
+            raise Malformed("a varint is cut off or too long")
         byte = data[at]
         at += 1
         value |= (byte & 127) << shift
@@ -293,15 +293,15 @@ def varint(data: bytes, at: int) -> tuple[int, int]:
 
 
 def chunk(data: bytes, at: int) -> tuple[bytes, int]:
-    """Bytes after their length, and the offset behind them."""
+    """Reads length-prefixed bytes. Returns them and the offset after them."""
     length, at = varint(data, at)
     if at + length > len(data):
-        raise Malformed("a length beyond the end")
+        raise Malformed("a length exceeds the remaining data")
     return data[at : at + length], at + length
 
 
 class Entry(NamedTuple):
-    """A change of the store: sorted by key, the newest first. `value` is None for a deletion."""
+    """One write to the store. Entries sort by key, newest first. `value` is None for a deletion."""
 
     key: bytes
     age: int
@@ -309,9 +309,9 @@ class Entry(NamedTuple):
 
 
 def batch_entries(path: Path, offset: int, data: bytes) -> list[Entry]:
-    """The changes of one batch; the first has the batch's number, each other one more."""
+    """Returns the writes of one batch. They are numbered consecutively from the batch's sequence number."""
     if len(data) < 12:
-        raise Damage(path, offset, "a batch without its head")
+        raise Damage(path, offset, "a write batch is shorter than its header")
     number, count = struct.unpack_from("<QI", data)
     entries: list[Entry] = []
     at = 12
@@ -322,14 +322,14 @@ def batch_entries(path: Path, offset: int, data: bytes) -> list[Entry]:
             value, at = chunk(data, at) if kind == 1 else (None, at)
             entries.append(Entry(key, -(number + len(entries)), value))
     except Malformed as malformed:
-        raise Damage(path, offset, f"a batch with {malformed}") from malformed
+        raise Damage(path, offset, f"malformed write batch: {malformed}") from malformed
     if len(entries) != count or not entries:
-        raise Damage(path, offset, f"a batch of {len(entries)} changes that says {count}")
+        raise Damage(path, offset, f"a write batch has {len(entries)} entries, but its header says {count}")
     return entries
 
 
 class TableFile(NamedTuple):
-    """What the MANIFEST knows of a table."""
+    """A table file as the MANIFEST describes it."""
 
     level: int
     number: int
@@ -340,7 +340,7 @@ class TableFile(NamedTuple):
 
 @dataclass
 class Version:
-    """The files that the MANIFEST names, after all its edits."""
+    """The set of live files, after applying all edits in the MANIFEST."""
 
     log: int = 0
     previous_log: int = 0
@@ -362,7 +362,7 @@ class Version:
                 level, at = varint(data, at)
                 at = self._file(tag, level, data, at)
             else:
-                raise Malformed(f"the unknown tag {tag}")
+                raise Malformed(f"unknown tag {tag}")
 
     def _file(self, tag: int, level: int, data: bytes, at: int) -> int:
         if tag == 5:
@@ -379,25 +379,25 @@ class Version:
 
 
 def read_manifest(directory: Path, report: Report) -> Version:
-    """The version that CURRENT leads to."""
+    """Reads the MANIFEST that the file CURRENT names."""
     current = directory / "CURRENT"
     if not current.is_file():
         raise Damage(current, 0, "no such file")
     name = current.read_bytes()
     if not re.fullmatch(rb"MANIFEST-\d{6,}\n", name):
-        raise Damage(current, 0, "names no MANIFEST")
+        raise Damage(current, 0, "the file does not name a MANIFEST")
     path = directory / name.decode().strip()
     if not path.is_file():
         others = any(directory.glob("MANIFEST-*"))
-        raise Damage(current if others else path, 0, f"CURRENT names {path.name}, which is not there")
+        raise Damage(current if others else path, 0, f"CURRENT names {path.name}, which does not exist")
     version = Version()
     for offset, data in log_records(path, report):
         try:
             version.edit(data)
         except Malformed as malformed:
-            raise Damage(path, offset, f"an edit with {malformed}") from malformed
+            raise Damage(path, offset, f"malformed MANIFEST edit: {malformed}") from malformed
     if not version.log:
-        raise Damage(path, 0, "names no log")
+        raise Damage(path, 0, "the MANIFEST does not name a log file")
     return version
 
 
@@ -409,7 +409,7 @@ BLOCK_TRAILER = 5
 
 
 def unsnappy(data: bytes) -> bytes:
-    """Snappy's raw format: the length, then literals and copies of what is already there."""
+    """Decompresses Snappy's raw format: a length, followed by literals and back-references."""
     length, at = varint(data, 0)
     out = bytearray()
     while at < len(data):
@@ -428,16 +428,16 @@ def unsnappy(data: bytes) -> bytes:
             width = 2 if kind == 2 else 4
             distance, at = int.from_bytes(data[at : at + width], "little"), at + width
         if not 0 < distance <= len(out) <= length:
-            raise Malformed("a copy from before the beginning, or beyond the end")
+            raise Malformed("a Snappy back-reference is out of range")
         for _ in range(size):
             out.append(out[-distance])
     if len(out) != length:
-        raise Malformed(f"{len(out)} bytes that say {length}")
+        raise Malformed(f"a Snappy block decompresses to {len(out)} bytes, expected {length}")
     return bytes(out)
 
 
 def block_entries(data: bytes) -> Iterator[tuple[bytes, bytes]]:
-    """Key and value of each entry of a block; a key shares its beginning with the one before it."""
+    """Yields the key and value of each entry in a block. Keys are prefix-compressed."""
     (restarts,) = struct.unpack_from("<I", data, len(data) - 4)
     end = len(data) - 4 - 4 * restarts
     at, key = 0, b""
@@ -451,12 +451,12 @@ def block_entries(data: bytes) -> Iterator[tuple[bytes, bytes]]:
 
 
 def age_of(key: bytes) -> tuple[bytes, int]:
-    """The key that a table's key begins with, and the number of its change, negative so that the newest sorts first."""
+    """Splits a table key into the user key and its sequence number, negated so that the newest sorts first."""
     return key[:-8], -int.from_bytes(key[-7:], "little")
 
 
 class Table:
-    """A table, read block by block, each once and in the order of the file."""
+    """Reads a table file block by block, in file order."""
 
     def __init__(self, path: Path, file: BinaryIO) -> None:
         self.path, self.file = path, file
@@ -469,35 +469,35 @@ class Table:
     def block(self, offset: int, size: int) -> bytes:
         data = self.read(offset, size + BLOCK_TRAILER)
         if len(data) < size + BLOCK_TRAILER:
-            raise Damage(self.path, offset, "a block beyond the end of the file")
+            raise Damage(self.path, offset, "a block extends past the end of the file")
         (stored,) = struct.unpack_from("<I", data, size + 1)
         if masked(crc32c(data[: size + 1])) != stored:
             flipped = flipped_in(data[: size + 1], stored)
             if flipped is None:
-                raise Damage(self.path, offset, "a damaged block")
+                raise Damage(self.path, offset, "a block has a wrong checksum")
             flipped += size + BLOCK_TRAILER if flipped < 0 else 0
-            raise Damage(self.path, offset + flipped, "one changed bit")
+            raise Damage(self.path, offset + flipped, "one bit is flipped")
         if data[size] not in (0, 1):
-            raise Damage(self.path, offset + size, f"a block of the unknown compression {data[size]}")
+            raise Damage(self.path, offset + size, f"a block has the unknown compression type {data[size]}")
         return unsnappy(data[:size]) if data[size] else data[:size]
 
     def footer(self) -> tuple[tuple[int, int], tuple[int, int]]:
-        """Offset and size of the metaindex block and of the index block."""
+        """Returns the offset and size of the metaindex block and of the index block."""
         at = self.size - FOOTER
         footer = self.read(at, FOOTER) if at >= 0 else b""
         if footer[40:] != struct.pack("<Q", TABLE_MAGIC):
-            raise Damage(self.path, max(self.size - 8, 0), "a table that does not end as one")
+            raise Damage(self.path, max(self.size - 8, 0), "the table does not end with LevelDB's magic number")
         numbers, end = [], 0
         for _ in range(4):
             number, end = varint(footer, end)
             numbers.append(number)
         follows = numbers[0] + numbers[1] + BLOCK_TRAILER == numbers[2]
         if not follows or numbers[2] + numbers[3] + BLOCK_TRAILER != at or any(footer[end:40]) or not footer[end - 1]:
-            raise Damage(self.path, at, "a footer that does not name the two blocks before it")
+            raise Damage(self.path, at, "the footer does not point to the two index blocks")
         return (numbers[0], numbers[1]), (numbers[2], numbers[3])
 
     def entries(self, report: Report) -> Iterator[Entry]:
-        """All entries in order, but for those of damaged blocks. The blocks have to cover the file without a gap."""
+        """Yields all entries in order, skipping damaged blocks. The blocks must cover the file without gaps."""
         metaindex, index = self.footer()
         expected = 0
         for _, handle in block_entries(self.block(*index)):
@@ -515,7 +515,7 @@ class Table:
 
     def _follows(self, offset: int, expected: int) -> None:
         if offset != expected:
-            raise Damage(self.path, expected, f"the next block begins at byte {offset}")
+            raise Damage(self.path, expected, f"a block should start here, but starts at byte {offset}")
 
 
 # --- LevelDB: all of it, in order of the keys -------------------------------------------------------------------------
@@ -524,32 +524,32 @@ _BY_KEY_AND_AGE = operator.itemgetter(0, 1)
 
 
 def log_files(directory: Path, version: Version, report: Report) -> list[Path]:
-    """The live logs, oldest first: those from the MANIFEST's number on, and the previous one if it names one."""
+    """Returns the live logs, oldest first: the MANIFEST's current log, all later ones, and its previous log."""
     numbers = sorted(int(path.stem) for path in directory.glob("*.log") if path.stem.isdigit())
     live = [number for number in numbers if number >= version.log or 0 < number == version.previous_log]
     if version.log not in live:
-        report.file("damaged", directory / f"{version.log:06d}.log", 0, "no such file, and the MANIFEST names it")
+        report.file("damaged", directory / f"{version.log:06d}.log", 0, "listed in the MANIFEST, but missing")
     return [directory / f"{number:06d}.log" for number in live]
 
 
 def table_path(directory: Path, table: TableFile) -> Path:
-    """Where a table is: `.sst` in older stores, `.ldb` in newer ones."""
+    """Returns a table's path. Older stores use the suffix `.sst`, and newer ones `.ldb`."""
     for suffix in (".ldb", ".sst"):
         path = directory / f"{table.number:06d}{suffix}"
         if path.is_file():
             return path
-    raise Damage(directory / f"{table.number:06d}.sst", 0, "no such file, and the MANIFEST names it")
+    raise Damage(directory / f"{table.number:06d}.sst", 0, "listed in the MANIFEST, but missing")
 
 
 class Store:
-    """A LevelDB that nobody has open. Tables are read once, in order; logs are held in memory, as the writer does."""
+    """Reads a LevelDB store that no process has open. Tables are streamed, and logs are loaded into memory."""
 
     def __init__(self, directory: Path, report: Report) -> None:
         self.directory, self.report = directory, report
         self.last_in_tables = 0
 
     def changes(self) -> Iterator[Entry]:
-        """The newest change of every key, by key."""
+        """Yields the newest write of every key, in key order."""
         version = read_manifest(self.directory, self.report)
         files = log_files(self.directory, version, self.report)
         logs = [self._log(path) for path in files]
@@ -563,7 +563,7 @@ class Store:
         self._check_numbers(version, files, logs)
 
     def _runs(self, version: Version) -> list[list[TableFile]]:
-        """Tables of level 0 may overlap and are read side by side; those of a higher level one after another."""
+        """Groups the tables into sorted runs: one for each table of level 0, and one for each higher level."""
         runs: dict[tuple[int, int], list[TableFile]] = {}
         for table in version.tables.values():
             runs.setdefault((table.level, 0 if table.level else table.number), []).append(table)
@@ -580,10 +580,10 @@ class Store:
             except Damage as damage:
                 self.report.file("damaged", damage.path, damage.offset, damage.sentence)
             except (Malformed, struct.error, IndexError) as error:
-                self.report.file("damaged", path, 0, f"impossible content: {error}")
+                self.report.file("damaged", path, 0, f"malformed table: {error}")
 
     def _log(self, path: Path) -> list[list[Entry]]:
-        """The batches of a log; each follows the one before it."""
+        """Returns the batches of a log, and checks that their sequence numbers are consecutive."""
         batches: list[list[Entry]] = []
         for offset, data in log_records(path, self.report):
             try:
@@ -593,29 +593,30 @@ class Store:
                 continue
             expected = 1 - batches[-1][-1].age if batches else -batch[0].age
             if -batch[0].age != expected:
-                self.report.file("damaged", path, offset, f"change {-batch[0].age}, expected {expected}")
+                self.report.file("damaged", path, offset, f"found write {-batch[0].age}, expected {expected}")
             batches.append(batch)
         return batches
 
     def _check_numbers(self, version: Version, files: list[Path], logs: list[list[list[Entry]]]) -> None:
-        """Changes are numbered without a gap from the tables through the logs, as far as the MANIFEST says."""
+        """Checks that sequence numbers run from the tables through the logs without a gap, up to the MANIFEST's."""
         if self.report.damaged:
             return
         last = self.last_in_tables
         for path, log in zip(files, logs):
             if log and -log[0][0].age != last + 1:
-                self.report.file("damaged", path, 0, f"begins with change {-log[0][0].age}, expected {last + 1}")
+                self.report.file("damaged", path, 0, f"starts with write {-log[0][0].age}, expected {last + 1}")
                 return
             last = -log[-1][-1].age if log else last
         if last < version.last_change and not self.report.has("torn"):
-            self.report.file("damaged", files[0], 0, f"changes up to {last}, expected {version.last_change} at least")
+            self.report.file("damaged", files[0], 0, f"last write is {last}, expected {version.last_change} or later")
 
 
 # --- canonical values -------------------------------------------------------------------------------------------------
 
-# Fields in ascending order from number 1. u32 and u64 are numbers, a range like 1-3 is one of so many; a hash, key or
-# cid has 32 bytes, a signature 64. A name with a capital is a message. "?" may be absent, "*" repeats, all others must
-# be there, but numbers, texts and bytes may be zero or empty. Of the parts after each "|" exactly one is there.
+# Each line names a message and lists its fields, which are numbered from 1. u32 and u64 are integers, and a range such
+# as 1-3 is an enum. A hash, key or cid has 32 bytes, and a signature has 64. A capitalized type is a nested message.
+# "?" marks an optional field and "*" a repeated one. All other fields are required, although numbers, text and bytes
+# may be zero or empty. "|" starts an alternative, and exactly one alternative must be present.
 _LAYOUTS = """
 JournalRecord stream:text sequence:u64 previous:hash manifest:text payload:bytes time:u64 link:hash
     correlation:Correlation? cause:EventId?
@@ -738,7 +739,7 @@ _GREATEST = {"u32": (1 << 31) - 1, "u64": (1 << 63) - 1}
 
 
 class Field(NamedTuple):
-    """One field of a layout; `part` counts the alternatives, 0 is what every value has."""
+    """One field of a layout. `part` is the number of its alternative, or 0 if it belongs to none."""
 
     name: str
     type: str
@@ -774,7 +775,7 @@ LAYOUTS = _layouts()
 
 
 class Value(dict[str, Any]):
-    """A decoded message: its fields by name, and the bytes that were decoded."""
+    """A decoded message: its fields by name, and its encoding in `raw`."""
 
     raw = b""
 
@@ -784,12 +785,12 @@ def shortest_varint(data: bytes, at: int) -> tuple[int, int]:
         return data[at], at + 1
     value, end = varint(data, at)
     if end - at > 1 and data[end - 1] == 0:
-        raise Malformed("a number that is not written as short as possible")
+        raise Malformed("a varint is not in its shortest form")
     return value, end
 
 
 def decode(layout: str, data: bytes) -> Value:
-    """The value whose canonical bytes these are; Malformed when there is none."""
+    """Decodes a value. Raises Malformed if the bytes are not a canonical encoding."""
     fields = LAYOUTS[layout]
     value, at, last = Value(), 0, 0
     value.raw = data
@@ -797,15 +798,15 @@ def decode(layout: str, data: bytes) -> Value:
         tag, at = shortest_varint(data, at)
         number = tag >> 3
         if not 0 < number <= len(fields) or tag & 7 != fields[number - 1].wire:
-            raise Malformed(f"{layout} without a field {number} of wire type {tag & 7}")
+            raise Malformed(f"{layout} has no field {number} of wire type {tag & 7}")
         spec = fields[number - 1]
         if number < last or (number == last and spec.mark != "*"):
-            raise Malformed(f"field {spec.name} of {layout} out of order")
+            raise Malformed(f"field {spec.name} of {layout} is out of order")
         last = number
         if spec.wire == 0:
             one, at = shortest_varint(data, at)
             if not max(1, spec.least) <= one <= spec.greatest:
-                raise Malformed(f"{one} as {spec.name} of {layout}")
+                raise Malformed(f"{spec.name} of {layout} has the invalid value {one}")
         else:
             length, at = shortest_varint(data, at)
             if at + length > len(data):
@@ -819,7 +820,7 @@ def decode(layout: str, data: bytes) -> Value:
 
 
 def element(spec: Field, layout: str, data: bytes) -> Any:
-    """A length-delimited field."""
+    """Decodes a length-delimited field."""
     if spec.type in _LENGTHS:
         if len(data) != _LENGTHS[spec.type]:
             raise Malformed(f"{spec.name} of {layout} has {len(data)} bytes, expected {_LENGTHS[spec.type]}")
@@ -827,7 +828,7 @@ def element(spec: Field, layout: str, data: bytes) -> Any:
     if spec.type[0].isupper():
         return decode(spec.type, data)
     if not data and spec.mark != "*":
-        raise Malformed(f"an empty {spec.name} of {layout}, which is left out")
+        raise Malformed(f"{spec.name} of {layout} is empty and must be omitted")
     if spec.type == "bytes":
         return data
     try:
@@ -837,12 +838,12 @@ def element(spec: Field, layout: str, data: bytes) -> Any:
 
 
 def complete(value: Value, layout: str, fields: list[Field]) -> Value:
-    """Adds what absent fields mean, and refuses a value that lacks a field it must have."""
+    """Fills in defaults for absent fields. Raises Malformed if a required field is missing."""
     if len(value) == len(fields):
         return value
     parts = {spec.part for spec in fields if spec.name in value and spec.part}
     if fields and fields[-1].part and len(parts) != 1:
-        raise Malformed(f"{layout} with {len(parts)} of its alternatives, expected one")
+        raise Malformed(f"{layout} has {len(parts)} of its alternatives, expected one")
     for spec in fields:
         if spec.name in value or spec.part and spec.part not in parts:
             continue
@@ -855,12 +856,12 @@ def complete(value: Value, layout: str, fields: list[Field]) -> Value:
         elif spec.type in ("text", "bytes"):
             value[spec.name] = "" if spec.type == "text" else b""
         else:
-            raise Malformed(f"{layout} without {spec.name}")
+            raise Malformed(f"{layout} lacks the required field {spec.name}")
     return value
 
 
 def tagged(tag: str, *parts: bytes) -> bytes:
-    """SHA-256 of a tag and parts, each after its length."""
+    """Returns the SHA-256 hash of a tag and parts, each prefixed with its length."""
     hashed = hashlib.sha256(bytes([len(tag)]) + tag.encode())
     for part in parts:
         hashed.update(struct.pack(">Q", len(part)) + part)
@@ -878,7 +879,7 @@ Point = tuple[int, int, int, int]
 
 
 def _add(p: Point, q: Point) -> Point:
-    """Sum in extended coordinates (x, y, z, t) with x*y = z*t."""
+    """Adds two points in extended coordinates (x, y, z, t) with x*y = z*t."""
     a, b = (p[1] - p[0]) * (q[1] - q[0]) % _P, (p[1] + p[0]) * (q[1] + q[0]) % _P
     c, d = 2 * p[3] * q[3] * _D % _P, 2 * p[2] * q[2] % _P
     e, f, g, h = b - a, d - c, d + c, b + a
@@ -886,7 +887,7 @@ def _add(p: Point, q: Point) -> Point:
 
 
 def _multiply(scalars: list[int], points: list[Point]) -> Point:
-    """The sum of two points times their scalars."""
+    """Multiplies each of two points by its scalar and returns the sum."""
     table = [_NEUTRAL, points[0], points[1], _add(points[0], points[1])]
     result = _NEUTRAL
     for bit in range(max(scalar.bit_length() for scalar in scalars) - 1, -1, -1):
@@ -908,7 +909,7 @@ def _times_8(p: Point) -> Point:
 
 
 def point(encoded: bytes) -> Point | None:
-    """The point that 32 bytes encode, if they are its canonical encoding."""
+    """Decodes a point from 32 bytes. Returns None if they are not a canonical encoding."""
     y = int.from_bytes(encoded, "little")
     sign, y = y >> 255, y & (1 << 255) - 1
     if y >= _P:
@@ -928,13 +929,13 @@ _BASE = point((4 * pow(5, _P - 2, _P) % _P).to_bytes(32, "little"))
 
 
 def is_valid_key(key: bytes) -> bool:
-    """Whether a key may enter a committee: of the subgroup of prime order, and not its neutral element."""
+    """Returns whether a key may join a committee: it must be a non-neutral point of the prime-order subgroup."""
     decoded = point(key)
     return decoded is not None and not _is_neutral(decoded) and _is_neutral(_multiply([_ORDER, 0], [decoded, _NEUTRAL]))
 
 
 def verifies(key: bytes, message: bytes, signature: bytes) -> bool:
-    """Whether 8sB = 8R + 8kA, with canonical encodings, s below the order and a key that is not of small order."""
+    """Checks 8sB = 8R + 8kA. Encodings must be canonical, s below the group order, and the key not of small order."""
     a, r, s = point(key), point(signature[:32]), int.from_bytes(signature[32:], "little")
     if a is None or r is None or s >= _ORDER or _is_neutral(_times_8(a)) or _BASE is None:
         return False
@@ -952,7 +953,7 @@ MOST_ALPHA_BLOCKS_BEFORE_DELTA = 1_000_000
 
 
 def _number(field: int, value: int) -> bytes:
-    """A canonical varint field; a zero is left out."""
+    """Encodes a varint field canonically, which omits a zero."""
     return _varint(field << 3) + _varint(value) if value else b""
 
 
@@ -973,7 +974,7 @@ def chain_id(network: int, generation: int, kind: int, genesis: bytes) -> bytes:
 
 
 def signed(purpose: str, chain: bytes, content: bytes, key: bytes, signature: bytes) -> bool:
-    """Whether a key signed a content for a purpose on a chain."""
+    """Returns whether the signature is valid for this key, content, purpose and chain."""
     message = _bytes(1, f"adn/sign/{purpose}".encode()) + _bytes(2, chain) + _bytes(3, content)
     return verifies(key, message, signature)
 
@@ -996,18 +997,18 @@ def satisfies_67_percent(yes: int, total: int) -> bool:
 
 
 def check_certificate(certificate: Value, genesis: Value) -> None:
-    """Verifies a certificate as somebody would who trusts the hash of the source's Alpha genesis alone."""
+    """Verifies an upgrade certificate, trusting only the hash of the source chain's Alpha genesis."""
     source, committee = certificate["source"], certificate["committee"]
     genesis_hash = tagged("adn/genesis-header", source.raw)
     chain = chain_id(source["network"], source["generation"], source["kind"], genesis_hash)
-    require(genesis_hash == genesis["alpha"], "the certificate is of another source")
+    require(genesis_hash == genesis["alpha"], "the certificate is for a different source chain")
     require(source["kind"] == ALPHA, "the source is not an Alpha chain")
-    require(committee_hash(committee) == source["committee"], "the committee is not that of the source")
+    require(committee_hash(committee) == source["committee"], "the committee does not match the source genesis")
     check_attestations(certificate, genesis, chain)
     by = _bytes(1, certificate["proposer"]) + _number(2, certificate["sequence"])
     identity = tagged("adn/proposal", chain, certificate["terms"].raw, by)
-    require(identity == certificate["proposal"], "the proposal's id does not follow from its terms")
-    require(certificate["proposer"] in keys_of(committee), "the proposer is not of the committee")
+    require(identity == certificate["proposal"], "the proposal's id does not match its terms")
+    require(certificate["proposer"] in keys_of(committee), "the proposer is not a committee member")
     check_terms(certificate["terms"], source, genesis_hash)
     yes = check_votes(certificate, chain)
     check_approval(certificate["terms"], committee, yes)
@@ -1018,27 +1019,27 @@ def check_attestations(certificate: Value, genesis: Value, chain: bytes) -> None
     governors = keys_of(certificate["committee"], GOVERNOR)
     answers = set()
     signers = [one["attestation"]["governor"] for one in certificate["attestations"]]
-    require(signers == sorted(set(signers)), "attestations are not in order of their keys")
+    require(signers == sorted(set(signers)), "attestations are not sorted by key, or repeat a key")
     for one in certificate["attestations"]:
         attestation = one["attestation"]
         answers.add((attestation["pair"].raw, attestation["alpha"].raw, attestation["delta"].raw))
-        require(attestation["governor"] in governors, "an attestation of somebody who is no governor")
+        require(attestation["governor"] in governors, "an attestation is not from a governor")
         genuine = signed("attestation", chain, attestation.raw, attestation["governor"], one["signature"])
-        require(attestation["pair"].raw == genesis.raw, "an attestation of another genesis")
-        require(genuine, "an attestation whose signature does not verify")
-    require(len(answers) == 1, "attestations that differ")
+        require(attestation["pair"].raw == genesis.raw, "an attestation is for a different genesis")
+        require(genuine, "an attestation has an invalid signature")
+    require(len(answers) == 1, "the attestations disagree")
     require(satisfies_67_percent(len(signers), len(governors)), "too few governors attested the source")
 
 
 def check_terms(terms: Value, source: Value, genesis_hash: bytes) -> None:
-    """The terms that a chain accepts: an allowed target, and both new headers as they announce them."""
+    """Checks that the proposal's target is allowed, and that both target genesis headers match its terms."""
     network, target = source["network"], terms["target_network"]
     lower = target < network and terms["target_generation"] == 0
     again = target == network != 0 and terms["target_generation"] == source["generation"] + 1
-    require(terms["source_network"] == network and (lower or again), "a target that is not allowed")
-    require(terms["delta_min_alpha_blocks"] <= MOST_ALPHA_BLOCKS_BEFORE_DELTA, "a Delta that would never start")
-    require(terms["min_governor_validators"] >= 1, "terms that need no governor")
-    require(all(map(is_valid_key, keys_of(terms["successor"]))), "an invalid key in the new committee")
+    require(terms["source_network"] == network and (lower or again), "the upgrade's target is not allowed")
+    require(terms["delta_min_alpha_blocks"] <= MOST_ALPHA_BLOCKS_BEFORE_DELTA, "Delta's start height is too high")
+    require(terms["min_governor_validators"] >= 1, "the terms must require at least one governor")
+    require(all(map(is_valid_key, keys_of(terms["successor"]))), "the target committee has an invalid key")
     for kind, name in ((ALPHA, "alpha"), (DELTA, "delta")):
         header = terms[f"{name}_header"]
         expected = {
@@ -1051,34 +1052,34 @@ def check_terms(terms: Value, source: Value, genesis_hash: bytes) -> None:
             "delta_min_alpha_blocks": terms["delta_min_alpha_blocks"],
         }
         for field_name, value in expected.items():
-            require(header[field_name] == value, f"another {field_name} in the new {name} genesis")
-        require(tagged("adn/genesis-header", header.raw) == terms[f"{name}_expected_hash"], f"another {name} genesis")
+            require(header[field_name] == value, f"the target {name} genesis has the wrong {field_name}")
+        require(tagged("adn/genesis-header", header.raw) == terms[f"{name}_expected_hash"], f"wrong {name} hash")
     anchor = terms["delta_header"]["anchor"]
     anchored = anchor is not None and (anchor["height"], anchor["hash"]) == (0, terms["alpha_expected_hash"])
-    require(anchored, "a new Delta that is not anchored at its Alpha")
+    require(anchored, "the target Delta genesis is not anchored at the target Alpha genesis")
 
 
 def check_votes(certificate: Value, chain: bytes) -> list[bytes]:
-    """The keys of those who voted Yes; the stayers are all others."""
+    """Checks the Yes votes and returns the voters' keys. All other members must be listed as remaining."""
     yes = [vote["transaction"]["sender"] for vote in certificate["yes_votes"]]
     members = certificate["committee"]["members"]
-    require(yes == sorted(set(yes)), "Yes votes are not in order of their keys")
-    require(set(yes) <= {member["key"] for member in members}, "a Yes of somebody outside the committee")
+    require(yes == sorted(set(yes)), "Yes votes are not sorted by key, or repeat a key")
+    require(set(yes) <= {member["key"] for member in members}, "a Yes vote is from a non-member")
     for vote in certificate["yes_votes"]:
         transaction = vote["transaction"]
         ballot = transaction.get("cast_vote")
-        require(ballot is not None and ballot["ballot"] == YES, "a vote that is no Yes")
-        require(ballot["proposal"] == certificate["proposal"], "a Yes to another proposal")
-        require(transaction["chain"].raw == chain, "a Yes on another chain")
+        require(ballot is not None and ballot["ballot"] == YES, "a listed vote is not a Yes vote")
+        require(ballot["proposal"] == certificate["proposal"], "a Yes vote is for a different proposal")
+        require(transaction["chain"].raw == chain, "a Yes vote is for a different chain")
         genuine = signed("transaction", chain, transaction.raw, transaction["sender"], vote["signature"])
-        require(genuine, "a Yes whose signature does not verify")
+        require(genuine, "a Yes vote has an invalid signature")
     others = b"".join(_bytes(1, member.raw) for member in members if member["key"] not in yes)
-    require(certificate["stayers"].raw == others, "the stayers are not those who did not vote Yes")
+    require(certificate["stayers"].raw == others, "the remaining validators do not match the Yes votes")
     return yes
 
 
 def check_approval(terms: Value, committee: Value, yes: list[bytes]) -> None:
-    """The rules of approval, as if every Yes voter of the new committee were ready; block H proves that they were."""
+    """Checks the approval rules, assuming that every Yes voter was ready. The activation block proves that part."""
     successor = terms["successor"]
     governors, new_governors = keys_of(committee, GOVERNOR), keys_of(successor, GOVERNOR)
     committed = set(yes) & set(keys_of(successor))
@@ -1088,31 +1089,31 @@ def check_approval(terms: Value, committee: Value, yes: list[bytes]) -> None:
     require(committed_governors >= max(1, terms["min_governor_validators"]), "too few committed governors")
     publics = len(committed) - committed_governors
     require(publics >= terms["min_public_validators"], "too few committed public validators")
-    require(3 * len(committed) > 2 * len(keys_of(successor)), "too few committed of the new committee")
+    require(3 * len(committed) > 2 * len(keys_of(successor)), "too few of the target committee voted Yes")
     enough = satisfies_67_percent(len(committed.intersection(new_governors)), len(new_governors))
-    require(enough, "too few committed governors of the new committee")
+    require(enough, "too few governors of the target committee voted Yes")
 
 
 def check_activation(certificate: Value, chain: bytes) -> None:
-    """Block H names the proposal and the stayers, and more than two thirds of the committee signed it."""
+    """Checks that the activation block names the proposal and the remaining validators, and that a quorum signed it."""
     block, commit, committee = certificate["activation"], certificate["commit"], certificate["committee"]
     members = keys_of(committee)
-    require(block["chain"].raw == chain, "a block of another chain")
-    require(block["height"] == certificate["terms"]["activation_height"], "a block at another height")
-    require(block["upgrade"] == certificate["proposal"], "a block that names another upgrade")
-    require(block["committee"] == certificate["source"]["committee"], "a block of another committee")
-    require(block["next_committee"] == committee_hash(certificate["stayers"]), "a block with other stayers")
-    require(block["proposer"] in members, "a block of a proposer outside the committee")
+    require(block["chain"].raw == chain, "the activation block is from a different chain")
+    require(block["height"] == certificate["terms"]["activation_height"], "the activation block's height is wrong")
+    require(block["upgrade"] == certificate["proposal"], "the activation block names a different upgrade")
+    require(block["committee"] == certificate["source"]["committee"], "the activation block's committee is wrong")
+    require(block["next_committee"] == committee_hash(certificate["stayers"]), "the block's next committee is wrong")
+    require(block["proposer"] in members, "the activation block's proposer is not a committee member")
     named = (commit["height"], commit["value"]) == (block["height"], tagged("adn/block-header", block.raw))
-    require(named, "the signatures are for another block")
+    require(named, "the commit certificate is for a different block")
     signers = [one["validator"] for one in commit["signatures"]]
-    require(signers == sorted(set(signers)) and set(signers) <= set(members), "signers outside the committee")
-    require(3 * len(signers) > 2 * len(members), "too few signatures under the block")
+    require(signers == sorted(set(signers)) and set(signers) <= set(members), "signers are unsorted or not members")
+    require(3 * len(signers) > 2 * len(members), "the activation block has too few signatures")
     start = _number(1, PRECOMMIT) + _number(2, commit["height"]) + _number(3, commit["round"])
     start += _bytes(4, commit["value"])
     for one in commit["signatures"]:
         genuine = signed("precommit", chain, start + _bytes(5, one["validator"]), one["validator"], one["signature"])
-        require(genuine, "a signature under the block that does not verify")
+        require(genuine, "the activation block has an invalid signature")
 
 
 # --- the journal ------------------------------------------------------------------------------------------------------
@@ -1124,13 +1125,13 @@ PRUNED = "governor.stream-pruned.1"
 
 
 def follows(deleted: Value, records: int) -> bool:
-    """Whether deleted records are those before this place."""
+    """Returns whether a pruning event consistently describes exactly the `records` records before it."""
     subtrees = bin(deleted["size"]).count("1")
     return deleted["size"] == records and deleted["kept"] <= records and len(deleted["subtrees"]) == subtrees
 
 
 class JournalCheck:
-    """Follows every stream record by record; keeps the last link of each, nothing more."""
+    """Verifies every stream record by record. It keeps only the last hash link of each stream in memory."""
 
     def __init__(self, report: Report, checkpoints: Iterable[Checkpoint], anchor: Iterable[Value] = ()) -> None:
         self.report = report
@@ -1141,7 +1142,7 @@ class JournalCheck:
         self.activated: list[tuple[str, int, bytes]] = []
 
     def record(self, stream: str, sequence: int, record: Value | None) -> None:
-        """Takes the next record of a stream; None for one that cannot be read, which was reported."""
+        """Checks the next record of a stream. None stands for an unreadable record that was already reported."""
         report = self.report
         report.events += 1
         report.streams.add(stream)
@@ -1150,50 +1151,50 @@ class JournalCheck:
         if record is None:
             return
         if sequence != last + 1:
-            report.event("wrong", stream, sequence, f"follows event {last}")
+            report.event("wrong", stream, sequence, f"the sequence number should be {last + 1}")
         elif link is not None and record["previous"] != link:
-            report.event("wrong", stream, sequence, "does not follow the record before it")
+            report.event("wrong", stream, sequence, "does not link to the previous record")
         if (record["stream"], record["sequence"]) != (stream, sequence) or not STREAM_NAME.fullmatch(stream):
-            report.event("wrong", stream, sequence, f"says that it is {record['stream']} {record['sequence']}")
+            report.event("wrong", stream, sequence, f"the record claims to be {record['stream']} {record['sequence']}")
         if link_of(record) != record["link"]:
-            report.event("wrong", stream, sequence, "its link does not follow from its contents")
+            report.event("wrong", stream, sequence, "the hash link does not match the record's contents")
         self._compare(stream, sequence, record["link"])
         self._payload(stream, sequence, record)
 
     def _beginning(self, stream: str, record: Value | None) -> tuple[int, bytes | None]:
-        """The position before the first record: nothing, or records that an operator deleted."""
+        """Returns the sequence and link before a stream's first record. They are zero unless the stream was pruned."""
         if record is None or record["manifest"] != PRUNED:
             return 0, bytes(32)
         try:
             deleted = decode(PRUNED, record["payload"])
-            require(follows(deleted, record["sequence"] - 1), "named with its payload")
+            require(follows(deleted, record["sequence"] - 1), "reported later, by the payload check")
         except Malformed:
             return 0, bytes(32)
         if stream in self.checkpoints:
             self.checkpoints[stream].begin(deleted)
         known = self.anchored.get(stream)
         if known and known["sequence"] == deleted["size"] and known["link"] != record["previous"]:
-            self.report.event("rewritten", stream, deleted["size"], "the anchor has another link")
+            self.report.event("rewritten", stream, deleted["size"], "the hash link differs from the anchor file")
         return deleted["size"], record["previous"]
 
     def _compare(self, stream: str, sequence: int, link: bytes) -> None:
         known = self.anchored.get(stream)
         if known and known["sequence"] == sequence and known["link"] != link:
-            self.report.event("rewritten", stream, sequence, "the anchor has another link")
+            self.report.event("rewritten", stream, sequence, "the hash link differs from the anchor file")
         kept = self.checkpoints.get(stream)
         if kept and kept.seen < kept.size and not kept.take(link):
-            self.report.event("rewritten", stream, sequence, "the checkpoint holds other records up to here")
+            self.report.event("rewritten", stream, sequence, "the records up to here do not match the checkpoint")
 
     def _payload(self, stream: str, sequence: int, record: Value) -> None:
         manifest = record["manifest"]
         if manifest not in LAYOUTS or "." not in manifest:
-            self.report.event("unknown", stream, sequence, f"the kind {manifest!r} is not known here")
+            self.report.event("unknown", stream, sequence, f"this verifier does not know the event type {manifest!r}")
             return
         try:
-            require(len(record["payload"]) <= MOST_PAYLOAD, f"{len(record['payload'])} bytes of payload")
+            require(len(record["payload"]) <= MOST_PAYLOAD, f"the payload is too large: {len(record['payload'])} bytes")
             event = decode(manifest, record["payload"])
             if manifest == PRUNED:
-                require(follows(event, sequence - 1), "names deleted records that are not before it")
+                require(follows(event, sequence - 1), "the pruning event does not match the records before it")
             if manifest in ("genesis.imported.1", "genesis.accepted.1"):
                 self.accepted.add(event["pair"].raw)
             if manifest == "succession.activated.1":
@@ -1204,26 +1205,26 @@ class JournalCheck:
             self.report.event("wrong", stream, sequence, str(malformed))
 
     def end(self) -> None:
-        """Says what only the whole journal shows: a lost end, and upgrades of a genesis that it never had."""
+        """Runs the checks that need the whole journal: missing final records, and upgrades of an unknown genesis."""
         for stream, sequence, source in self.activated:
             if source not in self.accepted:
-                self.report.event("wrong", stream, sequence, "activated on a genesis that this journal never accepted")
+                self.report.event("wrong", stream, sequence, "the upgrade's source genesis was never accepted")
         for stream, kept in self.checkpoints.items():
             if kept.is_older:
-                self.report.event("unknown", stream, kept.size, "is in the checkpoint, and was deleted with later ones")
+                self.report.event("unknown", stream, kept.size, "was pruned, so the checkpoint cannot be compared")
             elif kept.is_other:
-                self.report.event("rewritten", stream, kept.size, "the checkpoint holds other records up to here")
+                self.report.event("rewritten", stream, kept.size, "the records up to here do not match the checkpoint")
             elif kept.seen < kept.size:
-                self.report.event("rolled-back", stream, kept.size, f"is in the checkpoint; found {kept.seen} records")
+                self.report.event("rolled-back", stream, kept.size, f"is missing; the stream ends at {kept.seen}")
         for stream, known in self.anchored.items():
             last = self.last.get(stream, (0, None))[0]
             if last < known["sequence"]:
-                sentence = f"is in the anchor, and the journal ends at {last}"
+                sentence = f"is in the anchor file, but the stream ends at {last}"
                 self.report.event("rolled-back", stream, known["sequence"], sentence)
 
 
 def link_of(record: Value) -> bytes:
-    """The link that follows from a record's contents."""
+    """Computes a record's hash link from its contents."""
     sequence, time = (struct.pack(">Q", record[name]) for name in ("sequence", "time"))
     parts = [record["stream"].encode(), sequence, record["previous"], record["manifest"].encode(), record["payload"]]
     parts.append(time)
@@ -1233,13 +1234,13 @@ def link_of(record: Value) -> bytes:
 
 
 def successor(terms: Value) -> bytes:
-    """The GenesisPairId that an upgrade leads to."""
+    """Returns the encoded GenesisPairId of an upgrade's target chains."""
     identity = _number(1, terms["target_network"]) + _number(2, terms["target_generation"])
     return identity + _bytes(3, terms["alpha_expected_hash"]) + _bytes(4, terms["delta_expected_hash"])
 
 
 def check_activated(event: Value) -> None:
-    """The certificate proves what the event says."""
+    """Checks that an activation event's certificate is valid and matches the event."""
     certificate = event["certificate"]
     check_certificate(certificate, event["source"])
     block = certificate["activation"]
@@ -1255,7 +1256,7 @@ def check_activated(event: Value) -> None:
 
 
 class Checkpoint:
-    """The first records of a stream as somebody kept them: a Merkle tree (RFC 6962) over their links."""
+    """A saved commitment to the first records of a stream: the root of a Merkle tree (RFC 6962) over their links."""
 
     def __init__(self, origin: str, size: int, root: bytes) -> None:
         self.origin, self.size, self.root = origin, size, root
@@ -1266,14 +1267,14 @@ class Checkpoint:
         self._subtrees: list[bytes] = []
 
     def begin(self, deleted: Value) -> None:
-        """Takes what is known of deleted records, which come before all others."""
+        """Starts from the Merkle subtrees that a pruning event kept of the deleted records."""
         self.first, self.seen = f"adn/{self.stream}/{deleted['first'].hex()}", deleted["size"]
         self._subtrees = deleted["subtrees"][::-1]
         self.is_older = self.seen > self.size
         self.is_other = self.seen == self.size and (self.first, self._root()) != (self.origin, self.root)
 
     def take(self, link: bytes) -> bool:
-        """Takes the next link; False when the records so far are not those of the checkpoint."""
+        """Adds the next link. Returns False if the checkpoint's size is reached and the records do not match it."""
         self.first = self.first or f"adn/{self.stream}/{link.hex()}"
         node, count = hashlib.sha256(b"\0" + link).digest(), self.seen
         while count & 1:
@@ -1290,7 +1291,7 @@ class Checkpoint:
 
 
 def read_checkpoints(path: Path, key: bytes, report: Report) -> list[Checkpoint]:
-    """The notes that `adn journal checkpoint` printed, each signed by the node's key."""
+    """Reads the output of `adn journal checkpoint`, and verifies that the node's key signed each note."""
     checkpoints = []
     notes = re.findall(r"(adn/\S+)\n(\d+)\n(\S+)\n\n((?:\u2014 .*\n)+)", path.read_text(encoding="utf-8"))
     for origin, size, root, signatures in notes:
@@ -1302,7 +1303,7 @@ def read_checkpoints(path: Path, key: bytes, report: Report) -> list[Checkpoint]
         else:
             report.file("damaged", path, 0, f"the checkpoint {origin} is not signed by {key.hex()}")
     if not notes:
-        report.file("damaged", path, 0, "holds no checkpoint")
+        report.file("damaged", path, 0, "the file contains no checkpoint")
     return checkpoints
 
 
@@ -1313,13 +1314,13 @@ ANCHOR_SLOT = 16384
 
 
 def wire_fields(data: Any) -> dict[int, Any]:
-    """The fields of any protobuf message by number, the last of each."""
-    require(isinstance(data, bytes), "no message")
+    """Parses any protobuf message into its fields by number. Of a repeated field, only the last value is kept."""
+    require(isinstance(data, bytes), "a protobuf message is missing")
     fields: dict[int, Any] = {}
     at = 0
     while at < len(data):
         tag, at = varint(data, at)
-        require(tag & 7 in (0, 2), f"wire type {tag & 7}")
+        require(tag & 7 in (0, 2), f"unsupported protobuf wire type {tag & 7}")
         fields[tag >> 3], at = chunk(data, at) if tag & 7 else varint(data, at)
     return fields
 
@@ -1332,14 +1333,14 @@ def read_home(home: Path, report: Report, checkpoints: Iterable[Checkpoint] = ()
         directory = home / "journal.replaced"
     files = directory.glob("*")
     if not any(path.name == "CURRENT" or path.suffix in (".log", ".sst", ".ldb") for path in files):
-        report.file("unknown", directory, 0, "holds no journal")
+        report.file("unknown", directory, 0, "the directory contains no journal")
         return
     streams: dict[int, str] = {}
     highest: dict[int, int] = {}
     try:
         for key, _, value in Store(directory, report).changes():
             if len(key) != 20:
-                raise Damage(directory, 0, f"holds the key {key.hex()}, which is not Akka's")
+                raise Damage(directory, 0, f"the key {key.hex()} is not an Akka Persistence key")
             number, sequence, mapping = struct.unpack_from(">IQI", key)
             if number == MAPPING:
                 streams[mapping] = (value or b"").decode(errors="replace")
@@ -1358,30 +1359,30 @@ def read_home(home: Path, report: Report, checkpoints: Iterable[Checkpoint] = ()
 
 
 def take_event(check: JournalCheck, stream: str, sequence: int, value: bytes | None) -> str:
-    """Takes a record out of Akka's envelope; the name of its stream, which the envelope repeats."""
+    """Unwraps a record from Akka's envelope and checks it. Returns the name of its stream."""
     try:
-        require(value is not None, "was deleted")
+        require(value is not None, "the entry was deleted")
         envelope = wire_fields(value)
         stream = stream or str(envelope.get(3, b""), "utf-8", "replace")
         payload = wire_fields(envelope.get(1))
-        require(payload.get(1) == SERIALIZER, f"an event of serializer {payload.get(1)}, expected {SERIALIZER}")
-        require(payload.get(3) == RECORD_VERSION, f"a record of version {payload.get(3)!r}")
-        require((envelope.get(2), envelope.get(3)) == (sequence, stream.encode()), "the envelope of another event")
+        require(payload.get(1) == SERIALIZER, f"found serializer {payload.get(1)}, expected {SERIALIZER}")
+        require(payload.get(3) == RECORD_VERSION, f"unsupported record version {payload.get(3)!r}")
+        require((envelope.get(2), envelope.get(3)) == (sequence, stream.encode()), "the envelope names another event")
         check.record(stream, sequence, decode("JournalRecord", payload.get(2, b"")))
     except Malformed as malformed:
-        check.report.event("wrong", stream, sequence, f"no record: {malformed}")
+        check.report.event("wrong", stream, sequence, f"unreadable record: {malformed}")
         check.record(stream, sequence, None)
     return stream
 
 
 def read_anchor(path: Path, report: Report) -> list[Value]:
-    """The newest positions that the anchor names."""
+    """Returns the newest position of each stream according to the anchor file, which is kept outside the journal."""
     try:
         content = newest_slot(path, ANCHOR_SLOT)
         newest: list[Value] = decode("JournalAnchor", content)["newest"]
         return newest
     except FileNotFoundError:
-        report.file("unknown", path, 0, "no such file, so nobody can tell whether the journal was rewritten")
+        report.file("unknown", path, 0, "the anchor file is missing, so a rewritten journal cannot be detected")
     except Malformed as malformed:
         report.file("damaged", path, 0, str(malformed))
     except Damage as damage:
@@ -1390,7 +1391,7 @@ def read_anchor(path: Path, report: Report) -> list[Value]:
 
 
 class Slot(NamedTuple):
-    """One of the two places of a small file that is written in turn."""
+    """One of the two halves of a file that is written alternately, so that a crash leaves one of them intact."""
 
     number: int
     content: bytes
@@ -1398,14 +1399,14 @@ class Slot(NamedTuple):
 
 
 def newest_slot(path: Path, size: int) -> bytes:
-    """The content of the newer slot. One that was torn does not count; one that decayed is damage."""
+    """Returns the content of the newer slot. A torn slot is ignored, and a corrupted one raises Damage."""
     data = path.read_bytes()
     if len(data) != 2 * size:
-        raise Damage(path, len(data), f"{len(data)} bytes, expected {2 * size}")
+        raise Damage(path, len(data), f"the file has {len(data)} bytes, expected {2 * size}")
     slots = [read_slot(path, data[at : at + size], at) for at in (0, size)]
     newest = max((slot for slot in slots if slot and slot.valid), default=None)
     if newest is None:
-        raise Damage(path, 0, "no valid slot")
+        raise Damage(path, 0, "neither of the file's two slots is valid")
     for at, slot in zip((0, size), slots):
         if slot and slot.number > newest.number:
             raise Damage(path, at, f"slot {slot.number} changed after it was written")
@@ -1413,7 +1414,7 @@ def newest_slot(path: Path, size: int) -> bytes:
 
 
 def read_slot(path: Path, slot: bytes, at: int) -> Slot | None:
-    """A slot with a right checksum at least, None where a write was torn. Two equal ones that are wrong are damage."""
+    """Parses a slot. Returns None for a torn write. Raises Damage if both checksum copies agree but are wrong."""
     checksum, number, length = struct.unpack_from(">IQI", slot)
     room = len(slot) - 20
     if length <= room:
@@ -1443,17 +1444,17 @@ def read_export(lines: BinaryIO, path: Path, report: Report, checkpoints: Iterab
             record = exported(json.loads(line))
         except (ValueError, KeyError, TypeError, AttributeError, Malformed) as error:
             report.damaged.discard(path)
-            report.file("damaged", path, offset, f"no record: {error!r}")
+            report.file("damaged", path, offset, f"unreadable record: {error!r}")
         else:
             check.record(record["stream"], record["sequence"], record)
         offset += len(line)
     check.end()
     if not report.events:
-        report.file("unknown", path, 0, "holds no record")
+        report.file("unknown", path, 0, "the export contains no records")
 
 
 def exported(line: dict[str, str]) -> Value:
-    """The record that a line of an export holds, by way of its canonical bytes."""
+    """Converts a line of an export to canonical bytes and decodes the record from them."""
     return decode(
         "JournalRecord",
         _bytes(1, line["stream"].encode())
@@ -1482,20 +1483,20 @@ def cause(text: str) -> bytes:
 
 
 def public_key(text: str) -> bytes:
-    """A key of the command line."""
+    """Parses a public key from the command line."""
     if not re.fullmatch("[0-9a-f]{64}", text) or not is_valid_key(bytes.fromhex(text)):
-        raise argparse.ArgumentTypeError(f"found {text!r}, expected 64 hexadecimal digits of a public key")
+        raise argparse.ArgumentTypeError(f"{text!r} is not a valid public key (64 lowercase hexadecimal digits)")
     return bytes.fromhex(text)
 
 
 def main(arguments: list[str] | None = None) -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("source", help="home of a stopped node, or an export")
-    parser.add_argument("--checkpoint", type=Path, metavar="FILE", help="what the journal must still contain")
-    parser.add_argument("--node-key", type=public_key, metavar="KEY", help="key that signed it, 64 hexadecimal digits")
+    parser.add_argument("source", help="the home directory of a stopped node, or an export file")
+    parser.add_argument("--checkpoint", type=Path, metavar="FILE", help="saved output of `adn journal checkpoint`")
+    parser.add_argument("--node-key", type=public_key, metavar="KEY", help="the checkpoint's signing key, in hex")
     options = parser.parse_args(arguments)
     if (options.checkpoint is None) != (options.node_key is None):
-        parser.error("--checkpoint and --node-key: one of them, expected both or none")
+        parser.error("--checkpoint and --node-key must be used together")
     report, path = Report(), Path(options.source)
     try:
         checkpoints = read_checkpoints(options.checkpoint, options.node_key, report) if options.checkpoint else []

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A real validator takes transfers by either way, and every figure is there. */
+/** Runs the benchmark briefly over REST and gossip, and checks that the report has every figure. */
 @NotInMainnetBuild
 @Isolated
 @Tag("full")
@@ -47,7 +47,9 @@ class AgreementBenchIT {
     assertThat(figures.has("others_busy")).isTrue();
     assertThat(figures.path("syncs_per_block").asDouble()).isBetween(1.0, 10.0);
     assertThat(figures.path("checks_per_tx").asDouble())
-        .as("each signature once, but for transfers under way at begin and end")
+        .as(
+            "each signature is verified once, apart from transfers in flight at the start "
+                + "and end")
         .isBetween(0.5, 1.5);
     assertThat(figures.path("floor").path("syncs_per_block").asDouble()).isBetween(2.9, 3.1);
     assertThat(figures.path("floor").path("tx_per_second").asDouble()).isPositive();

@@ -7,6 +7,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
@@ -25,20 +27,44 @@ class AgreementBenchTest {
       delimiter = '|',
       value = {
         "agreement --window 0 | --window: found 0, expected 1 to 50000",
-        "agreement --window 50 --accounts 49 | --accounts: found 49, expected 50 (--window, each"
-            + " transfer has its account) to 1000000",
+        "agreement --window 50 --accounts 49 | --accounts: found 49, expected 50",
         "agreement --bytes 96 | --bytes: found 96, expected 200 to 1024",
         "agreement --then 5 | --then: found 5, expected a load like 1000,p2p,256",
         "floor --seconds 0 | --seconds: found 0, expected 1 to 3600",
         "floor --validators 101 | --validators: found 101, expected 1 to 100",
         "floor --bytes 96 | --bytes: found 96, expected 97 to 36864"
       })
-  void aLoadThatCannotBeIsAMistakeOfOneLine(String command, String line) {
+  void anInvalidOptionIsAOneLineUsageError(String command, String line) {
     StringWriter err = new StringWriter();
     int exitCode =
         BenchMain.commandLine().setErr(new PrintWriter(err, true)).execute(command.split(" "));
     assertThat(exitCode).isEqualTo(2);
-    assertThat(err.toString()).isEqualToIgnoringNewLines(line);
+    assertThat(err.toString()).startsWith(line).hasLineCount(1);
+  }
+
+  @Test
+  void reportHasTheKeysThatThePerformanceScriptReads() {
+    NetworkSample from = new NetworkSample(new ProcessorTime(0, 0, -1, 0), 0, 0, 0, 0);
+    NetworkSample to = new NetworkSample(new ProcessorTime(0, 0, -1, 1_000_000_000), 2, 2, 4, 100);
+    LoadResult result = LoadResult.of(from, to, new Clients.Progress(100, 20_000, 1, 0, 5, 9), 1);
+    var measured = new LoadedNetwork.Measured(result, List.of(3), List.of(2), List.of(1), 0, 1);
+    var floor = new AgreementBench.Baseline(new FloorResult(2, 50, 3, 4).report(1, 5, 200), 0, 1);
+    var report =
+        new AgreementBench.Report(
+            measured, 5, Via.P2P, List.of(), Optional.of(floor), Optional.empty());
+
+    assertThat(Json.write(report).utf8())
+        .isEqualToIgnoringWhitespace(
+            """
+            {"tx_per_second":100.0,"blocks_per_second":2.0,"p50_ms":5.00,"p99_ms":9.00,
+             "cpu_us_per_tx":0,"syncs_per_block":2.00,"checks_per_tx":1.00,"others_busy":null,
+             "delta_blocks_per_second":2.0,"refused":1,"unsent":0,"bytes_per_tx":200,
+             "resident_mb":[3],"resident_mb_each_30_s":[2],"anonymous_mb_each_30_s":[1],
+             "warm_up_s":0,"measured_s":1,"window":5,"via":"p2p",
+             "floor":{"transactions_per_block":5,"bytes_per_tx":200,"tx_per_second":10.0,
+              "blocks_per_second":2.0,"p50_ms":4.00,"cpu_us_per_tx":10,"syncs_per_block":3.00,
+              "warm_up_s":0,"measured_s":1}}
+            """);
   }
 
   @Test
@@ -52,9 +78,11 @@ class AgreementBenchTest {
         .containsExactly(50.0, 99.0);
   }
 
-  /** The line of proc(5): idle and waiting time are none, guests are counted in user time. */
+  /**
+   * Idle and iowait time do not count, and guest time is already part of user time (see proc(5)).
+   */
   @Test
-  void processorTimeOfTheMachineLeavesOutWhatWasIdle() {
+  void machineCpuTimeExcludesIdleTime() {
     assertThat(ProcessorTime.busy("cpu  10 20 30 4000 500 6 7 8 9 10"))
         .isEqualTo((10 + 20 + 30 + 6 + 7 + 8) * 10_000_000L);
   }
@@ -80,8 +108,8 @@ class AgreementBenchTest {
 
   @Test
   @Tag("slow")
-  void everyPartOfTheFloorHasALimit() throws IOException {
-    assertThat(new PartLimits(Duration.ofMillis(5)).measure())
+  void measuresEveryBuildingBlockOfTheBaseline() throws IOException {
+    assertThat(Json.tree(new PartLimits(Duration.ofMillis(5)).measure()))
         .hasSize(6)
         .allSatisfy(limit -> assertThat(limit.asDouble()).isPositive());
   }

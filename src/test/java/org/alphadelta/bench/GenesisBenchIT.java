@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Accounts that the genesis only names, so that the joiner fetches them. */
+/** Uses so many accounts that the joiner must download them separately from the genesis. */
 @NotInMainnetBuild
 @Isolated
 @Tag("full")

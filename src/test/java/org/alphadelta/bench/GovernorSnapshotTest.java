@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A governor's journal with snapshots, on a real disk and in a new actor system each time. */
+/**
+ * Tests snapshots of the governor's journal on a real disk. Each recovery uses a new actor system.
+ */
 @Tag("slow")
 class GovernorSnapshotTest {
   private static final int INTERVAL = 200;
@@ -62,7 +64,7 @@ class GovernorSnapshotTest {
   }
 
   @Test
-  void givesTheStateAndTheCausesOfAllEventsWithoutReadingThem() throws IOException {
+  void restoresStateAndCausesWithoutReplayingAllEvents() throws IOException {
     try (RecorderRun run = run(home("v1"))) {
       run.record(Histories.governor());
       run.record(
@@ -86,7 +88,7 @@ class GovernorSnapshotTest {
   }
 
   @Test
-  void oneOfAnotherOrOfALongerJournalIsDropped() throws IOException {
+  void dropsASnapshotOfAnotherOrLongerJournal() throws IOException {
     Path foreign = file(written("other", 0, 1));
     for (HomeLayout home :
         List.of(written("rewritten", 0, 2), written("shorter", 0), home("retired"))) {
@@ -99,7 +101,7 @@ class GovernorSnapshotTest {
   }
 
   @Test
-  void aDamagedOneIsReportedAndDropped() throws IOException {
+  void reportsAndDropsADamagedSnapshot() throws IOException {
     HomeLayout home = written("v1", 0, 1);
     byte[] content = Files.readAllBytes(file(home));
     content[content.length / 2] ^= 1;
@@ -110,7 +112,7 @@ class GovernorSnapshotTest {
   }
 
   @Test
-  void verifyTellsOneThatTheEventsDoNotLeadTo() {
+  void verifyReportsASnapshotThatContradictsTheEvents() {
     HomeLayout home = written("v1", 0, 1);
     assertThat(findings(home)).doesNotContain("snapshot");
     ListFile file = new ListFile(new FileDisk(), file(home));
@@ -121,7 +123,7 @@ class GovernorSnapshotTest {
   }
 
   @Test
-  void oneThatCannotBeWrittenStopsNothing() throws IOException {
+  void continuesWhenASnapshotCannotBeWritten() throws IOException {
     Files.createDirectories(home("v1").home());
     Files.createFile(home("v1").snapshots());
     assertThat(recovered(written("v1", 0, 1, 2)).records()).isEqualTo(300);

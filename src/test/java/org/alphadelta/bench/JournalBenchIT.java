@@ -22,8 +22,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
 /**
- * The benchmark's journal, read by each verb in a heap that its records do not fit into. For a
- * million: {@code -Dadn.test.events=1000000 -Dadn.test.mib=96}.
+ * Runs every {@code adn journal} subcommand on a journal that is larger than the heap. To use a
+ * million events, pass {@code -Dadn.test.events=1000000 -Dadn.test.mib=96}.
  */
 @NotInMainnetBuild
 @Isolated
@@ -35,7 +35,7 @@ class JournalBenchIT {
   @TempDir private Path directory;
 
   @Test
-  void everyVerbReadsItInASmallHeap() throws Exception {
+  void everySubcommandReadsTheJournalInASmallHeap() throws Exception {
     Typed typed = new Typed();
     int exitCode =
         new CommandLine(new JournalBench())
@@ -76,7 +76,7 @@ class JournalBenchIT {
     assertThat(Files.readString(directory.resolve("verify"))).contains("ok: " + EVENTS);
   }
 
-  /** Runs the verbs, each with its output in a file of its name. */
+  /** Runs the subcommands, and writes each one's output to a file named after it. */
   static final class Verbs {
     private Verbs() {}
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class MicroBenchTest {
   @Tag("slow")
   @Test
-  void everyPartHasAMedianBetweenItsLeastAndItsMost() throws IOException {
+  void everyPartHasAMedianBetweenItsMinimumAndMaximum() throws IOException {
     StringWriter out = new StringWriter();
     int exitCode =
         BenchMain.commandLine()

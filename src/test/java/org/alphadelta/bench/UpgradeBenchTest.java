@@ -14,7 +14,7 @@ import picocli.CommandLine;
 
 class UpgradeBenchTest {
   @Test
-  void anUnknownSituationIsAMistakeThatNamesTheKnownOnes() {
+  void anUnknownSituationIsAUsageErrorThatListsTheKnownOnes() {
     StringWriter err = new StringWriter();
     CommandLine bench = BenchMain.commandLine().setErr(new PrintWriter(err, true));
     assertThat(bench.execute("upgrade", "--situation", "nobody")).isEqualTo(2);
@@ -24,7 +24,7 @@ class UpgradeBenchTest {
   }
 
   @Test
-  void whatCannotBeMeasuredIsSaidInOneLine(@TempDir Path directory) throws IOException {
+  void aFailedBenchmarkPrintsOneLine(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "no directory");
     StringWriter err = new StringWriter();
     CommandLine bench = BenchMain.commandLine().setErr(new PrintWriter(err, true));

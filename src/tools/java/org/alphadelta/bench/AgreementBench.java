@@ -1,6 +1,7 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +13,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code adn bench agreement}: a network of real validators under load, beside its floor. */
+/**
+ * The {@code adn bench agreement} command. It measures a network of real validators under load and
+ * compares it with the {@link Floor} baseline.
+ */
 @Command(
     name = "agreement",
     description = {
-      "Measures real validators on this machine: every transfer is signed by its sender, verified",
-      "on every validator and durable before it counts. The floor, which no chain can beat here,",
-      "is measured first, in the same run: compare ratios, not seconds."
+      "Measures the throughput and latency of real validators on this machine. A "
+          + "transfer counts",
+      "once it is signed, verified and stored durably. A baseline (see 'adn bench " + "floor') is",
+      "measured first. Between machines, compare only the ratios to that baseline."
     },
     mixinStandardHelpOptions = true)
 final class AgreementBench extends Benchmark {
@@ -29,18 +34,21 @@ final class AgreementBench extends Benchmark {
 
   @Mixin private final LoadOptions load = new LoadOptions();
 
-  @Option(names = "--window", description = "Transfers outstanding (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--window",
+      description = "Number of transfers in flight at once (default: ${DEFAULT-VALUE}).")
   private int window = 50;
 
   @Option(
       names = "--accounts",
-      description = "Accounts, all of which send (default: ${DEFAULT-VALUE}).")
+      description = "Number of sending accounts (default: ${DEFAULT-VALUE}).")
   private int accounts = 1_000;
 
   @Option(
       names = "--bytes",
       description =
-          "Bytes of each signed transfer, filled by its memo (default: ${DEFAULT-VALUE}).")
+          "Size of each signed transfer in bytes, padded with a memo (default: "
+              + "${DEFAULT-VALUE}).")
   private int bytes = FloorBench.TRANSACTION_BYTES;
 
   @Option(
@@ -54,28 +62,41 @@ final class AgreementBench extends Benchmark {
       names = "--then",
       paramLabel = "WINDOW,VIA,BYTES",
       description =
-          "Another load on the same warm network, as 1000,p2p,256; may be repeated. Each takes at"
-              + " most 8 s to settle and 15 s to measure.")
+          "Afterwards, measure another load on the same network, for example "
+              + "1000,p2p,256. Each gets up to 8 s of warm-up and 15 s of measurement. May be "
+              + "repeated.")
   private List<String> then = new ArrayList<>();
 
   @Option(
       names = "--overload",
       paramLabel = "TIMES",
       description =
-          "At the end, offer over REST so many times the transfers a second of the last load,"
-              + " whatever the validators answer.")
+          "Finally, submit transfers over REST at this multiple of the last load's "
+              + "throughput, even if the validators refuse them.")
   private int overload;
 
   @Option(
       names = "--floor-seconds",
       description =
-          "The longest warm-up and the longest measurement of a floor; 0 leaves it out (default: as"
-              + " the network).")
+          "Limit the baseline's warm-up and its measurement to this many seconds each; "
+              + "0 skips the baseline (default: the same times as for the network).")
   private int floorSeconds = LoadOptions.MOST_SECONDS;
 
+  /** The report of one load. Only that of the first load has {@code then} and {@code overload}. */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Report(
+      @JsonUnwrapped LoadedNetwork.Measured measured,
+      int window,
+      Via via,
+      List<Report> then,
+      Optional<Baseline> floor,
+      Optional<LoadedNetwork.Overload> overload) {}
+
+  record Baseline(@JsonUnwrapped FloorResult.Report result, int warmUpS, int measuredS) {}
+
   @Override
-  ObjectNode measure() throws IOException {
-    List<ObjectNode> floors = new ArrayList<>();
+  Report measure() throws IOException {
+    List<Baseline> floors = new ArrayList<>();
     if (floorSeconds > 0) {
       for (Load one : loads()) {
         floors.add(floor(one));
@@ -93,33 +114,33 @@ final class AgreementBench extends Benchmark {
     }
   }
 
-  private ObjectNode measure(LoadedNetwork network, List<ObjectNode> floors) throws IOException {
+  private Report measure(LoadedNetwork network, List<Baseline> floors) throws IOException {
     int warmUp = Math.min(load.warmUp, LATER_WARM_UP);
     int seconds = Math.min(load.seconds, LATER_SECONDS);
     List<Load> loads = loads();
-    ObjectNode json = network.closedLoop(loads.getFirst(), load.warmUp, load.seconds);
-    List<ObjectNode> all = new ArrayList<>(List.of(json));
-    for (Load later : loads.subList(1, loads.size())) {
-      all.add(network.closedLoop(later, warmUp, seconds));
-      json.withArrayProperty("then").add(all.getLast());
+    LoadedNetwork.Measured first = network.closedLoop(loads.getFirst(), load.warmUp, load.seconds);
+    LoadedNetwork.Measured last = first;
+    List<Report> later = new ArrayList<>();
+    for (int i = 1; i < loads.size(); i++) {
+      Load next = loads.get(i);
+      last = network.closedLoop(next, warmUp, seconds);
+      Optional<Baseline> floor = floors.stream().skip(i).findFirst();
+      later.add(new Report(last, next.window(), next.via(), List.of(), floor, Optional.empty()));
     }
-    for (int i = 0; i < floors.size(); i++) {
-      all.get(i).set("floor", floors.get(i));
-    }
-    if (overload > 0) {
-      double rate = overload * all.getLast().path("tx_per_second").asDouble();
-      json.set("overload", network.openLoop(rate, loads.getLast().bytes(), warmUp, seconds));
-    }
-    return json;
+    double rate = overload * last.result().txPerSecond().doubleValue();
+    Optional<LoadedNetwork.Overload> overloaded =
+        overload > 0
+            ? Optional.of(network.openLoop(rate, loads.getLast().bytes(), warmUp, seconds))
+            : Optional.empty();
+    return new Report(first, window, via, later, floors.stream().findFirst(), overloaded);
   }
 
-  private ObjectNode floor(Load one) throws IOException {
+  private Baseline floor(Load one) throws IOException {
     int transactions = Math.min(one.window(), FloorBench.TRANSACTIONS);
     LoadOptions times = load.atMost(floorSeconds);
-    return Floor.measure(times, transactions, one.bytes())
-        .json(load.validators, transactions, one.bytes())
-        .put("warm_up_s", times.warmUp)
-        .put("measured_s", times.seconds);
+    FloorResult result = Floor.measure(times, transactions, one.bytes());
+    return new Baseline(
+        result.report(load.validators, transactions, one.bytes()), times.warmUp, times.seconds);
   }
 
   private List<Load> loads() {
@@ -130,28 +151,28 @@ final class AgreementBench extends Benchmark {
   }
 
   @Override
-  Optional<String> mistake() {
-    return load.mistake().or(this::ownMistake);
+  Optional<String> usageError() {
+    return load.usageError().or(this::loadError);
   }
 
-  private Optional<String> ownMistake() {
+  private Optional<String> loadError() {
     return then.stream()
         .filter(text -> Load.parse(text).isEmpty())
         .findFirst()
         .flatMap(text -> LoadOptions.wrong("--then", text, "a load like 1000,p2p,256"))
-        .or(() -> loads().stream().flatMap(one -> one.mistake().stream()).findFirst())
+        .or(() -> loads().stream().flatMap(one -> one.usageError().stream()).findFirst())
         .or(() -> outside("--overload", List.of(overload), 0, MOST_OVERLOAD))
         .or(() -> outside("--floor-seconds", List.of(floorSeconds), 0, LoadOptions.MOST_SECONDS))
-        .or(this::accountsMistake);
+        .or(this::accountsError);
   }
 
-  private Optional<String> accountsMistake() {
+  private Optional<String> accountsError() {
     int least = loads().stream().mapToInt(Load::window).reduce(2, Math::max);
     return accounts < least || accounts > MOST_ACCOUNTS
         ? LoadOptions.wrong(
             "--accounts",
             accounts,
-            least + " (--window, each transfer has its account) to " + MOST_ACCOUNTS)
+            least + " (one account per transfer in --window) to " + MOST_ACCOUNTS)
         : Optional.empty();
   }
 }

@@ -32,9 +32,12 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
-/** An Alpha of one validator without processes, and transfers between its accounts. */
+/** Builds an in-process Alpha chain with one validator, and transfers between its accounts. */
 final class BenchChain {
-  /** For measurements without signatures, which cost the same with any state. */
+  /**
+   * Accepts every signature. Benchmarks use it to leave out verification, whose cost does not
+   * depend on the state.
+   */
   static final SignatureVerifier TRUSTING = (key, message, signature) -> true;
 
   static final Signature NONE = new Signature(Bytes.of(new byte[Signature.LENGTH]));
@@ -43,7 +46,7 @@ final class BenchChain {
 
   private BenchChain() {}
 
-  /** The key of an account by its number; nobody can sign with it. */
+  /** Returns the public key of a numbered account. It has no private key. */
   static PublicKey key(int number) {
     return new PublicKey(Sha256.plain(Bytes.utf8("account " + number)).bytes());
   }
@@ -52,7 +55,7 @@ final class BenchChain {
     return origin(accounts, 0);
   }
 
-  /** {@code proposals}: rejected ones in the state. */
+  /** Returns a genesis state with this many funded accounts and rejected proposals. */
   static ChainOrigin origin(int accounts, int proposals) {
     SortedMap<PublicKey, Account> all = new TreeMap<>();
     for (int i = 0; i < accounts; i++) {
@@ -80,7 +83,9 @@ final class BenchChain {
     return new ChainOrigin(header, PARAMETERS, committee, state);
   }
 
-  /** Transfers between random ones of the first accounts, which all apply after this head. */
+  /**
+   * Returns unsigned transfers between random accounts. They apply in order on top of {@code head}.
+   */
   static List<SignedTransaction> transfers(ChainHead head, int count, int accounts, Random random) {
     SortedMap<PublicKey, Long> sequences = new TreeMap<>();
     List<SignedTransaction> signed = new ArrayList<>();
@@ -95,7 +100,9 @@ final class BenchChain {
     return List.copyOf(signed);
   }
 
-  /** A block of these transfers, for measurements of its bytes; its roots are not those of it. */
+  /**
+   * Returns a block with these transfers, for measuring encoding. Its Merkle roots are not correct.
+   */
   static Block block(ChainHead head, List<SignedTransaction> transfers) {
     Hash committee = head.committee().hash();
     Header header =

@@ -18,16 +18,17 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 
-/** What an observer's driver takes in until a height is decided in its first round. */
+/**
+ * The inputs that a non-voting node's consensus driver receives for a height that is decided in
+ * round 0.
+ */
 record BenchHeight(Committee committee) {
   private static final long HEIGHT = 1;
   private static final Hash VALUE = Sha256.plain(Bytes.utf8("value"));
-  private static final Signature NONE = new Signature(Bytes.of(new byte[Signature.LENGTH]));
 
   BenchHeight(int validators) {
     this(
@@ -50,7 +51,9 @@ record BenchHeight(Committee committee) {
     BlockProposal proposal = new BlockProposal(HEIGHT, 0, VALUE, Optional.empty(), proposer);
     List<DriverInput> inputs = new ArrayList<>();
     inputs.add(new DriverInput.Act(true));
-    inputs.add(new DriverInput.ProposalSeen(new SignedProposal(proposal, NONE, Optional.empty())));
+    inputs.add(
+        new DriverInput.ProposalSeen(
+            new SignedProposal(proposal, BenchChain.NONE, Optional.empty())));
     inputs.add(new DriverInput.Validated(VALUE, new Validity.Valid()));
     prevotes().forEach(vote -> inputs.add(new DriverInput.VoteSeen(vote)));
     votes(VoteType.PRECOMMIT).forEach(vote -> inputs.add(new DriverInput.VoteSeen(vote)));
@@ -61,11 +64,13 @@ record BenchHeight(Committee committee) {
     return votes(VoteType.PREVOTE);
   }
 
-  /** As many as a quorum needs; a validator takes no more. */
+  /** Returns exactly a quorum of votes. */
   private List<SignedVote> votes(VoteType type) {
     return committee.keys().stream()
         .limit(Quorum.agreementNeeded(committee.size()))
-        .map(key -> new SignedVote(new Vote(type, HEIGHT, 0, Optional.of(VALUE), key), NONE))
+        .map(
+            key ->
+                new SignedVote(new Vote(type, HEIGHT, 0, Optional.of(VALUE), key), BenchChain.NONE))
         .toList();
   }
 }

@@ -1,13 +1,17 @@
 package org.alphadelta.bench;
 
 import org.alphadelta.cli.root.Commands;
+import org.alphadelta.core.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code adn bench}: measures. It touches no node that it did not start itself. */
+/**
+ * The {@code adn bench} command, which runs benchmarks. It only affects nodes that it started
+ * itself.
+ */
 @Command(
     name = "bench",
-    description = "Measures what nodes of this machine need.",
+    description = "Runs benchmarks of adn on this machine.",
     mixinStandardHelpOptions = true,
     subcommands = {
       AgreementBench.class,
@@ -26,14 +30,14 @@ public final class BenchMain {
     System.exit(commandLine().execute(arguments));
   }
 
-  /** What cannot be measured is said in one line; exit code 1. */
+  /** Returns the command line. A benchmark that fails prints one line and exits with code 1. */
   static CommandLine commandLine() {
     return Commands.strict(new CommandLine(new BenchMain()))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionExceptionHandler(
             (failure, command, parsed) -> {
               command.getErr().println("adn bench: " + failure.getMessage());
-              return 1;
+              return ExitCode.FAILURE;
             });
   }
 }

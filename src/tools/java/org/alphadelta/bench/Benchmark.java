@@ -1,42 +1,71 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A command that checks its options, measures, and prints figures. */
+/**
+ * The base of benchmark commands. It validates the options, runs the measurement and prints the
+ * report.
+ */
 abstract class Benchmark implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = {"-o", "--output"},
-      description = "text or json (default: text).")
+      description = "Output format: text or json (default: text).")
   private OutputFormat format = OutputFormat.TEXT;
 
-  /** The first option that cannot be, in one line. */
-  abstract Optional<String> mistake();
+  /** Returns a one-line error message for the first invalid option, if there is one. */
+  abstract Optional<String> usageError();
 
-  abstract ObjectNode measure() throws IOException;
+  /** Runs the benchmark and returns its report, a record or map that {@link Json} can write. */
+  abstract Object measure() throws IOException;
 
   @Override
   public final Integer call() throws IOException {
-    Optional<String> mistake = mistake();
-    if (mistake.isPresent()) {
-      spec.commandLine().getErr().println(mistake.get());
+    Optional<String> usageError = usageError();
+    if (usageError.isPresent()) {
+      spec.commandLine().getErr().println(usageError.get());
       return ExitCode.USAGE;
     }
-    Figures.print(spec, format, measure());
+    String report = Json.write(measure()).utf8();
+    PrintWriter out = spec.commandLine().getOut();
+    if (format == OutputFormat.JSON) {
+      out.println(report);
+    } else {
+      print(out, "", Json.parse(report));
+    }
+    out.flush();
     return ExitCode.DONE;
   }
 
-  /** Why one of an option's numbers is out of its range, both ends of which are allowed. */
+  /** Prints one figure per line, prefixed with the names of the objects that contain it. */
+  private static void print(PrintWriter out, String prefix, JsonNode figures) {
+    for (Map.Entry<String, JsonNode> figure : figures.properties()) {
+      String name = prefix + figure.getKey().replace('_', ' ') + ": ";
+      JsonNode value = figure.getValue();
+      if (value.isObject()) {
+        print(out, name, value);
+      } else if (value.path(0).isObject()) {
+        value.forEach(each -> print(out, prefix, each));
+      } else {
+        out.println(name + value);
+      }
+    }
+  }
+
+  /** Returns an error message if any of an option's values is outside the inclusive range. */
   static Optional<String> outside(String option, List<Integer> found, int least, int most) {
     return found.stream()
         .filter(one -> one < least || one > most)

@@ -11,22 +11,27 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.wire.PeerMessage.ChainStatus;
 
 /**
- * Follows Alpha at one node: hears of each durable block as a peer, and reads it from the public
- * port.
+ * Follows the Alpha chain of one node. It learns of new blocks over a peer connection and fetches
+ * them over HTTP.
  */
 final class BlockWatch implements AutoCloseable {
   private final WireClient peer;
   private final RestConnection blocks;
   private long height;
 
-  /** {@code peer}: a connection to the node, for this alone. */
+  /**
+   * @param peer a connection to the node that nothing else reads from
+   */
   BlockWatch(WireClient peer, LiveMember node) throws IOException {
     this.peer = peer;
     this.blocks = new RestConnection(node.restPort());
     this.height = node.height(ChainKind.ALPHA);
   }
 
-  /** Waits for the next durable blocks, and gives them to {@code reader} in order. */
+  /**
+   * Waits for the node's next peer message. If it announces new blocks, passes them to {@code
+   * reader} in order.
+   */
   void next(GenesisPairId pair, Consumer<Block> reader) throws IOException {
     if (peer.next() instanceof ChainStatus(ChainKind kind, long newest, var hash)
         && kind == ChainKind.ALPHA) {

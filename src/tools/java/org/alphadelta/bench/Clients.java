@@ -17,16 +17,18 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * The load on a network. In a closed loop the next transfer is sent when one before is in a durable
- * block, and a refused or lost one is sent again. In an open loop transfers come at a fixed rate,
- * whatever becomes of them.
+ * Generates the transfer load for a benchmark.
+ *
+ * <p>In a closed loop, a new transfer is sent whenever an earlier one is in a durable block, and
+ * refused or lost transfers are sent again. In an open loop, transfers are sent at a fixed rate
+ * regardless of the outcome.
  */
 final class Clients implements AutoCloseable {
-  private static final long AGAIN_MILLIS = 100;
+  private static final long RETRY_MILLIS = 100;
   private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long OFFER_MILLIS = 10;
 
-  /** Transfers of an open loop that wait for a free connection to one node. */
+  /** The maximum number of open-loop transfers that may wait for a connection to one node. */
   private static final int MOST_QUEUED = 100;
 
   private enum Loop {
@@ -55,11 +57,16 @@ final class Clients implements AutoCloseable {
 
   private record Outstanding(Senders.Transfer transfer, long begun) {}
 
-  /** Figures since the last {@link #take}; {@code unsent} found no free connection or account. */
+  /**
+   * The counts since the last {@link #take}. {@code unsent} counts transfers for which no
+   * connection or account was free.
+   */
   record Progress(
       long done, long doneBytes, long refused, long unsent, double p50Millis, double p99Millis) {}
 
-  /** {@code entries}: of each node one or more, each used by a thread of its own. */
+  /**
+   * @param entries the channels to each node; every channel gets its own sending thread
+   */
   Clients(Senders senders, int bytes, List<List<SubmitChannel>> entries) {
     this.senders = senders;
     this.bytes = bytes;
@@ -73,7 +80,7 @@ final class Clients implements AutoCloseable {
     }
   }
 
-  /** Keeps so many transfers outstanding. */
+  /** Starts a closed loop with {@code window} transfers in flight. */
   synchronized void keep(int window) {
     loop = Loop.CLOSED;
     for (int i = 0; i < window; i++) {
@@ -82,7 +89,7 @@ final class Clients implements AutoCloseable {
     later.scheduleWithFixedDelay(this::findLost, LOST_NANOS, LOST_NANOS, TimeUnit.NANOSECONDS);
   }
 
-  /** Offers so many transfers a second. */
+  /** Starts an open loop at this many transfers per second. */
   synchronized void offer(double perSecond) {
     loop = Loop.OPEN;
     later.scheduleAtFixedRate(
@@ -95,7 +102,7 @@ final class Clients implements AutoCloseable {
     }
   }
 
-  /** Begins no more transfers; returns whether all are in blocks. */
+  /** Stops creating transfers, and returns whether all earlier ones are in blocks. */
   synchronized boolean drain() {
     loop = Loop.ENDING;
     return outstanding.isEmpty();
@@ -146,11 +153,14 @@ final class Clients implements AutoCloseable {
       outstanding.remove(signed.signature());
       senders.takeBack(one.transfer());
     } else {
-      later.schedule(() -> queue(one.transfer()), AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+      later.schedule(() -> queue(one.transfer()), RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  /** Gossip is not answered, so a transfer that no block takes was dropped. */
+  /**
+   * Resends transfers that have been pending too long. Gossip has no responses, so this is the only
+   * sign that one was dropped.
+   */
   private synchronized void findLost() {
     long now = clock.nanos();
     for (Outstanding one : outstanding.values()) {
@@ -161,7 +171,7 @@ final class Clients implements AutoCloseable {
     }
   }
 
-  /** A durable block. */
+  /** Records the transfers in a durable block as completed. */
   synchronized void included(Block block) {
     long now = clock.nanos();
     for (SignedTransaction signed : block.transactions()) {

@@ -10,17 +10,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.harness.Ports;
 
-/** Runs the bare round ({@link FloorRound}) in processes of its own. */
+/**
+ * Measures the floor: the performance of a minimal consensus protocol ({@link FloorRound}) on this
+ * machine. It is the baseline for real validators. Each validator runs in its own process.
+ */
 final class Floor {
   private Floor() {}
 
   /**
-   * The mean of all validators.
+   * Runs the baseline and returns the mean over all validators.
    *
-   * @param transactions in each block
-   * @param transactionBytes of each, with key and signature
+   * @param transactions the number of transactions in each block
+   * @param transactionBytes the size of each transaction, including key and signature
    */
   static FloorResult measure(LoadOptions load, int transactions, int transactionBytes)
       throws IOException {
@@ -73,11 +77,13 @@ final class Floor {
 
   private static FloorResult result(Process process) throws IOException {
     try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-      // A flight recorder talks on the same stream.
+      // Java Flight Recorder may also write to standard output.
       Optional<String> line = out.lines().filter(l -> l.startsWith("{")).findFirst();
-      return FloorResult.parse(
-          line.orElseThrow(
-              () -> new IOException("a validator of the floor ended early; it says why above")));
+      return line.map(json -> Json.read(json, FloorResult.class))
+          .orElseThrow(
+              () ->
+                  new IOException(
+                      "a baseline validator exited without a result; see its error output above"));
     }
   }
 }

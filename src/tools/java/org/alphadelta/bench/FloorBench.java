@@ -1,28 +1,33 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code adn bench floor}: the bare round on this machine, which no chain can beat. */
+/**
+ * The {@code adn bench floor} command, which measures the {@link Floor} baseline and the speed of
+ * its building blocks.
+ */
 @Command(
     name = "floor",
     description = {
-      "Measures the least that agreement costs on this machine: processes that propose, prevote",
-      "and precommit over TLS, with signed votes, one synced write for each vote and block, and",
-      "every transaction verified on every node. No ledger, no mempool. Then the limits of its"
-          + " parts."
+      "Measures a baseline: the minimum cost of consensus on this machine. "
+          + "Processes propose and",
+      "vote over TLS, verify every signature and sync each vote and block, but have "
+          + "no ledger or",
+      "mempool. Also measures signing, hashing, disk syncs and TLS separately."
     },
     mixinStandardHelpOptions = true)
 final class FloorBench extends Benchmark {
-  /** As many as a network of four gets into a block under much load. */
+  /** The typical block size of four validators under heavy load. */
   static final int TRANSACTIONS = 500;
 
-  /** About a signed transfer. */
+  /** The approximate size of a signed transfer. */
   static final int TRANSACTION_BYTES = 256;
 
   private static final int MOST_TRANSACTIONS = 10_000;
@@ -37,33 +42,24 @@ final class FloorBench extends Benchmark {
 
   @Option(
       names = "--bytes",
-      description = "Bytes of each, with key and signature (default: ${DEFAULT-VALUE}).")
+      description =
+          "Size of each transaction in bytes, including key and signature (default: "
+              + "${DEFAULT-VALUE}).")
   private int bytes = TRANSACTION_BYTES;
 
-  @Override
-  ObjectNode measure() throws IOException {
-
-    ObjectNode json =
-        Floor.measure(load, transactions, bytes).json(load.validators, transactions, bytes);
-    return json.set("part_limits_per_second", new PartLimits(Duration.ofSeconds(1)).measure());
-  }
+  record Report(@JsonUnwrapped FloorResult.Report floor, PartLimits.Report partLimitsPerSecond) {}
 
   @Override
-  Optional<String> mistake() {
-    return load.mistake().or(this::ownMistake);
+  Report measure() throws IOException {
+    return new Report(
+        Floor.measure(load, transactions, bytes).report(load.validators, transactions, bytes),
+        new PartLimits(Duration.ofSeconds(1)).measure());
   }
 
-  private Optional<String> ownMistake() {
-    if (transactions < 1 || transactions > MOST_TRANSACTIONS) {
-      return LoadOptions.wrong("--transactions", transactions, "1 to " + MOST_TRANSACTIONS);
-    }
-    return mistake(bytes);
-  }
-
-  /** Whether a transaction of the floor cannot have this size. */
-  private static Optional<String> mistake(int bytes) {
-    return bytes <= FloorBlock.SIGNED_BYTES || bytes > MOST_BYTES
-        ? LoadOptions.wrong("--bytes", bytes, FloorBlock.SIGNED_BYTES + 1 + " to " + MOST_BYTES)
-        : Optional.empty();
+  @Override
+  Optional<String> usageError() {
+    return load.usageError()
+        .or(() -> outside("--transactions", List.of(transactions), 1, MOST_TRANSACTIONS))
+        .or(() -> outside("--bytes", List.of(bytes), FloorBlock.SIGNED_BYTES + 1, MOST_BYTES));
   }
 }

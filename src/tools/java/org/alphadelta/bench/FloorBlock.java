@@ -8,14 +8,17 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.KeyPair;
 
-/** A block of the bare round: signed messages of equal size, without any meaning. */
+/**
+ * Creates and verifies the blocks of the {@link Floor} baseline, which consist of signed random
+ * messages of equal size.
+ */
 final class FloorBlock {
-  /** Key and signature. */
+  /** The size of a transaction's key and signature. */
   static final int SIGNED_BYTES = PublicKey.LENGTH + Signature.LENGTH;
 
   private FloorBlock() {}
 
-  /** So many transactions of {@code size} bytes each, signed by different keys. */
+  /** Returns a block of transactions of {@code size} bytes each, signed by different keys. */
   static Bytes of(int transactions, int size, long seed) {
     Random random = new Random(seed);
     ByteArrayOutputStream out = new ByteArrayOutputStream(transactions * size);
@@ -32,7 +35,7 @@ final class FloorBlock {
     return Bytes.of(out.toByteArray());
   }
 
-  /** Whether every transaction is signed by its sender. */
+  /** Returns whether every transaction has a valid signature. */
   static boolean isSigned(Bytes block, int size, SignatureVerifier verifier) {
     for (int at = 0; at < block.length(); at += size) {
       int signature = at + PublicKey.LENGTH;

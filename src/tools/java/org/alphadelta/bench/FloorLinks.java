@@ -19,17 +19,23 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 
-/** One validator's connections over loopback, TLS 1.3 as between nodes: one to each other. */
+/**
+ * A baseline validator's connections to all the others. They use TLS 1.3 over loopback, as real
+ * nodes do.
+ */
 final class FloorLinks {
   private static final int BUFFER = 64 * 1024;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(50);
 
   private final List<DataOutputStream> out = new ArrayList<>();
 
   private FloorLinks() {}
 
-  /** Listens on its own port and dials all others; what comes goes into {@code inbox}. */
+  /**
+   * Listens on this validator's port and connects to all the others. Received messages are added to
+   * {@code inbox}.
+   */
   static FloorLinks connect(
       int self, List<Integer> ports, KeyPair key, BlockingQueue<FloorMessage> inbox)
       throws IOException, InterruptedException {
@@ -51,7 +57,7 @@ final class FloorLinks {
 
   private static Socket dial(int port) throws IOException, InterruptedException {
     MonotonicClock clock = MonotonicClock.system();
-    long end = clock.nanos() + PATIENCE.toNanos();
+    long end = clock.nanos() + TIMEOUT.toNanos();
     while (true) {
       try {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
@@ -86,8 +92,8 @@ final class FloorLinks {
       while (true) {
         inbox.add(FloorMessage.read(in));
       }
-    } catch (IOException hungUp) {
-      // The other process has ended, as this one is about to.
+    } catch (IOException disconnected) {
+      // The other process has exited, so the benchmark is over.
     }
   }
 

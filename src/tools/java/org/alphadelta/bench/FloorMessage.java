@@ -12,11 +12,11 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 
 /**
- * A signed message of the bare round.
+ * A signed proposal or vote of the {@link Floor} baseline.
  *
- * @param sender number of the validator
- * @param value hash of the block
- * @param block the block itself in a proposal, otherwise empty
+ * @param sender the validator's index
+ * @param value the block's hash
+ * @param block the block in a proposal; empty in a vote
  */
 record FloorMessage(
     Step step, long height, int sender, Hash value, Signature signature, Bytes block) {

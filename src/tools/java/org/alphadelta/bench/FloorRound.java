@@ -19,9 +19,12 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.store.disk.DiskFile;
 
 /**
- * The least that agreement on one block after another costs: propose, prevote, precommit, every
- * vote signed, durable before it is sent and verified until the quorum, every transaction verified
- * once, the block durable. No rounds, no state, no mempool: when one validator fails, all stop.
+ * A minimal consensus protocol that does only the unavoidable work: propose, prevote, precommit and
+ * store the block.
+ *
+ * <p>Each vote is signed and synced before it is sent. Votes are verified until there is a quorum,
+ * and each transaction is verified once. There are no timeouts, no state and no mempool, so one
+ * failed validator stalls all.
  */
 final class FloorRound {
   private static final int VOTE_BYTES = 64;
@@ -46,15 +49,16 @@ final class FloorRound {
   private long stored;
   private long syncs;
 
-  /** What this validator proposes: a block of transactions of one size. */
+  /** The block that this validator proposes, and the size of each transaction in it. */
   record Load(Bytes block, int transactionBytes) {}
 
-  /** Where votes and blocks become durable. */
+  /** The files to which votes and blocks are synced. */
   record Files(DiskFile votes, DiskFile blocks) {}
 
   /**
-   * @param self this validator's number among {@code validators}
-   * @param broadcast sends to all others, and proposals to this validator, too
+   * @param self this validator's index in {@code validators}
+   * @param broadcast sends a message to all other validators, and also delivers proposals to this
+   *     one
    */
   FloorRound(
       int self,
@@ -79,7 +83,7 @@ final class FloorRound {
     return syncs;
   }
 
-  /** From the start of a height to its durable block. */
+  /** Returns the times from the start of each height until its block was durable. */
   Latencies latencies() {
     return latencies;
   }
@@ -93,13 +97,13 @@ final class FloorRound {
       early.add(message);
     } else if (message.height() == height && isWanted(message)) {
       if (!message.isGenuine(validators.get(message.sender()).publicKey(), verifier)) {
-        throw new IllegalStateException("a wrong signature of validator " + message.sender());
+        throw new IllegalStateException("invalid signature from validator " + message.sender());
       }
       take(message);
     }
   }
 
-  /** Votes after a quorum change nothing. */
+  /** Returns whether the message is still needed. Votes beyond a quorum are not. */
   private boolean isWanted(FloorMessage message) {
     return message.step() == Step.PROPOSE
         ? proposal.isEmpty()
@@ -117,7 +121,7 @@ final class FloorRound {
   private void take(FloorMessage message) {
     if (message.step() == Step.PROPOSE) {
       if (!FloorBlock.isSigned(message.block(), transactionBytes, verifier)) {
-        throw new IllegalStateException("a wrong signature in a block");
+        throw new IllegalStateException("invalid transaction signature in a block");
       }
       proposal = Optional.of(message);
       vote(Step.PREVOTE, message.value());

@@ -8,6 +8,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.MonotonicClock;
@@ -16,12 +17,13 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 
 /**
- * Process of one validator of {@link Floor}. Prints its {@link FloorResult} when its time is over,
- * and goes on until it is ended, because the others need it.
+ * The process of one {@link Floor} validator. It prints its {@link FloorResult} when the
+ * measurement is over. It then keeps running until it is killed, because the others may still need
+ * its votes.
  */
 final class FloorValidator {
   private static final long POLL_MILLIS = 100;
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   private final FloorRound round;
   private final BlockingQueue<FloorMessage> inbox;
@@ -31,7 +33,10 @@ final class FloorValidator {
     this.inbox = inbox;
   }
 
-  /** Number, ports of all, transactions a block, bytes of each, warm-up, seconds, directory. */
+  /**
+   * Runs a validator. The arguments are its index, all ports, transactions per block, bytes per
+   * transaction, warm-up seconds, measured seconds and a directory.
+   */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     int self = Digits.toInt(arguments[0]);
     List<Integer> ports = Arrays.stream(arguments[1].split(",")).map(Digits::toInt).toList();
@@ -59,7 +64,7 @@ final class FloorValidator {
     new FloorValidator(round, inbox).run(Digits.toInt(arguments[4]), Digits.toInt(arguments[5]));
   }
 
-  /** Anybody may know it: it signs for this measurement alone. */
+  /** Returns a predictable key, which is only used in this benchmark. */
   private static KeyPair key(int number) {
     byte[] seed = new byte[KeyPair.SEED_LENGTH];
     seed[0] = (byte) number;
@@ -68,19 +73,20 @@ final class FloorValidator {
 
   private void run(int warmUp, int seconds) throws IOException, InterruptedException {
     round.start();
-    agree(warmUp);
+    runConsensus(warmUp);
     long blocks = round.height();
     long syncs = round.syncs();
     round.latencies().clear();
     ProcessorTime before = now();
-    agree(seconds);
+    runConsensus(seconds);
     ProcessorTime after = now();
-    new FloorResult(
+    FloorResult result =
+        new FloorResult(
             (round.height() - blocks) / after.seconds(before),
             after.micros(before) / (round.height() - blocks),
             (double) (round.syncs() - syncs) / (round.height() - blocks),
-            round.latencies().percentile(50))
-        .print(System.out);
+            round.latencies().percentile(50));
+    System.out.println(Json.write(result).utf8());
     while (true) {
       round.on(inbox.take());
     }
@@ -90,14 +96,17 @@ final class FloorValidator {
     return ProcessorTime.of(List.of(ProcessHandle.current().pid()));
   }
 
-  /** For so long, and for one block at least: many validators on few processors begin slowly. */
-  private void agree(int seconds) throws InterruptedException {
+  /**
+   * Runs consensus for the given time and for at least one block, because many validators on few
+   * cores start slowly.
+   */
+  private void runConsensus(int seconds) throws InterruptedException {
     MonotonicClock clock = MonotonicClock.system();
     long begun = clock.nanos();
     long height = round.height();
     while (clock.nanos() - begun < TimeUnit.SECONDS.toNanos(seconds) || round.height() == height) {
-      if (clock.nanos() - begun > TimeUnit.SECONDS.toNanos(seconds + PATIENCE_SECONDS)) {
-        throw new IllegalStateException("the floor made no block");
+      if (clock.nanos() - begun > TimeUnit.SECONDS.toNanos(seconds + TIMEOUT_SECONDS)) {
+        throw new IllegalStateException("the baseline validators did not decide a block in time");
       }
       FloorMessage next = inbox.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
       if (next != null) {

@@ -23,23 +23,26 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 
-/** Journals proposals as a governor does that observes them on its chain. */
+/**
+ * An actor that writes given events to the governor's journal stream, as a real governor does for
+ * proposals on its chain.
+ */
 final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
 
-  /** Events to journal; answered when all are durable. */
+  /** A request to persist events. The reply is sent once all are durable. */
   record Record(List<GovernorEvent> events, ActorRef<Done> replyTo) {}
 
-  /** Ends when the state is complete. */
+  /** Holds the future that completes when recovery has finished. */
   record Recovery(CompletableFuture<Recovered> end) {}
 
-  /** {@code records}: how many it has read for that. */
+  /** The result of a recovery: the state, the number of records read, and the time taken. */
   record Recovered(Journaled<?, ?> journal, long records, long nanos) {
     Hash state() {
       return StateJson.hash(journal.chain(), journal.state());
     }
   }
 
-  /** Any time that takes as many bytes as a real one. */
+  /** A fixed timestamp whose encoding is as long as that of a real one. */
   private static final Instant RECORDED = Instant.parse("2026-01-01T00:00:00Z");
 
   private final Recovery recovery;

@@ -15,15 +15,15 @@ import org.openjdk.jmh.generators.core.FileSystemDestination;
 import org.openjdk.jmh.generators.reflection.RFGeneratorSource;
 
 /**
- * Generates JMH's harness for {@link TimedPart} in a temporary folder and runs it, so that the
- * build needs no annotation processor and no jar holds generated code (ADR 85).
+ * Generates the JMH harness for {@link TimedPart} in a temporary directory and runs it. This way
+ * the build needs no annotation processor, and no jar contains generated code.
  */
 final class Jmh {
   private static final int ITERATIONS = 5;
 
   private Jmh() {}
 
-  /** JMH's results, one for each part, in nanoseconds a call. */
+  /** Runs JMH and returns its JSON results, one per part, in nanoseconds per call. */
   static JsonNode run(int millis, int forks) throws IOException {
     try (TemporaryFolder temporary = TemporaryFolder.create()) {
       Path folder = temporary.path();
@@ -47,7 +47,7 @@ final class Jmh {
     }
   }
 
-  /** Writes the harness; returns its source files. */
+  /** Generates the harness and returns the paths of its source files. */
   private static List<String> generate(Path folder) throws IOException {
     RFGeneratorSource source = new RFGeneratorSource();
     source.processClasses(TimedPart.class);
@@ -56,22 +56,23 @@ final class Jmh {
     generator.generate(source, destination);
     generator.complete(source, destination);
     if (destination.hasErrors()) {
-      throw new IllegalStateException("JMH refuses the benchmark: " + destination.getErrors());
+      throw new IllegalStateException(
+          "JMH cannot generate the benchmark: " + destination.getErrors());
     }
     try (Stream<Path> files = Files.walk(folder)) {
       return files.map(Path::toString).filter(name -> name.endsWith(".java")).toList();
     }
   }
 
-  /** Runs a program of this JDK; what it says matters only if it fails. */
+  /** Runs a program of the current JDK. Its output is only shown if it fails. */
   private static void tool(String name, List<String> arguments) throws IOException {
     List<String> command = new ArrayList<>(arguments);
     command.addFirst(Path.of(System.getProperty("java.home", ""), "bin", name).toString());
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroy, "stop-jmh"));
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {
-      throw new IOException(name + " failed: " + said);
+      throw new IOException(name + " failed: " + output);
     }
   }
 }

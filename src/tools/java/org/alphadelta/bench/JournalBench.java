@@ -1,14 +1,11 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.PrintWriter;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.home.JournalRepair;
@@ -19,62 +16,68 @@ import org.alphadelta.store.leveldb.LevelEngine;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBIterator;
 import org.iq80.leveldb.ReadOptions;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
- * {@code adn bench journal}: writes proposals and votes as a governor's journal, with a node's own
- * settings. Then reads its entries with LevelDB alone, checks its files as a start does, and
- * recovers the governor's state in a new actor system: from all events, and from a snapshot.
+ * The {@code adn bench journal} command. It writes proposals and votes to a governor's journal with
+ * a node's real settings.
+ *
+ * <p>It then times a raw LevelDB scan, the integrity check that runs at startup, and the recovery
+ * of the governor's state, both from all events and from a snapshot.
  */
 @Command(
     name = "journal",
     description =
-        "Measures how fast a journal is written, checked before a start and recovered, and how"
-            + " fast LevelDB alone reads it.",
+        "Measures how fast a journal is written, checked at startup and recovered, "
+            + "compared with a raw LevelDB scan.",
     mixinStandardHelpOptions = true)
-final class JournalBench implements Callable<Integer> {
+final class JournalBench extends Benchmark {
 
   private static final double NANOS = 1e9;
 
-  /** What a process recovers before it is measured, so that its code is compiled. */
+  /** The number of proposals that are written and recovered first, to warm up the JIT compiler. */
   private static final int WARM_UP = 200;
 
-  /** As a node has it by default. */
+  /** The default number of events between a node's snapshots. */
   private static final int SNAPSHOT_EVENTS = 10_000;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--events",
-      description = "So many, in hundreds: a proposal and its votes (default: 1000000).")
+      description =
+          "Number of events to write, rounded down to a multiple of 100 (default: 1000000).")
   private int events = 1_000_000;
-
-  @Option(
-      names = {"-o", "--output"},
-      description = "text or json (default: text).")
-  private OutputFormat format = OutputFormat.TEXT;
 
   @Option(
       names = "--keep",
       paramLabel = "DIR",
-      description = "Leave the journal in this new folder, as a home for 'adn journal'.")
+      description =
+          "Keep the journal in this new directory, which 'adn journal' can use as a home.")
   private Optional<Path> keep = Optional.empty();
 
   private final MonotonicClock clock = MonotonicClock.system();
 
-  /** {@code state}: its hash. */
+  /** The duration of a recovery and the hash of the recovered state. */
   private record Recovery(double seconds, Hash state) {}
 
+  record Report(
+      @Numeric long events,
+      @Numeric long writtenPerSecond,
+      @Numeric long readPerSecond,
+      @Numeric long checkedPerSecond,
+      @Numeric long recoveredPerSecond,
+      BigDecimal recoveredToRead,
+      @Numeric long recoveredFromSnapshotMillis,
+      @Numeric long checkedAndRecoveredFromSnapshotPerSecond) {}
+
   @Override
-  public Integer call() throws IOException {
-    if (keep.filter(Files::exists).isPresent()) {
-      throw new CommandLine.ParameterException(
-          spec.commandLine(), "--keep: found " + keep.get() + ", expected a new folder");
-    }
+  Optional<String> usageError() {
+    return keep.filter(Files::exists)
+        .map(path -> "--keep: " + path + " already exists. Choose a new directory.");
+  }
+
+  @Override
+  Report measure() throws IOException {
     int proposals = Math.max(1, events / RecordedProposal.EVENTS);
     try (TemporaryFolder scratch = TemporaryFolder.create()) {
       Path noSnapshots = scratch.path().resolve("none");
@@ -85,22 +88,11 @@ final class JournalBench implements Callable<Integer> {
       HomeLayout home =
           new HomeLayout(keep.orElse(scratch.path().resolve("home")).toAbsolutePath());
       new AtomicFile(new FileDisk(), home.config()).replace();
-      ObjectNode figures = measured(home, noSnapshots, proposals);
-      PrintWriter out = spec.commandLine().getOut();
-      switch (format) {
-        case JSON -> out.println(figures);
-        case TEXT ->
-            figures
-                .properties()
-                .forEach(
-                    figure ->
-                        out.println(figure.getKey().replace('_', ' ') + ": " + figure.getValue()));
-      }
-      return 0;
+      return measured(home, noSnapshots, proposals);
     }
   }
 
-  private ObjectNode measured(HomeLayout home, Path noSnapshots, int proposals) throws IOException {
+  private Report measured(HomeLayout home, Path noSnapshots, int proposals) throws IOException {
     long count = (long) proposals * RecordedProposal.EVENTS;
     double written = written(home, proposals);
     double read = read(home);
@@ -108,23 +100,23 @@ final class JournalBench implements Callable<Integer> {
     Recovery replay = recovered(home, noSnapshots, proposals);
     Recovery snapshot = recovered(home, home.snapshots(), proposals);
     if (!snapshot.state().equals(replay.state())) {
-      throw new IllegalStateException("the snapshot gives another state than the events");
+      throw new IllegalStateException(
+          "recovery from the snapshot and recovery from the events produced different " + "states");
     }
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("events", count)
-        .put("written_per_second", Math.round(count / written))
-        .put("read_per_second", Math.round(count / read))
-        .put("checked_per_second", Math.round(count / checked))
-        .put("recovered_per_second", Math.round(count / replay.seconds()))
-        .put("recovered_to_read", Math.round(1_000 * read / replay.seconds()) / 1_000.0)
-        .put("recovered_from_snapshot_millis", Math.round(1_000 * snapshot.seconds()))
-        .put(
-            "checked_and_recovered_from_snapshot_per_second",
-            Math.round(count / (checked + snapshot.seconds())));
+    return new Report(
+        count,
+        Math.round(count / written),
+        Math.round(count / read),
+        Math.round(count / checked),
+        Math.round(count / replay.seconds()),
+        Rounded.to(3, read / replay.seconds()),
+        Math.round(1_000 * snapshot.seconds()),
+        Math.round(count / (checked + snapshot.seconds())));
   }
 
-  /** Seconds from the first proposal to the last one that is durable, snapshots included. */
+  /**
+   * Writes the proposals and returns the seconds until the last is durable, including snapshots.
+   */
   private double written(HomeLayout home, int proposals) {
     try (RecorderRun run = new RecorderRun(home.journal(), home.snapshots(), SNAPSHOT_EVENTS)) {
       long begin = clock.nanos();
@@ -135,7 +127,7 @@ final class JournalBench implements Callable<Integer> {
     }
   }
 
-  /** Seconds in which LevelDB gives all entries, with their checksums verified. */
+  /** Returns the seconds that LevelDB takes to scan all entries and verify their checksums. */
   private double read(HomeLayout home) throws IOException {
     try (DB journal = LevelEngine.current().open(home.journal());
         DBIterator entries = journal.iterator(new ReadOptions().verifyChecksums(true))) {
@@ -146,20 +138,24 @@ final class JournalBench implements Callable<Integer> {
     }
   }
 
-  /** Seconds of the check of every byte and link that comes before a start. */
+  /** Returns the seconds that the startup check of the journal's files and hash links takes. */
   private double checked(HomeLayout home) {
     long begin = clock.nanos();
     new JournalRepair(new FileDisk(), home).accept();
     return seconds(begin);
   }
 
-  /** From the start of the actor to its complete state. */
+  /** Starts the actor and measures the time until its state is recovered. */
   private static Recovery recovered(HomeLayout home, Path snapshots, int proposals) {
     try (RecorderRun run = new RecorderRun(home.journal(), snapshots, 0)) {
       GovernorRecorder.Recovered done = run.recovered();
       if (done.journal().chain().sequence() != (long) proposals * RecordedProposal.EVENTS) {
         throw new IllegalStateException(
-            "recovered " + done.journal().chain() + " of " + proposals + " proposals");
+            "recovery ended at "
+                + done.journal().chain()
+                + ", which does not match the "
+                + proposals
+                + " proposals that were written");
       }
       return new Recovery(done.nanos() / NANOS, done.state());
     }

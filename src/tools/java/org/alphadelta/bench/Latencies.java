@@ -2,7 +2,7 @@ package org.alphadelta.bench;
 
 import java.util.Arrays;
 
-/** Durations in nanoseconds, and their percentiles. Confined to one thread. */
+/** Collects durations in nanoseconds and computes percentiles. Not thread-safe. */
 final class Latencies {
   private static final double MILLI = 1e6;
 
@@ -20,7 +20,7 @@ final class Latencies {
     count = 0;
   }
 
-  /** The nearest-rank percentile in milliseconds; 0 when there is none. */
+  /** Returns the nearest-rank percentile in milliseconds, or 0 if there are no samples. */
   double percentile(int percent) {
     if (count == 0) {
       return 0;

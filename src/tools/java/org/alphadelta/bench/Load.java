@@ -7,12 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.alphadelta.core.Digits;
 
-/** What clients do to a network: so many transfers of this size outstanding, sent this way. */
+/**
+ * A closed-loop load: {@code window} transfers of {@code bytes} each are in flight, submitted over
+ * {@code via}.
+ */
 record Load(int window, Via via, int bytes) {
   private static final int MOST_WINDOW = 50_000;
   private static final Pattern FORM = Pattern.compile("([0-9]{1,9}),(rest|p2p),([0-9]{1,9})");
 
-  /** Reads one like {@code 1000,p2p,256}. */
+  /** Parses text such as {@code 1000,p2p,256}. Returns empty if it is malformed. */
   static Optional<Load> parse(String text) {
     return Optional.of(FORM.matcher(text))
         .filter(Matcher::matches)
@@ -24,7 +27,7 @@ record Load(int window, Via via, int bytes) {
                     Digits.toInt(parts.group(3))));
   }
 
-  Optional<String> mistake() {
+  Optional<String> usageError() {
     return Benchmark.outside("--window", List.of(window), 1, MOST_WINDOW)
         .or(
             () ->

@@ -1,7 +1,9 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,22 +20,41 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Memory;
+import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 
-/** A network of validators that takes one load after the other. */
+/** A running network of validators on which loads are measured one after another. */
 record LoadedNetwork(LiveNetwork network, Senders senders) {
   static final long BLOCK_INTERVAL_MILLIS = 100;
   private static final int MOST_CONNECTIONS = 16;
   private static final int MOST_DIALS = 10;
 
-  /** Nearly all that a port gives to one address. */
+  /** Just below the number of connections that the HTTP port allows from one address. */
   private static final int OVERLOAD_CONNECTIONS = 60;
 
   private static final int SAMPLE_SECONDS = 30;
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration POLL = Duration.ofMillis(20);
 
-  /** Starts the validators of a network whose accounts have these keys. */
+  /** The result of one load, with the validators' memory use in MiB. */
+  record Measured(
+      @JsonUnwrapped LoadResult result,
+      List<Integer> residentMb,
+      @JsonProperty("resident_mb_each_30_s") List<Integer> residentSamples,
+      @JsonProperty("anonymous_mb_each_30_s") List<Integer> anonymousSamples,
+      int warmUpS,
+      int measuredS) {}
+
+  /** The result of an open loop. {@code answers} counts the responses by HTTP status. */
+  record Overload(
+      @JsonUnwrapped Measured measured,
+      Map<Integer, Integer> answers,
+      BigDecimal offeredPerSecond) {}
+
+  /**
+   * Starts the validators and waits until both chains have blocks. {@code keys} are the funded
+   * accounts.
+   */
   static LoadedNetwork start(LiveNetwork network, List<KeyPair> keys, List<String> java)
       throws IOException {
     Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
@@ -42,78 +63,83 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
       options.add(MeteredNode.option(NetworkSample.counts(member)));
       network.start(member, MeteredNode.class, options);
     }
-    awaitBothChains(network);
+    awaitBlocks(network, network.members(), TIMEOUT);
     return new LoadedNetwork(
         network,
         new Senders(network.pair().chain(ChainKind.ALPHA), keys, network.members().size()));
   }
 
-  private static void awaitBothChains(LiveNetwork network) throws IOException {
-    MonotonicClock clock = MonotonicClock.system();
-    long end = clock.nanos() + PATIENCE.toNanos();
-    for (LiveMember member : network.members()) {
-      while (member.height(ChainKind.DELTA) < 1) {
-        if (clock.nanos() - end > 0 || network.exitCode(member).isPresent()) {
-          throw new IOException(member.name() + " made no blocks: " + network.lastWords(member));
-        }
-        pause(PAUSE);
+  /** Waits until the nodes have a block on both chains. Fails if a node exits first. */
+  static void awaitBlocks(LiveNetwork network, List<LiveMember> members, Duration timeout)
+      throws IOException {
+    Waiting.until(
+        timeout,
+        POLL,
+        () ->
+            members.stream().allMatch(LoadedNetwork::hasBlocks)
+                || members.stream().anyMatch(m -> network.exitCode(m).isPresent()));
+    for (LiveMember member : members) {
+      if (!hasBlocks(member)) {
+        throw new IOException(member.name() + " has no blocks: " + network.lastWords(member));
       }
     }
   }
 
-  /** Measures a closed loop, and leaves no transfer behind. */
-  ObjectNode closedLoop(Load load, int warmUp, int seconds) throws IOException {
+  private static boolean hasBlocks(LiveMember member) {
+    return member.height(ChainKind.DELTA) >= 1 && member.height(ChainKind.ALPHA) >= 1;
+  }
+
+  /** Measures a closed loop, and then waits until all its transfers are in blocks. */
+  Measured closedLoop(Load load, int warmUp, int seconds) throws IOException {
     int connections =
         Math.min(Math.ceilDiv(load.window(), network.members().size()), MOST_CONNECTIONS);
     try (BlockWatch watch = watch();
         Clients clients =
             new Clients(senders, load.bytes(), entries(load.via(), connections, status -> {}))) {
       clients.keep(load.window());
-      ObjectNode json = measure(watch, clients, warmUp, seconds);
+      Measured measured = measure(watch, clients, warmUp, seconds);
       for (long waited = 0; !clients.drain(); waited++) {
-        if (waited > PATIENCE.toSeconds()) {
-          throw new IOException("found transfers that no block takes");
+        if (waited > TIMEOUT.toSeconds()) {
+          throw new IOException("some transfers were never included in a block");
         }
         follow(watch, clients, 1);
       }
-      return json.put("window", load.window()).put("via", load.via().label());
+      return measured;
     }
   }
 
-  /** Measures an open loop over REST, where a refusal is an answer; no load can follow it. */
-  ObjectNode openLoop(double perSecond, int bytes, int warmUp, int seconds) throws IOException {
-    Map<Integer, Long> statuses = new ConcurrentHashMap<>();
-    IntConsumer count = status -> statuses.merge(status, 1L, Long::sum);
+  /**
+   * Measures an open loop over REST. Transfers may still be pending afterwards, so this must be the
+   * last load.
+   */
+  Overload openLoop(double perSecond, int bytes, int warmUp, int seconds) throws IOException {
+    Map<Integer, Integer> statuses = new ConcurrentHashMap<>();
+    IntConsumer count = status -> statuses.merge(status, 1, Integer::sum);
     try (BlockWatch watch = watch();
         Clients clients =
             new Clients(senders, bytes, entries(Via.REST, OVERLOAD_CONNECTIONS, count))) {
       clients.offer(perSecond);
-      ObjectNode json = measure(watch, clients, warmUp, seconds);
-      ObjectNode answers = json.putObject("answers");
-      new TreeMap<>(statuses).forEach((status, times) -> answers.put(status.toString(), times));
-      return json.put("offered_per_second", Rounded.to(1, perSecond));
+      Measured measured = measure(watch, clients, warmUp, seconds);
+      return new Overload(measured, new TreeMap<>(statuses), Rounded.to(1, perSecond));
     }
   }
 
-  private ObjectNode measure(BlockWatch watch, Clients clients, int warmUp, int seconds)
+  private Measured measure(BlockWatch watch, Clients clients, int warmUp, int seconds)
       throws IOException {
     follow(watch, clients, warmUp);
     clients.take();
     NetworkSample from = NetworkSample.of(network);
-    List<Long> largest = new ArrayList<>();
-    List<Long> anonymous = new ArrayList<>();
+    List<Integer> largest = new ArrayList<>();
+    List<Integer> anonymous = new ArrayList<>();
     for (int left = seconds; left > 0; left -= SAMPLE_SECONDS) {
       follow(watch, clients, Math.min(left, SAMPLE_SECONDS));
       largest.add(Collections.max(resident()));
-      anonymous.add(mostAnonymous());
+      anonymous.add((int) mostAnonymous());
     }
     Clients.Progress progress = clients.take();
-    ObjectNode json =
-        new LoadResult(from, NetworkSample.of(network), progress).json(network.members().size());
-    resident().forEach(json.putArray("resident_mb")::add);
-    largest.forEach(json.putArray("resident_mb_each_30_s")::add);
-    anonymous.forEach(json.putArray("anonymous_mb_each_30_s")::add);
-    return json.put("warm_up_s", warmUp).put("measured_s", seconds);
+    LoadResult result =
+        LoadResult.of(from, NetworkSample.of(network), progress, network.members().size());
+    return new Measured(result, resident(), largest, anonymous, warmUp, seconds);
   }
 
   private long mostAnonymous() throws IOException {
@@ -124,10 +150,10 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     return most;
   }
 
-  private List<Long> resident() throws IOException {
-    List<Long> all = new ArrayList<>();
+  private List<Integer> resident() throws IOException {
+    List<Integer> all = new ArrayList<>();
     for (LiveMember member : network.members()) {
-      all.add(Memory.of(network.pid(member)).nowMib());
+      all.add((int) Memory.of(network.pid(member)).nowMib());
     }
     return all;
   }
@@ -155,7 +181,10 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     return all;
   }
 
-  /** A node on crowded processors may let a stranger's handshake run out of time. */
+  /**
+   * Connects as an untrusted peer. It retries, because an overloaded node may let such a handshake
+   * time out.
+   */
   private WireClient dial(LiveMember member) throws IOException {
     KeyPair own = KeyPair.generate(new SecureRandom());
     for (int attempt = 1; ; attempt++) {
@@ -164,7 +193,11 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
       } catch (IOException e) {
         if (attempt == MOST_DIALS) {
           throw new IOException(
-              member.name() + " took no connection in " + attempt + " attempts: " + e.getMessage(),
+              member.name()
+                  + " did not accept a connection in "
+                  + attempt
+                  + " attempts: "
+                  + e.getMessage(),
               e);
         }
       }
@@ -176,14 +209,6 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     long end = clock.nanos() + Duration.ofSeconds(seconds).toNanos();
     while (clock.nanos() - end < 0) {
       watch.next(network.pair(), clients::included);
-    }
-  }
-
-  private static void pause(Duration time) {
-    try {
-      Thread.sleep(time);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -16,16 +16,16 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 
 /**
- * {@code adn start} over a disk that counts its synced writes, and a verifier that counts the
- * signatures it checks. LevelDB writes beside that disk: one synced batch for each block.
+ * Runs a node as {@code adn start} does, and counts its disk syncs and signature verifications.
+ * LevelDB's one sync per block bypasses the counter.
  */
 final class MeteredNode {
-  /** File that holds both counts, 8 bytes each. */
+  /** The system property that names the memory-mapped file with both counts, 8 bytes each. */
   private static final String FILE = "adn.bench.counts";
 
   private final ByteBuffer published;
 
-  /** Counts of a node since its start. */
+  /** A node's counts since it started. */
   record Counts(long syncs, long checks) {}
 
   private MeteredNode(Path file) throws IOException {
@@ -48,12 +48,12 @@ final class MeteredNode {
     System.exit(Main.node(Main.context(Shell.ofProcess()), disk, counting).execute(arguments));
   }
 
-  /** The option that tells a node where to publish its counts. */
+  /** Returns the JVM option that makes a node publish its counts in this file. */
   static String option(Path file) {
     return "-D" + FILE + "=" + file;
   }
 
-  /** The newest counts in a file. */
+  /** Reads the current counts from a node's file. */
   static Counts read(Path file) {
     try {
       ByteBuffer counts = ByteBuffer.wrap(Files.readAllBytes(file));
@@ -69,7 +69,7 @@ final class MeteredNode {
     }
   }
 
-  private synchronized void count(int place) {
-    published.putLong(place, published.getLong(place) + 1);
+  private synchronized void count(int offset) {
+    published.putLong(offset, published.getLong(offset) + 1);
   }
 }

@@ -1,22 +1,26 @@
 package org.alphadelta.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code adn bench micro}: what the parts of agreement and of a block cost, without a network. */
+/** The {@code adn bench micro} command, which times individual consensus and ledger operations. */
 @Command(
     name = "micro",
     description = {
-      "Measures single parts with JMH, in nanoseconds: a step of the driver and one counted",
-      "vote with 4 and with 100 validators; a transfer's signature, its check by the mempool, its",
-      "execution, its share of the new state root, and its bytes written and read in a block."
+      "Runs JMH microbenchmarks and reports nanoseconds per operation. It times a "
+          + "consensus step",
+      "and the counting of a vote, with 4 and 100 validators. Per transfer, it "
+          + "times verification,",
+      "mempool admission, execution, the state root update, encoding and decoding."
     },
     mixinStandardHelpOptions = true)
 final class MicroBench extends Benchmark {
@@ -26,33 +30,39 @@ final class MicroBench extends Benchmark {
   @Option(
       names = "--millis",
       description =
-          "How long to measure each part, after a warm-up of the same length (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Milliseconds to measure each operation, after an equally long warm-up "
+              + "(default: ${DEFAULT-VALUE}).")
   private int millis = 2_000;
 
   @Option(
       names = "--forks",
-      description = "Fresh JVMs for each part; 0 runs all in one (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of fresh JVMs per operation; 0 runs everything in one JVM (default: "
+              + "${DEFAULT-VALUE}).")
   private int forks = 1;
 
   @Override
-  Optional<String> mistake() {
+  Optional<String> usageError() {
     return outside("--millis", List.of(millis), 1, MOST_MILLIS)
         .or(() -> outside("--forks", List.of(forks), 0, MOST_FORKS));
   }
 
+  /** The median, minimum and maximum nanoseconds per operation. */
+  record Nanos(BigDecimal ns, BigDecimal least, BigDecimal most) {}
+
   @Override
-  ObjectNode measure() throws IOException {
-    ObjectNode json = new JsonMapper().createObjectNode();
+  Map<String, Nanos> measure() throws IOException {
+    Map<String, Nanos> parts = new LinkedHashMap<>();
     for (JsonNode result : Jmh.run(millis, forks)) {
       String part = result.at("/params/part").asText();
       int times = MicroPart.valueOf(part).prepare().times();
       JsonNode nanos = result.at("/primaryMetric/scorePercentiles");
-      json.putObject(part.toLowerCase(Locale.ROOT))
-          .put("ns", Rounded.to(1, nanos.path("50.0").asDouble() / times))
-          .put("least", Rounded.to(1, nanos.path("0.0").asDouble() / times))
-          .put("most", Rounded.to(1, nanos.path("100.0").asDouble() / times));
+      Function<String, BigDecimal> percentile =
+          key -> Rounded.to(1, nanos.path(key).asDouble() / times);
+      parts.put(
+          part.toLowerCase(Locale.ROOT),
+          new Nanos(percentile.apply("50.0"), percentile.apply("0.0"), percentile.apply("100.0")));
     }
-    return json;
+    return parts;
   }
 }

@@ -23,7 +23,7 @@ import org.alphadelta.ledger.ExecutionResult;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionPool;
 
-/** The parts that {@code adn bench micro} times. */
+/** The operations that {@code adn bench micro} times. */
 enum MicroPart {
   DRIVER_STEP_4,
   VOTE_COUNTED_4,
@@ -38,10 +38,12 @@ enum MicroPart {
 
   private static final int TRANSFERS = 1_000;
 
-  /** A call that does its part so many times. */
+  /** A call that performs the operation {@code times} times. */
   record Work(int times, Supplier<?> call) {}
 
-  /** Transfers that apply to a state of many accounts, which takes a second to build. */
+  /**
+   * Valid transfers on a large state. One instance is shared, because it takes a second to build.
+   */
   private record Transfers(ChainHead head, BlockContext context, List<SignedTransaction> all) {
     private static final int ACCOUNTS = 100_000;
     private static final Transfers SHARED = build();
@@ -65,7 +67,7 @@ enum MicroPart {
           instanceof ExecutionResult.Done done) {
         return done;
       }
-      throw new IllegalStateException("a transfer that does not apply");
+      throw new IllegalStateException("a benchmark transfer failed to execute");
     }
 
     Work root() {

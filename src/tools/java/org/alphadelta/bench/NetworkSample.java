@@ -8,10 +8,10 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 
 /**
- * Where a network stands at one moment.
+ * A snapshot of a network's counters.
  *
- * @param syncs synced writes of all its nodes, but for those of LevelDB
- * @param checks signatures that all its nodes have checked
+ * @param syncs the disk syncs of all nodes, excluding LevelDB's
+ * @param checks the signatures that all nodes have verified
  */
 record NetworkSample(ProcessorTime processor, long alpha, long delta, long syncs, long checks) {
   static NetworkSample of(LiveNetwork network) throws IOException {
@@ -27,13 +27,14 @@ record NetworkSample(ProcessorTime processor, long alpha, long delta, long syncs
         counts.stream().mapToLong(MeteredNode.Counts::checks).sum());
   }
 
-  /** Where a node publishes its counts. */
+  /** Returns the file in which a node publishes its counts. */
   static Path counts(LiveMember member) {
     return member.home().resolveSibling(member.name() + ".counts");
   }
 
   /**
-   * Synced writes of one of so many nodes for a block of either chain; one of them is LevelDB's.
+   * Returns the mean disk syncs per node and block since {@code before}. It adds LevelDB's one sync
+   * per block.
    */
   double syncsPerBlock(NetworkSample before, int nodes) {
     double blocks = Math.max(1, alpha - before.alpha + delta - before.delta);

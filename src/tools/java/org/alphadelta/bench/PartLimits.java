@@ -1,7 +1,5 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -26,8 +24,8 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.WriteOptions;
 
 /**
- * What one thread of this machine can do in a second, of each part of the floor. Each runs for
- * {@code time} to be compiled, and as long again to be counted.
+ * Measures how often per second one thread can perform each building block of the {@link Floor}
+ * baseline. Each is warmed up for {@code time} and then measured for as long.
  */
 record PartLimits(Duration time) {
   private static final Bytes MESSAGE = Bytes.of(new byte[FloorBench.TRANSACTION_BYTES]);
@@ -37,34 +35,38 @@ record PartLimits(Duration time) {
     void run() throws IOException;
   }
 
-  ObjectNode measure() throws IOException {
+  record Report(
+      BigDecimal signaturesMade,
+      BigDecimal signaturesChecked,
+      BigDecimal megabytesHashed,
+      BigDecimal syncedWrites,
+      BigDecimal syncedLeveldbPuts,
+      BigDecimal tlsRoundTrips) {}
+
+  Report measure() throws IOException {
     KeyPair key = Senders.accounts(1).getFirst();
     Signature signature = key.sign(MESSAGE);
     SignatureVerifier verifier = Ed25519.verifier();
     Bytes hashed = Bytes.of(new byte[HASHED_BYTES]);
-    ObjectNode json = new JsonMapper().createObjectNode();
-    json.put("signatures_made", rate(1, () -> key.sign(MESSAGE)));
-    json.put(
-        "signatures_checked", rate(1, () -> verifier.verify(key.publicKey(), MESSAGE, signature)));
-    json.put("megabytes_hashed", rate(HASHED_BYTES / 1e6, () -> Sha256.plain(hashed)));
+
     try (TemporaryFolder folder = TemporaryFolder.create();
         FileChannel file =
             FileChannel.open(
                 folder.path().resolve("log"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         DB db = LevelEngine.current().open(folder.path().resolve("db"))) {
-      json.put(
-          "synced_writes",
+      return new Report(
+          rate(1, () -> key.sign(MESSAGE)),
+          rate(1, () -> verifier.verify(key.publicKey(), MESSAGE, signature)),
+          rate(HASHED_BYTES / 1e6, () -> Sha256.plain(hashed)),
           rate(
               1,
               () -> {
                 file.write(ByteBuffer.wrap(MESSAGE.toArray()));
                 file.force(false);
-              }));
-      json.put(
-          "synced_leveldb_puts",
-          rate(1, () -> db.put(new byte[1], MESSAGE.toArray(), new WriteOptions().sync(true))));
+              }),
+          rate(1, () -> db.put(new byte[1], MESSAGE.toArray(), new WriteOptions().sync(true))),
+          roundTrips(NodeTls.of(key)));
     }
-    return json.put("tls_round_trips", roundTrips(NodeTls.of(key)));
   }
 
   private BigDecimal roundTrips(NodeTls tls) throws IOException {
@@ -90,8 +92,8 @@ record PartLimits(Duration time) {
   private static void echo(NodeTls tls, Socket plain) {
     try (SSLSocket socket = tls.serverSocket(plain)) {
       socket.getInputStream().transferTo(socket.getOutputStream());
-    } catch (IOException hungUp) {
-      // The measurement is over, or fails at the other end.
+    } catch (IOException disconnected) {
+      // The measurement is over. If it failed, the client side reports that.
     }
   }
 

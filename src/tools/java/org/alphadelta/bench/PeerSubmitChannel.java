@@ -7,7 +7,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerMessage;
 
-/** A peer connection: transactions in gossip, which nobody answers. */
+/** Submits transactions as gossip over a peer connection. The node does not respond to them. */
 record PeerSubmitChannel(WireClient client) implements SubmitChannel {
   PeerSubmitChannel {
     Thread.ofPlatform().daemon().name("bench-pings").start(() -> answerPings(client));
@@ -18,8 +18,8 @@ record PeerSubmitChannel(WireClient client) implements SubmitChannel {
       while (true) {
         client.next();
       }
-    } catch (IOException hungUp) {
-      // The next send says so.
+    } catch (IOException disconnected) {
+      // The next send reports the closed connection.
     }
   }
 

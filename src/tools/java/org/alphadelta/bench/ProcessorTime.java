@@ -5,26 +5,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalDouble;
+import java.util.Optional;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.MonotonicClock;
 
 /**
- * What the operating system says of processor time since the processes started, at one moment.
+ * A reading of cumulative CPU time from the operating system, in nanoseconds.
  *
- * @param measured nanoseconds of the processes that are measured
- * @param own nanoseconds of this process, which makes the load
- * @param machine nanoseconds of all processes; negative where there is no {@code /proc/stat}
- * @param at when that was, on the monotonic clock
+ * @param measured the time of the processes under test
+ * @param own the time of this process, which generates the load
+ * @param machine the time of all processes; negative if {@code /proc/stat} does not exist
+ * @param at when the reading was taken, on the monotonic clock
  */
 record ProcessorTime(long measured, long own, long machine, long at) {
   private static final Path STAT = Path.of("/proc/stat");
   private static final long NANOS_PER_TICK = 10_000_000L;
 
-  /** Places of idle and waiting time among the numbers of the line {@code cpu} (proc(5)). */
+  /** The positions of the idle and iowait fields in the {@code cpu} line (see proc(5)). */
   private static final List<Integer> IDLE = List.of(3, 4);
 
-  /** User, nice, system, idle, waiting, interrupts (two), stolen; guests count as users already. */
+  /**
+   * The fields to read: user, nice, system, idle, iowait, irq, softirq and steal. Guest time is
+   * already part of user time.
+   */
   private static final int NUMBERS = 8;
 
   static ProcessorTime of(List<Long> pids) throws IOException {
@@ -51,26 +54,28 @@ record ProcessorTime(long measured, long own, long machine, long at) {
     return ticks * NANOS_PER_TICK;
   }
 
-  /** Seconds since an earlier moment. */
+  /** Returns the wall-clock seconds since an earlier reading. */
   double seconds(ProcessorTime before) {
     return (at - before.at) / 1e9;
   }
 
-  /** Microseconds that the measured processes have used since then. */
+  /**
+   * Returns the CPU microseconds that the processes under test have used since an earlier reading.
+   */
   double micros(ProcessorTime before) {
     return (measured - before.measured) / 1e3;
   }
 
   /**
-   * The share of the machine that processes other than the measured ones and this one have used
-   * since then; empty when the system does not say.
+   * Returns the fraction of the machine's CPU that unrelated processes have used since an earlier
+   * reading, or empty if that is unknown.
    */
-  OptionalDouble others(ProcessorTime before) {
+  Optional<Double> others(ProcessorTime before) {
     if (machine < 0) {
-      return OptionalDouble.empty();
+      return Optional.empty();
     }
     long others = machine - before.machine - (measured - before.measured) - (own - before.own);
     double capacity = (double) (at - before.at) * Runtime.getRuntime().availableProcessors();
-    return OptionalDouble.of(Math.max(0, others / capacity));
+    return Optional.of(Math.max(0, others / capacity));
   }
 }

@@ -25,8 +25,8 @@ import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 
 /**
- * What a governor journals of one proposal that a committee of {@link #VOTERS} rejects: the
- * proposal, every vote, the tally and the end. Numbers make proposals differ.
+ * Generates the journal events of one rejected proposal: the proposal, {@link #VOTERS} votes, the
+ * tally and the final status. Each {@code number} gives a different proposal.
  */
 record RecordedProposal(int number) {
   static final int VOTERS = 97;
@@ -39,12 +39,12 @@ record RecordedProposal(int number) {
       Committee.of(List.of(new Member(KEYS.getFirst(), Role.GOVERNOR)));
   private static final int VOTING_PERIOD = 100;
 
-  /** The chain that these events are of. */
+  /** Returns the genesis hash of the chain that the events belong to. */
   static Hash chain() {
     return CHAIN.genesis();
   }
 
-  /** The proposal before anybody has voted. */
+  /** Returns the proposal as it is before any vote. */
   Proposal proposal() {
     long created = 1 + (long) number * VOTING_PERIOD;
     long ends = created + VOTING_PERIOD - 1;

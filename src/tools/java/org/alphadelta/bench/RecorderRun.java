@@ -18,20 +18,26 @@ import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.disk.FileDisk;
 
-/** One life of a {@link GovernorRecorder}, in an actor system with a node's settings. */
+/** Runs a {@link GovernorRecorder} in its own actor system, with a node's real settings. */
 final class RecorderRun implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final GovernorRecorder.Recovery recovery =
       new GovernorRecorder.Recovery(new CompletableFuture<>());
   private final ActorSystem<GovernorRecorder.Record> system;
 
-  /** Returns when the state is recovered. {@code snapshotEvents}: events between two snapshots. */
+  /**
+   * Starts the actor and blocks until it has recovered.
+   *
+   * @param snapshotEvents the number of events between snapshots
+   */
   RecorderRun(Path journal, Path snapshots, int snapshotEvents) {
     this(inLevelDb(journal), snapshots, snapshotEvents);
   }
 
-  /** {@code journal}: settings of Akka Persistence. */
+  /**
+   * @param journal the Akka Persistence settings that select the journal store
+   */
   RecorderRun(Map<String, Object> journal, Path snapshots, int snapshotEvents) {
     Map<String, Object> values = new HashMap<>(journal);
 
@@ -56,7 +62,8 @@ final class RecorderRun implements AutoCloseable {
                 recovery
                     .end()
                     .completeExceptionally(
-                        new IllegalStateException("the journal was not recovered")));
+                        new IllegalStateException(
+                            "the actor system stopped before the journal was recovered")));
     recovery.end().join();
   }
 
@@ -69,12 +76,12 @@ final class RecorderRun implements AutoCloseable {
     return recovery.end().join();
   }
 
-  /** Returns when the events are durable. */
+  /** Persists the events and blocks until they are durable. */
   void record(List<GovernorEvent> events) {
     AskPattern.<GovernorRecorder.Record, Done>ask(
             system,
             replyTo -> new GovernorRecorder.Record(events, replyTo),
-            PATIENCE,
+            TIMEOUT,
             system.scheduler())
         .toCompletableFuture()
         .join();

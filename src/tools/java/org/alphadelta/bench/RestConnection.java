@@ -12,8 +12,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 
 /**
- * One kept connection to a node's public port, as cheap as a client can be: the load and the nodes
- * share a machine. One caller at a time.
+ * A minimal keep-alive HTTP client for a node's public port. It uses as little CPU as possible,
+ * because it shares the machine with the nodes under test. Not thread-safe.
  */
 final class RestConnection implements AutoCloseable {
   private static final int BUFFER = 64 * 1024;
@@ -31,7 +31,7 @@ final class RestConnection implements AutoCloseable {
   }
 
   Response get(String path) throws IOException {
-    return ask("GET " + path + " HTTP/1.1\r\nHost: node\r\n\r\n", Bytes.EMPTY);
+    return exchange("GET " + path + " HTTP/1.1\r\nHost: node\r\n\r\n", Bytes.EMPTY);
   }
 
   Response post(String path, Bytes body) throws IOException {
@@ -42,10 +42,10 @@ final class RestConnection implements AutoCloseable {
             + "Content-Length: "
             + body.length()
             + "\r\n\r\n";
-    return ask(head, body);
+    return exchange(head, body);
   }
 
-  private Response ask(String head, Bytes body) throws IOException {
+  private Response exchange(String head, Bytes body) throws IOException {
     Bytes request = Bytes.join(List.of(Bytes.utf8(head), body));
     socket.getOutputStream().write(request.toArray());
     String[] status = line().split(" ", 3);

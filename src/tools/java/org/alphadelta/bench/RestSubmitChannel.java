@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.function.IntConsumer;
 import org.alphadelta.ledger.SignedTransaction;
 
-/** The public port: one transaction a request. {@code statuses} hears of each answer. */
+/**
+ * Submits one transaction per HTTP request. {@code statuses} receives the status code of each
+ * response.
+ */
 record RestSubmitChannel(RestConnection connection, IntConsumer statuses) implements SubmitChannel {
   private static final String PATH = "/network/transaction/broadcast";
   private static final int ACCEPTED = 202;

@@ -3,7 +3,7 @@ package org.alphadelta.bench;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/** Figures with as many decimals as they are worth. */
+/** Rounds figures for reports. */
 final class Rounded {
   private Rounded() {}
 

@@ -1,8 +1,7 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -34,13 +33,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn bench seat}: what it costs a validator of several machines to record a signature, in
- * turn with a bare {@code UPDATE} of the same database.
+ * The {@code adn bench seat} command. It measures how long a clustered validator takes to record a
+ * signature in its database, compared with a plain {@code UPDATE}.
  */
 @Command(
     name = "seat",
     description =
-        "Measures a clustered signer's write beside a bare UPDATE, on a PostgreSQL of its own.",
+        "Compares a clustered validator's signing-state write with a plain UPDATE, on "
+            + "a temporary PostgreSQL server.",
     mixinStandardHelpOptions = true)
 final class SeatBench extends Benchmark {
   private static final PublicKey VALIDATOR = PublicKey.ofHex("ab".repeat(32));
@@ -49,18 +49,26 @@ final class SeatBench extends Benchmark {
 
   @Option(
       names = "--writes",
-      description = "Of each kind, after as many to warm up (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of writes of each kind to measure, after as many for warm-up "
+              + "(default: ${DEFAULT-VALUE}).")
   private int writes = 5_000;
 
   @Override
-  Optional<String> mistake() {
+  Optional<String> usageError() {
     return Postgres.programs().isEmpty()
-        ? Optional.of("PostgreSQL: found none, expected Debian's package postgresql")
+        ? Optional.of("PostgreSQL is not installed. On Debian, install the package postgresql.")
         : outside("--writes", List.of(writes), 1, 1_000_000);
   }
 
+  /**
+   * Median write times in microseconds. {@code ofBare} is the signer's time divided by that of the
+   * plain UPDATE.
+   */
+  record Report(int bareUpdateUs, int signerWriteUs, int ofThatOwnFileUs, BigDecimal ofBare) {}
+
   @Override
-  ObjectNode measure() throws IOException {
+  Report measure() throws IOException {
     try (Postgres server = Postgres.start();
         TemporaryFolder folder = TemporaryFolder.create()) {
       server.sql(
@@ -80,7 +88,7 @@ final class SeatBench extends Benchmark {
           PreparedStatement update =
               bare.prepareStatement("UPDATE bare SET version = version + 1")) {
         HomeLayout home = new HomeLayout(folder.path());
-        return inTurn(
+        return interleaved(
             update,
             new FileSignState(
                 new SharedHome(new FileDisk(), home, new PostgresStore(seat)).disk(),
@@ -94,7 +102,7 @@ final class SeatBench extends Benchmark {
     }
   }
 
-  private ObjectNode inTurn(PreparedStatement bare, FileSignState shared, FileSignState alone)
+  private Report interleaved(PreparedStatement bare, FileSignState shared, FileSignState alone)
       throws IOException, SQLException {
     shared.create();
     alone.create();
@@ -114,16 +122,13 @@ final class SeatBench extends Benchmark {
     }
     shared.close();
     alone.close();
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("bare_update_us", median(nanos[0]))
-        .put("signer_write_us", median(nanos[1]))
-        .put("of_that_own_file_us", median(nanos[2]))
-        .put("of_bare", Math.round(100.0 * median(nanos[1]) / median(nanos[0])) / 100.0);
+    int update = median(nanos[0]);
+    int signer = median(nanos[1]);
+    return new Report(update, signer, median(nanos[2]), Rounded.to(2, (double) signer / update));
   }
 
-  private static long median(long[] nanos) {
+  private static int median(long[] nanos) {
     Arrays.sort(nanos);
-    return TimeUnit.NANOSECONDS.toMicros(nanos[nanos.length / 2]);
+    return (int) TimeUnit.NANOSECONDS.toMicros(nanos[nanos.length / 2]);
   }
 }

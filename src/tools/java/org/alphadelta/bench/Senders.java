@@ -18,11 +18,11 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * The accounts that send, dealt out to the nodes. An account has one transfer under way, and always
- * at the same node, which has the transfers before. Any thread may call it.
+ * The sending accounts of a benchmark. Each account has at most one transfer in flight. It always
+ * uses the same node, so that node has seen its earlier transfers. Thread-safe.
  */
 final class Senders {
-  /** A transfer without a memo, whatever its sequence number, and room for the frame of one. */
+  /** Large enough for a transfer with any sequence number and the header of a memo field. */
   static final int LEAST_BYTES = 200;
 
   static final int MOST_BYTES = 1_024;
@@ -32,12 +32,15 @@ final class Senders {
   private final long[] sequences;
   private final List<Deque<Integer>> idle = new ArrayList<>();
 
-  /** Offered again as they are: clients share the processors with the nodes. */
+  /**
+   * Refused transfers, kept so that they need not be signed again. Signing would take CPU time from
+   * the nodes.
+   */
   private final Map<Integer, SignedTransaction> refused = new HashMap<>();
 
-  private int turn;
+  private int cursor;
 
-  /** A transfer of the account with this number, for the node with that one. */
+  /** A signed transfer, with the index of its account and of the node that it is sent to. */
   record Transfer(int account, int node, SignedTransaction signed) {}
 
   Senders(ChainId chain, List<KeyPair> accounts, int nodes) {
@@ -52,7 +55,7 @@ final class Senders {
     }
   }
 
-  /** Accounts that every run of this benchmark has. */
+  /** Returns deterministic account keys, the same in every run. */
   static List<KeyPair> accounts(int count) {
     return IntStream.range(0, count)
         .parallel()
@@ -60,21 +63,27 @@ final class Senders {
         .toList();
   }
 
-  /** A transfer of so many bytes for the next node; empty when every account has one under way. */
+  /**
+   * Returns a transfer of this size for the next node in round-robin order, or empty if every
+   * account has one in flight.
+   */
   synchronized Optional<Transfer> next(int bytes) {
     for (int tried = 0; tried < idle.size(); tried++) {
-      turn = (turn + 1) % idle.size();
-      Integer account = idle.get(turn).poll();
+      cursor = (cursor + 1) % idle.size();
+      Integer account = idle.get(cursor).poll();
       if (account != null) {
         SignedTransaction again = refused.remove(account);
         return Optional.of(
-            new Transfer(account, turn, again == null ? sign(account, bytes) : again));
+            new Transfer(account, cursor, again == null ? sign(account, bytes) : again));
       }
     }
     return Optional.empty();
   }
 
-  /** Lengths take a second byte from 128 on, so a few sizes are missed by one. */
+  /**
+   * Signs a transfer that is padded to the given size. A few sizes come out one byte short, because
+   * length prefixes grow at 128.
+   */
   private SignedTransaction sign(int account, int bytes) {
     int memo = bytes - size(transfer(account, 0));
     while (size(transfer(account, memo)) > bytes) {
@@ -97,13 +106,15 @@ final class Senders {
         new Payload.TransferPublic(recipient, 1, Bytes.of(new byte[memoBytes])));
   }
 
-  /** It is in a block; its account sends again after all others of its node. */
+  /** Records that a transfer is in a block. Its account goes to the back of its node's queue. */
   synchronized void done(Transfer transfer) {
     sequences[transfer.account()]++;
     idle.get(transfer.node()).addLast(transfer.account());
   }
 
-  /** No node holds it; it is the next for its node. */
+  /**
+   * Takes back a transfer that was refused or not sent. It becomes the next transfer for its node.
+   */
   synchronized void takeBack(Transfer transfer) {
     refused.put(transfer.account(), transfer.signed());
     idle.get(transfer.node()).addFirst(transfer.account());

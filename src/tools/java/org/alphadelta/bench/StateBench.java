@@ -1,13 +1,14 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -27,12 +28,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn bench state}: what a block, a proof, a start and the memory cost with so many
- * accounts, on a real disk. Signatures are not checked, because they cost the same with any number.
+ * The {@code adn bench state} command. It measures how block time, proof time, startup time and
+ * heap use grow with the number of accounts, on a real disk. Signatures are not verified, because
+ * their cost does not depend on the state.
  */
 @Command(
     name = "state",
-    description = "Measures blocks, proofs, start and memory by the number of accounts.",
+    description =
+        "Measures block execution, state proofs, startup time and heap use for "
+            + "different numbers of accounts.",
     mixinStandardHelpOptions = true)
 final class StateBench extends Benchmark {
   private static final List<Integer> TRANSFERS = List.of(1, 100, 1_000);
@@ -43,42 +47,53 @@ final class StateBench extends Benchmark {
   private static final int PROOFS = 1_000;
   private static final double MILLI = 1e6;
 
-  @Option(names = "--accounts", split = ",", description = "Each number (default: 1000,100000).")
+  @Option(
+      names = "--accounts",
+      split = ",",
+      description = "Account counts to measure, separated by commas (default: 1000,100000).")
   private List<Integer> accounts = List.of(1_000, 100_000);
 
   @Option(
       names = "--proposals",
-      description = "Rejected proposals in the state (default: ${DEFAULT-VALUE}).")
+      description = "Number of rejected proposals in the state (default: ${DEFAULT-VALUE}).")
   private int proposals;
 
   private final MonotonicClock clock = MonotonicClock.system();
   private final Random random = new Random(1);
 
   @Override
-  Optional<String> mistake() {
+  Optional<String> usageError() {
     return outside("--accounts", accounts, 1, MOST_ACCOUNTS)
         .or(() -> outside("--proposals", List.of(proposals), 0, MOST_PROPOSALS));
   }
 
+  /** The result for one account count. {@code blockMs} is keyed by the transfers per block. */
+  record Report(
+      int accounts,
+      int proposals,
+      Map<Integer, BigDecimal> blockMs,
+      BigDecimal proofUs,
+      BigDecimal startMs,
+      BigDecimal heapMb) {}
+
   @Override
-  ObjectNode measure() throws IOException {
-    ObjectNode json = new JsonMapper().createObjectNode();
-    ArrayNode states = json.putArray("states");
+  Map<String, List<Report>> measure() throws IOException {
+    List<Report> reports = new ArrayList<>();
     for (int count : accounts) {
       try (TemporaryFolder folder = TemporaryFolder.create()) {
-        ObjectNode state = states.addObject().put("accounts", count).put("proposals", proposals);
-        measure(count, folder.path(), state);
+        reports.add(measure(count, folder.path()));
       }
     }
-    return json;
+    return Map.of("states", reports);
   }
 
-  private void measure(int count, Path home, ObjectNode json) {
+  private Report measure(int count, Path home) {
+    Map<Integer, BigDecimal> blocks = new TreeMap<>();
     ChainOrigin origin = BenchChain.origin(count, proposals);
     try (LevelBlockStore store = LevelBlockStore.open(home)) {
       origin = store.initialize(origin);
       ChainHead head = ChainHead.genesis(origin);
-      ObjectNode blocks = json.putObject("block_ms");
+
       for (int transfers : TRANSFERS) {
         long nanos = 0;
         for (int i = -WARM_UP; i < BLOCKS; i++) {
@@ -87,22 +102,22 @@ final class StateBench extends Benchmark {
           head = grow(head, store, signed);
           nanos += i < 0 ? 0 : clock.nanos() - begin;
         }
-        blocks.put(String.valueOf(transfers), Rounded.to(2, nanos / MILLI / BLOCKS));
+        blocks.put(transfers, Rounded.to(2, nanos / MILLI / BLOCKS));
       }
     }
     long begin = clock.nanos();
     try (LevelBlockStore store = LevelBlockStore.open(home)) {
       ChainHead head = ChainHead.restore(origin, store);
       double start = (clock.nanos() - begin) / MILLI;
-      json.put("proof_us", Rounded.to(1, proof(head.state(), count)));
-      json.put("start_ms", Rounded.to(1, start));
+      BigDecimal proof = Rounded.to(1, proof(head.state(), count));
       System.gc();
       long heap = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-      json.put("heap_mb", Rounded.to(1, heap / 1e6));
+      return new Report(
+          count, proposals, blocks, proof, Rounded.to(1, start), Rounded.to(1, heap / 1e6));
     }
   }
 
-  /** Microseconds to prove the account of a random key and to verify it. */
+  /** Returns the mean microseconds to create and verify the proof of a random account. */
   private double proof(ChainState state, int count) {
     long begin = clock.nanos();
     for (int i = 0; i < PROOFS; i++) {
@@ -111,7 +126,7 @@ final class StateBench extends Benchmark {
           .prove(Mappings.account(state.network(), state.kind(), owner))
           .orElseThrow()
           .verify(state.root())) {
-        throw new IllegalStateException("a proof that does not hold, of " + owner);
+        throw new IllegalStateException("the state proof does not verify for account " + owner);
       }
     }
     return (clock.nanos() - begin) / 1e3 / PROOFS;
@@ -125,7 +140,7 @@ final class StateBench extends Benchmark {
         BlockBuilder.build(
             head, alpha, head.committee().keys().get(0), 0, signed, BenchChain.TRUSTING);
     if (!(built instanceof BuiltBlock.Built fresh)) {
-      throw new IllegalStateException("no block: " + built);
+      throw new IllegalStateException("cannot build a block: " + built);
     }
     Hash hash = fresh.block().hash();
     CommitCertificate none = CommitCertificate.of(head.nextHeight(), 0, hash, List.of());

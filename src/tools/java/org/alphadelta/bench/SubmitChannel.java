@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.util.List;
 import org.alphadelta.ledger.SignedTransaction;
 
-/** A way for transactions into one node. One caller at a time. */
+/** A connection over which a benchmark submits transactions to one node. Not thread-safe. */
 interface SubmitChannel extends AutoCloseable {
-  /** Most transactions that one call takes. */
+  /** Returns the maximum number of transactions per call of {@link #send}. */
   int most();
 
   /**
-   * Sends transactions; returns those that the node refused, as far as it says so.
+   * Sends transactions and returns those that the node is known to have refused.
    *
-   * @throws IOException when the node cannot be reached
+   * @throws IOException if the node cannot be reached
    */
   List<SignedTransaction> send(List<SignedTransaction> transactions) throws IOException;
 

@@ -8,7 +8,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * A {@link MicroPart} as JMH runs it; public and open, because the generated harness extends it.
+ * The JMH benchmark that runs a {@link MicroPart}. It is public and not final, because the
+ * generated harness extends it.
  */
 @State(Scope.Thread)
 public class TimedPart {

@@ -3,7 +3,7 @@ package org.alphadelta.bench;
 import java.util.List;
 import org.alphadelta.core.Labeled;
 
-/** The four validators of an upgrade that is measured. */
+/** The scenarios in which an upgrade of four validators is measured. */
 enum UpgradeScenario implements Labeled {
   ALL_PRESENT(4, false),
   ONE_DEAD(4, true),
@@ -19,12 +19,12 @@ enum UpgradeScenario implements Labeled {
     this.oneDies = oneDies;
   }
 
-  /** Those that vote Yes and are the new committee; the others vote No. */
+  /** Returns the validators that vote Yes and form the target committee. The others vote No. */
   <T> List<T> leavers(List<T> validators) {
     return validators.subList(0, leaving);
   }
 
-  /** Whether the last one is killed between its vote and the activation height. */
+  /** Returns whether the last validator is killed between its vote and the activation height. */
   boolean oneDies() {
     return oneDies;
   }

@@ -3,9 +3,12 @@ package org.alphadelta.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * How long an upgrade took, by the times that proposers wrote into blocks, in milliseconds: from
- * the activation block to block 1 of the new Alpha and of the new Delta, and from the Alpha block
- * that opens Delta's gate to the latter.
+ * The duration of an upgrade, taken from block timestamps.
+ *
+ * @param alphaMillis the time from the activation block to the target Alpha's first block
+ * @param deltaMillis the time from the activation block to the target Delta's first block
+ * @param afterGateMillis the time from the Alpha block that allows Delta to start to Delta's first
+ *     block
  */
 record UpgradeTimes(
     UpgradeScenario situation, long alphaMillis, long deltaMillis, long afterGateMillis) {
@@ -25,6 +28,6 @@ record UpgradeTimes(
         + deltaMillis
         + " ms, "
         + afterGateMillis
-        + " ms after its gate";
+        + " ms after Alpha allowed it to start";
   }
 }

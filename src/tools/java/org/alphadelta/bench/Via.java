@@ -2,7 +2,7 @@ package org.alphadelta.bench;
 
 import org.alphadelta.core.Labeled;
 
-/** How clients reach a validator. */
+/** The protocol over which clients submit transfers. */
 enum Via implements Labeled {
   REST,
   P2P;

@@ -1,8 +1,9 @@
 /**
- * Benchmarks over real node processes on this machine.
+ * The benchmarks of {@code adn bench}. Some start real node processes on this machine, and others
+ * time single components.
  *
- * <p>Never on the class path of a running node. Read first: {@link
- * org.alphadelta.bench.UpgradeBench}.
+ * <p>This code is not part of the node's jar. Read {@link org.alphadelta.bench.AgreementBench}
+ * first. The classes named Floor implement its baseline.
  */
 @NullMarked
 package org.alphadelta.bench;

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.flood;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -11,6 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Memory;
@@ -30,7 +32,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
 
   private final FloodResources resources;
   private final LiveMember observer;
-  private Optional<JsonNode> seen = Optional.empty();
+  private Optional<StatusJson> seen = Optional.empty();
   private long seenNanos;
 
   /**
@@ -47,20 +49,23 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   public synchronized long applyAsLong(ChainKind kind) {
     long now = System.nanoTime();
     if (seen.isEmpty() || now - seenNanos > FRESH_NANOS) {
-      seen = observer.status();
+      seen = statusOf(observer);
       seenNanos = now;
     }
     return 1 + seen.map(status -> height(status, kind)).orElse(0L);
   }
 
-  private static long height(JsonNode status, ChainKind kind) {
-    return LiveMember.chain(status, kind).map(c -> c.path("height").asLong()).orElse(0L);
+  private static Optional<StatusJson> statusOf(LiveMember node) {
+    return node.status().map(json -> Json.read(json, StatusJson.class));
+  }
+
+  private static long height(StatusJson status, ChainKind kind) {
+    return status.chain(kind).map(ChainStatusJson::height).orElse(0L);
   }
 
   /** Returns the sum of both chains' heights at the observer, or NaN if it does not respond. */
   double blocks() {
-    return observer
-        .status()
+    return statusOf(observer)
         .map(s -> (double) height(s, ChainKind.ALPHA) + height(s, ChainKind.DELTA))
         .orElse(Double.NaN);
   }
@@ -116,7 +121,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   /** Returns the largest number of evidence items that any victim holds. */
   long evidence() {
     return resources.victims().stream()
-        .mapToLong(v -> v.status().map(s -> s.path("evidence").asLong()).orElse(0L))
+        .mapToLong(v -> statusOf(v).map(StatusJson::evidence).orElse(0))
         .max()
         .orElse(0);
   }
@@ -185,12 +190,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     long begin = System.nanoTime();
     resources.network().start(joiner);
     Waiting.until(
-        TIMEOUT,
-        () ->
-            joiner
-                .status()
-                .filter(status -> status.path("genesis").path("verified").asBoolean())
-                .isPresent());
+        TIMEOUT, () -> statusOf(joiner).filter(status -> status.genesis().verified()).isPresent());
     double seconds = (System.nanoTime() - begin) / 1e9;
     resources.network().kill(joiner);
     return seconds;

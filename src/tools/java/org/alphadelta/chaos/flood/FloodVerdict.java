@@ -1,10 +1,11 @@
 package org.alphadelta.chaos.flood;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.Json.Numeric;
 
 /**
  * The result of one measurement of one flood kind. Safety and speed are judged separately, because
@@ -122,23 +123,34 @@ public record FloodVerdict(
   }
 
   /** Returns the JSON report, with one entry per measurement. */
-  static ObjectNode json(List<FloodVerdict> verdicts, boolean paceRequired) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    verdicts.forEach(
-        v ->
-            json.withArray("kinds")
-                .addObject()
-                .put("kind", v.kind.toString())
-                .put("ok", v.ok(paceRequired))
-                .put("handled", v.handled)
-                .put("before", hundredths(v.pace.before()))
-                .put("during", hundredths(v.pace.during()))
-                .put("after", hundredths(v.pace.after()))
-                .put("resident_mb", v.residentMib)
-                .put("joiner_seconds", hundredths(v.joinerSeconds))
-                .put("status_ms", v.statusMillis)
-                .put("pace_ok", v.pace.misses().isEmpty()));
-    return json;
+  static String json(List<FloodVerdict> verdicts, boolean paceRequired) {
+    return Json.write(Map.of("kinds", Json.list(verdicts, v -> v.report(paceRequired)))).utf8();
+  }
+
+  private record Report(
+      FloodKind kind,
+      boolean ok,
+      @Numeric long handled,
+      double before,
+      double during,
+      double after,
+      @Numeric long residentMb,
+      double joinerSeconds,
+      @Numeric long statusMs,
+      boolean paceOk) {}
+
+  private Report report(boolean paceRequired) {
+    return new Report(
+        kind,
+        ok(paceRequired),
+        handled,
+        hundredths(pace.before()),
+        hundredths(pace.during()),
+        hundredths(pace.after()),
+        residentMib,
+        hundredths(joinerSeconds),
+        statusMillis,
+        pace.misses().isEmpty());
   }
 
   private static double hundredths(double value) {
