@@ -1,8 +1,5 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -13,53 +10,68 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OutputOption;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Waiting;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code adn bench upgrade}: how long both chains pause at an upgrade. */
+/**
+ * The {@code adn bench upgrade} command, which measures the time from an upgrade's activation to
+ * the first blocks of the target chains.
+ */
 @Command(
     name = "upgrade",
     description =
-        "Upgrades four real validators: all present, one of them dead, and with one that votes No.",
+        "Measures how long both chains pause during an upgrade of four real "
+            + "validators. Runs three scenarios: all validators take part, one has crashed, "
+            + "and one votes No.",
     mixinStandardHelpOptions = true)
 final class UpgradeBench implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /** The chain is driven through most of these blocks, so the long period costs little time. */
+  /**
+   * The benchmark fast-forwards through most of the voting period, so its length costs little time.
+   */
   private static final long VOTING_PERIOD = 200;
 
-  /** The last blocks before the activation height come at the normal pace. */
+  /** This many blocks before the activation height are produced at the normal rate. */
   private static final long UNHURRIED_BLOCKS = 15;
 
-  private enum Format {
-    text,
-    json
-  }
+  private record Report(
+      @Numeric long blockIntervalMillis,
+      @Numeric long deltaMinAlphaBlocks,
+      List<UpgradeTimes> upgrades) {}
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--situation",
-      description = "Only this one: all-present, one-dead or one-no; may be repeated.")
+      description = "Run only this scenario: all-present, one-dead or one-no. May be repeated.")
   private List<String> only = List.of();
 
   @Option(
       names = "--block-interval-ms",
-      description = "Pause before an empty block (default ${DEFAULT-VALUE}).",
+      description =
+          "Milliseconds that a proposer waits before it proposes an empty block "
+              + "(default ${DEFAULT-VALUE}).",
       defaultValue = "400")
   private long blockInterval;
 
   @Option(
       names = "--patience",
-      description = "Seconds to wait for each thing to happen (default ${DEFAULT-VALUE}).",
+      description = "Timeout in seconds for each awaited block (default ${DEFAULT-VALUE}).",
       defaultValue = "180")
   private int patienceSeconds;
 
@@ -68,44 +80,38 @@ final class UpgradeBench implements Callable<Integer> {
       description = "New directory for homes and logs (default: a temporary one, which is kept).")
   private Optional<Path> directory = Optional.empty();
 
-  @Option(
-      names = {"-o", "--output"},
-      description = "${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}).",
-      defaultValue = "text")
-  private Format output = Format.text;
+  @Mixin private final OutputOption output = new OutputOption();
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws IOException {
     List<UpgradeScenario> situations = new ArrayList<>(List.of(UpgradeScenario.values()));
     List<String> labels = situations.stream().map(UpgradeScenario::label).toList();
     for (String wanted : only) {
       if (!labels.contains(wanted)) {
-        say("--situation: found '" + wanted + "', expected one of " + String.join(", ", labels));
-        return 2;
+        log("--situation: found '" + wanted + "', expected one of " + String.join(", ", labels));
+        return ExitCode.USAGE;
       }
     }
     situations.removeIf(situation -> !only.isEmpty() && !only.contains(situation.label()));
     Path base = directory.isPresent() ? directory.get() : Files.createTempDirectory("adn-bench");
-    say("homes and logs: " + base);
-    ObjectNode json = new JsonMapper().createObjectNode();
-    json.put("block_interval_millis", blockInterval);
-    json.put("delta_min_alpha_blocks", ChainTiming.DELTA_GATE);
+    log("homes and logs: " + base);
+
     PrintWriter out = spec.commandLine().getOut();
-    ArrayNode measured = json.putArray("upgrades");
+    List<UpgradeTimes> measured = new ArrayList<>();
     for (UpgradeScenario situation : situations) {
       UpgradeTimes times = measure(situation, base.toAbsolutePath().resolve(situation.label()));
-      times.write(measured.addObject());
-      (output == Format.text ? out : spec.commandLine().getErr()).println(times.line());
+      measured.add(times);
+      (output.json() ? spec.commandLine().getErr() : out).println(times.line());
     }
-    if (output == Format.json) {
-      out.println(json.toPrettyString());
+    if (output.json()) {
+      out.println(
+          Json.tree(new Report(blockInterval, ChainTiming.DELTA_GATE, measured)).toPrettyString());
     }
     out.flush();
-    return 0;
+    return ExitCode.DONE;
   }
 
-  private UpgradeTimes measure(UpgradeScenario situation, Path where)
-      throws IOException, InterruptedException {
+  private UpgradeTimes measure(UpgradeScenario situation, Path where) throws IOException {
     ChainTiming timing = new ChainTiming(blockInterval, VOTING_PERIOD);
     try (LiveNetwork network = LiveNetwork.found(where, UpgradeScenario.VALIDATORS, timing)) {
       List<LiveMember> nodes = network.members();
@@ -126,37 +132,39 @@ final class UpgradeBench implements Callable<Integer> {
     }
   }
 
-  /** Returns the time in the header of a block, as soon as the node has it. */
+  /** Returns a block's timestamp, or empty if the node does not have the block yet. */
   private static Optional<Long> blockTime(
       LiveMember node, String chain, long height, int generation) {
     return node.ask("/network/" + chain + "/block/" + height + "?generation=" + generation)
-        .map(block -> block.path("header").path("time_millis").asLong());
+        .map(block -> Json.read(block, BlockJson.class).header().timeMillis());
   }
 
-  private UpgradeTimes times(UpgradeScenario situation, LiveMember leaver, long activation)
-      throws InterruptedException {
-    long began = until("the activation", () -> blockTime(leaver, "alpha", activation, 0));
-    long alpha = until("the new Alpha", () -> blockTime(leaver, "alpha", 1, 1));
-    long gate = until("Delta's gate", () -> blockTime(leaver, "alpha", ChainTiming.DELTA_GATE, 1));
-    long delta = until("the new Delta", () -> blockTime(leaver, "delta", 1, 1));
+  private UpgradeTimes times(UpgradeScenario situation, LiveMember leaver, long activation) {
+    long began = until("the activation block", () -> blockTime(leaver, "alpha", activation, 0));
+    long alpha = until("the target Alpha's first block", () -> blockTime(leaver, "alpha", 1, 1));
+    long gate =
+        until(
+            "the Alpha block that lets Delta start",
+            () -> blockTime(leaver, "alpha", ChainTiming.DELTA_GATE, 1));
+    long delta = until("the target Delta's first block", () -> blockTime(leaver, "delta", 1, 1));
     return new UpgradeTimes(situation, alpha - began, delta - began, delta - gate);
   }
 
-  private <T> T until(String what, Supplier<Optional<T>> question) throws InterruptedException {
-    MonotonicClock clock = MonotonicClock.system();
-    long end = clock.millis() + Duration.ofSeconds(patienceSeconds).toMillis();
-    while (clock.millis() < end) {
-      Optional<T> answer = question.get();
-      if (answer.isPresent()) {
-        return answer.get();
-      }
-      Thread.sleep(PAUSE);
-    }
-    throw new IllegalStateException(
-        "waited " + patienceSeconds + " s for " + what + "; --patience waits longer");
+  private <T> T until(String what, Supplier<Optional<T>> query) {
+    Waiting.until(Duration.ofSeconds(patienceSeconds), PAUSE, () -> query.get().isPresent());
+    return query
+        .get()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "timed out after "
+                        + patienceSeconds
+                        + " s while waiting for "
+                        + what
+                        + ". Use --patience to wait longer."));
   }
 
-  private void say(String line) {
+  private void log(String line) {
     PrintWriter err = spec.commandLine().getErr();
     err.println(line);
     err.flush();
