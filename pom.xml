@@ -76,6 +76,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <protoc.version>4.36.2</protoc.version>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <jetty.version>12.1.15</jetty.version>
     <picocli.version>4.7.7</picocli.version>
     <config.version>1.4.9</config.version>
     <prometheus.version>1.9.0</prometheus.version>
@@ -263,6 +264,26 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-server</artifactId>
+      <version>${jetty.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-http</artifactId>
+      <version>${jetty.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-io</artifactId>
+      <version>${jetty.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-util</artifactId>
+      <version>${jetty.version}</version>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>

@@ -24,6 +24,8 @@
   <logger name="akka.management.cluster.bootstrap.internal.HttpContactPointBootstrap" level="OFF"/>
   <!-- 'adn cluster schema' says what came of it. -->
   <logger name="org.flywaydb" level="OFF"/>
+  <!-- Any HTTP client can make Jetty log a warning. The node logs the HTTP failures that matter. -->
+  <logger name="org.eclipse.jetty" level="ERROR"/>
   <logger name="com.tngtech.archunit" level="WARN"/>
 
   <root level="${ADN_LOG:-INFO}">

@@ -16,13 +16,16 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 
-/** The admin port, on loopback alone and behind a token: here the node signs. */
+/**
+ * The admin port, through which an operator asks the node to sign. It listens only on loopback and
+ * requires a bearer token.
+ */
 public final class AdminServer {
   private static final String LOOPBACK = "127.0.0.1";
   private static final String SCHEME = "Bearer ";
 
-  /** Everybody comes from this machine: who has the token leaves last. */
-  private static final ConnectionEviction PLACES = new ConnectionEviction(64, 64);
+  /** All clients share one address here. Connections that presented the token are evicted last. */
+  private static final ConnectionEviction SLOTS = new ConnectionEviction(64, 64);
 
   /** A shorter token could be guessed over a fast loopback. */
   private static final int MIN_TOKEN = 32;
@@ -30,9 +33,10 @@ public final class AdminServer {
   private final HttpGateway gateway;
 
   /**
-   * A server that accepts this token; the validator may be on another machine than the node.
+   * Creates a server that accepts {@code token}.
    *
-   * @throws IllegalArgumentException when the token has fewer than 32 characters
+   * @param validator signs the requests; in a clustered validator it may run on another machine
+   * @throws IllegalArgumentException if the token has fewer than 32 characters
    */
   public AdminServer(NodePort node, ValidatorPort validator, String token) {
     if (token.length() < MIN_TOKEN) {
@@ -43,9 +47,9 @@ public final class AdminServer {
         new HttpGateway(new RouteTable(new AdminRoutes(node, validator).endpoints()), gate(token));
   }
 
-  /** Listens on 127.0.0.1; see {@link RestServer#bind}. */
+  /** Starts serving on 127.0.0.1. Port 0 picks any free port. */
   public HttpServer bind(int port) {
-    return HttpServer.bind(LOOPBACK, port, gateway, PLACES);
+    return HttpServer.listen(LOOPBACK, port, gateway, SLOTS).serve();
   }
 
   /** Compares hashes in constant time, so that neither content nor length of the token leaks. */
@@ -67,9 +71,10 @@ public final class AdminServer {
     return Problem.of(
             Status.UNAUTHORIZED,
             "no-token",
-            "a request without the right token",
+            "a request without a valid token",
             "Authorization: Bearer TOKEN")
-        .withHint("port and token are in run/admin.json of the node's home")
+        .withHint(
+            "The admin port and its token are in run/admin.json in the node's home directory.")
         .answer()
         .with("WWW-Authenticate", "Bearer");
   }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.ConnectionEviction;
-import org.alphadelta.api.http.HttpConnection;
 import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Operation;
@@ -20,10 +19,10 @@ import org.alphadelta.api.routes.NodeRoutes;
 import org.alphadelta.api.routes.OpenApi;
 import org.alphadelta.journal.EventCodecs;
 
-/** The public port: answers queries and takes signed transactions. It never signs. */
+/** The public HTTP port. It serves queries and accepts signed transactions, but never signs. */
 public final class RestServer {
-  /** More than a validator's dashboards and its network's followers need. */
-  private static final ConnectionEviction PLACES = new ConnectionEviction(256, 64);
+  /** These limits leave ample capacity for dashboards and other API clients. */
+  private static final ConnectionEviction SLOTS = new ConnectionEviction(256, 64);
 
   private final HttpGateway gateway;
 
@@ -33,17 +32,17 @@ public final class RestServer {
   }
 
   /**
-   * Listens; port 0 takes a free one.
+   * Starts serving. Port 0 picks any free port.
    *
-   * @throws BindFailure when the port is in use or the host is not local
+   * @throws org.alphadelta.api.http.BindFailure if the port is in use or the host is not local
    */
   public HttpServer bind(String host, int port) {
     return listen(host, port).serve();
   }
 
-  /** As {@link #bind}; clients wait until {@link HttpServer#serve}. */
+  /** Binds the port without serving yet. Clients wait until {@link HttpServer#serve} is called. */
   public HttpServer listen(String host, int port) {
-    return HttpServer.listen(host, port, gateway, PLACES, HttpConnection.Deadlines.STANDARD);
+    return HttpServer.listen(host, port, gateway, SLOTS);
   }
 
   public static List<Operation> endpoints(NodePort node, EventCodecs codecs) {

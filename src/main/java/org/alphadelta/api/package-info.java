@@ -1,12 +1,11 @@
 /**
- * The node's two HTTP ports: the public one, which answers queries and takes signed transactions,
- * and the admin port on loopback with a token, where the node signs. One table of endpoints serves
- * the routes, the answers to wrong methods and the OpenAPI document, so that they cannot differ.
+ * The node's two HTTP ports. The public port serves queries and accepts signed transactions. The
+ * admin port listens on loopback, requires a token, and asks the node to sign. One table of
+ * operations drives both routing and the OpenAPI document, so they cannot disagree.
  *
- * <p>Must not know: how the node works inside (it uses {@link org.alphadelta.actor.node.NodePort}
- * alone), files, keys, the command line, the upgrade code. Read first: {@link
- * org.alphadelta.api.http.Operation}, {@link org.alphadelta.api.http.RouteTable}, {@link
- * org.alphadelta.api.RestServer}, and {@code docs/rest.md}, which has an example of each route.
+ * <p>This package reaches the node only through {@link org.alphadelta.actor.node.NodePort} and
+ * {@link org.alphadelta.actor.node.ValidatorPort}. Start with {@link org.alphadelta.api.RestServer}
+ * and {@link org.alphadelta.api.http.Operation}. {@code docs/rest.md} has an example of each route.
  */
 @NullMarked
 package org.alphadelta.api;

@@ -53,21 +53,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * One machine of a validator that has several: runs one node after another in this process. The
- * node of the machine that holds the seat signs, and what it must not forget is in the database;
- * the others follow the chains without the validator's key.
+ * Runs one machine of a clustered validator. Only the machine that holds the seat (the exclusive
+ * right to sign) uses the validator key, and it keeps its signing state in the shared database. The
+ * other machines follow the chains without signing. Each change of role starts a new node in this
+ * process.
+ *
+ * <p>A following machine becomes the holder when it takes the seat. It restarts as a follower when
+ * it needs fresh heights from its peers after a database rollback. The holder becomes a follower
+ * when it loses or gives up the seat. A signal or a fatal error ends the process in either role.
  */
 final class ClusteredNode {
-  private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /** A holder that is told to stop waits so long for a moment between votes. */
-  private static final Duration LULL = Duration.ofSeconds(3);
+  /** On shutdown, the seat holder waits at most this long for a gap between votes. */
+  private static final Duration STOP_GAP_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Less for a move, which somebody waits for. */
-  private static final Duration LULL_OF_MOVE = Duration.ofMillis(400);
+  /** The wait is shorter when the seat is moved, because an operator is waiting for the move. */
+  private static final Duration MOVE_GAP_TIMEOUT = Duration.ofMillis(400);
 
-  private static final Duration ENDING = Duration.ofSeconds(30);
-  private static final Duration REHEARSAL = Duration.ofSeconds(20);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration WARM_UP_TIMEOUT = Duration.ofSeconds(20);
 
   private final CliContext context;
   private final Pins pins;
@@ -85,10 +90,10 @@ final class ClusteredNode {
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile boolean stopping;
 
-  /** Ends the node that runs. */
+  /** Stops the node that is currently running. */
   private volatile Runnable stop = () -> {};
 
-  /** What is journaled at the start of the next node that follows. */
+  /** The seat event that the next follower node writes to its journal when it starts. */
   private final AtomicReference<Optional<NodeEvent>> change =
       new AtomicReference<>(Optional.empty());
 
@@ -117,7 +122,7 @@ final class ClusteredNode {
             clusterKey.publicKey());
     database.requireUsable(home, identity);
     this.machines = new MachinePoller(database, home, identity, this::say);
-    LoggerFactory.getILoggerFactory(); // before two actor systems race to set it up
+    LoggerFactory.getILoggerFactory(); // initialize logging before two actor systems race to do so
     this.membership =
         new Membership(
             finding,
@@ -137,7 +142,9 @@ final class ClusteredNode {
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
   }
 
-  /** Runs until the process has to end; returns the exit code. The caller holds the home's lock. */
+  /**
+   * Runs until the process must exit, and returns the exit code. The caller holds the home's lock.
+   */
   static int run(CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, Disk disk)
       throws IOException, ConfigException, KeyFileException {
     return new ClusteredNode(context, config, pins, keys, disk).run();
@@ -147,11 +154,11 @@ final class ClusteredNode {
     stopping = true;
     if (!ended.isDone()) {
       stop.run();
-      ended.completeOnTimeout(false, ENDING.toSeconds(), TimeUnit.SECONDS).join();
+      ended.completeOnTimeout(false, STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
   }
 
-  /** A signal may have come before this node. */
+  /** Sets how to stop the current node, and stops it at once if a signal has already arrived. */
   private void onStop(Runnable end) {
     stop = end;
     if (stopping) {
@@ -160,36 +167,40 @@ final class ClusteredNode {
   }
 
   private int run() throws IOException {
-    Thread rehearsal = Thread.ofPlatform().daemon().name("rehearsal").start(this::rehearse);
+    Thread warmUp = Thread.ofPlatform().daemon().name("rehearsal").start(this::warmUp);
     try (membership;
         machines) {
-      return takeTurns();
+      return alternateRoles();
     } finally {
       ended.complete(true);
-      await(rehearsal);
+      await(warmUp);
     }
   }
 
-  /** It writes in the home, whose lock ends with this run. */
-  private static void await(Thread rehearsal) {
+  /**
+   * Waits for the warm-up, which writes to the home and must finish before the lock is released.
+   */
+  private static void await(Thread warmUp) {
     try {
-      rehearsal.join(REHEARSAL);
+      warmUp.join(WARM_UP_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void rehearse() {
+  private void warmUp() {
     JournalWarmUp.run(database);
     try {
       ConsensusWarmUp.run(
           pins.network(), home.follower().records().resolve("rehearsal"), context.shell().random());
     } catch (IOException e) {
-      say("will be slow at its first vote: " + e.getMessage());
+      say(
+          "the consensus warm-up failed, so this machine's first vote may be slow: "
+              + e.getMessage());
     }
   }
 
-  private int takeTurns() throws IOException {
+  private int alternateRoles() throws IOException {
     while (true) {
       AtomicReference<SeatCandidate.@Nullable Taken> taken = new AtomicReference<>();
       Optional<Node.Stop> end = unlessStopping(follow(taken));
@@ -206,14 +217,16 @@ final class ClusteredNode {
     }
   }
 
-  /** A process that was told to stop begins no other node. */
+  /** Turns a change of role into an exit if the process has been asked to stop. */
   private Optional<Node.Stop> unlessStopping(Optional<Node.Stop> end) {
     return end.isEmpty() && stopping
         ? Optional.of(new Node.Stop(ExitCode.DONE, "told to stop"))
         : end;
   }
 
-  /** Follows until this machine has taken the seat, or has to ask its peers anew. */
+  /**
+   * Runs a follower node until this machine takes the seat or needs fresh heights from its peers.
+   */
   private Optional<Node.Stop> follow(AtomicReference<SeatCandidate.@Nullable Taken> taken)
       throws IOException {
     HomeLayout own = home.follower();
@@ -224,7 +237,7 @@ final class ClusteredNode {
     MemberHeights heights = machines.nextHeights();
     long began = MonotonicClock.system().millis();
     ValidatorPort holder = route.follows();
-    NodeIncarnation turn =
+    NodeIncarnation incarnation =
         new NodeIncarnation(
             new NodeProcess(
                 new NodeProcess.Definition(context, following, pins),
@@ -239,12 +252,12 @@ final class ClusteredNode {
                             node -> holder)),
                 Ed25519.verifier(),
                 journaling -> (node, environment) -> Optional.empty()));
-    onStop(() -> turn.over("told to stop"));
-    return turn.run(
+    onStop(() -> incarnation.over("told to stop"));
+    return incarnation.run(
         recovered,
         () -> {
           taken.set(candidate.take(heights, began));
-          turn.over("this machine has taken the seat, or asks its peers anew where they are");
+          incarnation.over("restarting to take the seat or to get fresh heights from peers");
         });
   }
 
@@ -252,7 +265,7 @@ final class ClusteredNode {
     return new SeatReport(() -> Optional.of(machines.status()), news);
   }
 
-  /** Signs until the seat is lost. */
+  /** Runs a signing node until the seat is lost or given up. */
   private Optional<Node.Stop> hold(SeatCandidate.Taken taken) throws IOException {
     HeldSeat seat = taken.seat();
     SharedHome shared = taken.shared();
@@ -260,21 +273,21 @@ final class ClusteredNode {
       shared.putFollowedAside(keys.validator().orElseThrow().publicKey());
       List<String> recovered =
           StartCheck.run(shared.disk(), home, new SharedJournal(seat), shared.blocks());
-      say("holds the seat at epoch " + seat.seat().epoch());
+      say("this machine holds the seat at epoch " + seat.seat().epoch());
       MemberHeights heights = machines.nextHeights();
-      NodeIncarnation turn = new NodeIncarnation(validator(taken, heights));
+      NodeIncarnation incarnation = new NodeIncarnation(validator(taken, heights));
       BiConsumer<Duration, String> leave =
           (patience, why) ->
               heights
                   .nextLull()
                   .completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
-                  .thenRunAsync(() -> turn.over(why));
-      onStop(() -> leave.accept(LULL, "told to stop"));
-      seat.lost().thenAccept(why -> turn.over("the seat is lost"));
-      Optional<Node.Stop> end = turn.run(recovered, () -> watch(seat, leave));
+                  .thenRunAsync(() -> incarnation.over(why));
+      onStop(() -> leave.accept(STOP_GAP_TIMEOUT, "told to stop"));
+      seat.lost().thenAccept(why -> incarnation.over("the seat is lost"));
+      Optional<Node.Stop> end = incarnation.run(recovered, () -> watch(seat, leave));
       end.ifPresent(why -> requireHeld(seat, why));
       seat.giveUp();
-      say("has given up the seat");
+      say("this machine has given up the seat");
       change.set(
           Optional.of(new NodeEvent.SeatLost(database.machine(), seat.seat().epoch(), "given up")));
       return end;
@@ -290,10 +303,13 @@ final class ClusteredNode {
     }
   }
 
-  /** A node that fails because its epoch is over does not end the process. */
+  /**
+   * Throws {@link SeatLost} if the node failed because it lost the seat, so that the process
+   * continues as a follower.
+   */
   private static void requireHeld(HeldSeat seat, Node.Stop why) {
     if (why.exitCode() != ExitCode.DONE) {
-      // What looks wrong to a holder may be its successor's: signatures of its own key above all.
+      // The failure may come from the next holder's work, such as votes signed with our key.
       seat.check();
     }
     if (why.exitCode() == ExitCode.UNREACHABLE) {
@@ -302,7 +318,7 @@ final class ClusteredNode {
   }
 
   private void lost(long epoch, String why) {
-    say("has lost the seat (" + why + ") and follows");
+    say("this machine has lost the seat (" + why + ") and now follows the chains without signing");
     change.set(Optional.of(new NodeEvent.SeatLost(database.machine(), epoch, why)));
   }
 
@@ -335,9 +351,9 @@ final class ClusteredNode {
         seat.giveUp();
       }
       if (seat.check()) {
-        leave.accept(LULL_OF_MOVE, "an operator has moved the seat");
+        leave.accept(MOVE_GAP_TIMEOUT, "an operator has moved the seat");
       }
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 

@@ -37,9 +37,9 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * A few heights among keys that nobody has, beside the start of a machine. One that follows runs no
- * agreement, and the first run of that code takes longer than the other validators need for a
- * block: without this, most take-overs cost a vote.
+ * Warms up the consensus code by deciding a few heights in memory with throwaway keys. A machine
+ * without the seat never runs consensus, and the first run of that code takes longer than a block.
+ * Without the warm-up, most failovers would miss a vote.
  */
 final class ConsensusWarmUp {
   static final int HEIGHTS = 8;
@@ -62,16 +62,18 @@ final class ConsensusWarmUp {
     this.chain = new ChainId(network, 0, ChainKind.ALPHA, Sha256.plain(BODY));
   }
 
-  /** In a folder that it deletes afterwards; returns the last height that was decided. */
+  /**
+   * Runs the warm-up in {@code folder}, deletes the folder, and returns the last decided height.
+   */
   static long run(NetworkId network, Path folder, SecureRandom random) throws IOException {
-    ConsensusWarmUp rehearsal = new ConsensusWarmUp(network);
+    ConsensusWarmUp warmUp = new ConsensusWarmUp(network);
     try (ScratchFolder scratch = new ScratchFolder(Files.createDirectories(folder))) {
       for (int i = 0; i < VALIDATORS; i++) {
-        rehearsal.add(scratch.path(), KeyPair.generate(random));
+        warmUp.add(scratch.path(), KeyPair.generate(random));
       }
-      return rehearsal.play();
+      return warmUp.play();
     } finally {
-      rehearsal.closing.forEach(Runnable::run);
+      warmUp.closing.forEach(Runnable::run);
     }
   }
 
@@ -107,7 +109,7 @@ final class ConsensusWarmUp {
     return decided;
   }
 
-  /** Nothing is lost here, so nothing waits for a timer. */
+  /** Carries out an effect. No message is lost here, so timers can be ignored. */
   private void perform(Player of, Effect effect) {
     if (effect instanceof Effect.Broadcast(ConsensusMessage message)) {
       send(of, to -> !to.equals(of.identity()), message);

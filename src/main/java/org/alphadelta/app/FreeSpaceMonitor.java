@@ -7,27 +7,30 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
-/** Looks at the room on the disk while a node runs, and warns before it ends. */
+/**
+ * Polls the free disk space while a node runs. It logs a warning when space is low, and stops the
+ * node before the disk is full.
+ */
 final class FreeSpaceMonitor {
-  /** Often, because a disk fills as fast as any process writes to it. */
-  private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+  /** The interval is short because any other process can fill the disk quickly. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private FreeSpaceMonitor() {}
 
-  /** {@code stop} hears why the node cannot go on. */
-  static void start(ActorSystem<?> system, FreeSpaceCheck room, Consumer<String> stop) {
+  /** Starts polling. {@code stop} receives the reason when too little space is left. */
+  static void start(ActorSystem<?> system, FreeSpaceCheck freeSpace, Consumer<String> stop) {
     AtomicBoolean low = new AtomicBoolean();
     system
         .scheduler()
         .scheduleWithFixedDelay(
             Duration.ZERO,
-            LOOK_EVERY,
+            POLL_INTERVAL,
             () -> {
-              Optional<String> warning = room.warning();
+              Optional<String> warning = freeSpace.warning();
               if (low.getAndSet(warning.isPresent()) != warning.isPresent()) {
-                system.log().warn(warning.orElse("the disk has room again"));
+                system.log().warn(warning.orElse("The disk has enough free space again."));
               }
-              room.shortage().ifPresent(stop);
+              freeSpace.shortage().ifPresent(stop);
             },
             system.executionContext());
   }

@@ -8,19 +8,23 @@ import java.util.function.Consumer;
 import org.alphadelta.core.MonotonicClock;
 
 /**
- * Ends a process that does little but collect garbage. A heap that is nearly full fails no
- * allocation for a long time, so that {@code -XX:+ExitOnOutOfMemoryError} does not help.
+ * Halts the process when it spends nearly all its time on garbage collection. A nearly full heap
+ * can run for a long time without a failed allocation, so {@code -XX:+ExitOnOutOfMemoryError} is
+ * not enough.
  */
 final class HeapWatchdog implements AutoCloseable {
-  /** As the JVM does when an allocation fails; a service manager starts the node again. */
+  /**
+   * The same exit code that the JVM uses when it runs out of memory. A service manager restarts the
+   * node.
+   */
   static final int EXIT_CODE = 3;
 
   static final String THREAD = "heap-watch";
 
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** Looks in a row, each with a greater share of collections than allowed. */
-  private static final int LOOKS = 10;
+  /** The process halts after this many consecutive samples above {@link #MOST_PERCENT}. */
+  private static final int SAMPLES = 10;
 
   private static final int MOST_PERCENT = 80;
 
@@ -35,7 +39,10 @@ final class HeapWatchdog implements AutoCloseable {
     this.say = say;
   }
 
-  /** Watches until it is closed: a process that has run a node may go on with other work. */
+  /**
+   * Starts watching. Close the watchdog when the node stops, because the process may have other
+   * work.
+   */
   static HeapWatchdog start(Consumer<String> say) {
     HeapWatchdog watch = new HeapWatchdog(say);
     watch.thread.start();
@@ -49,20 +56,20 @@ final class HeapWatchdog implements AutoCloseable {
 
   private void watch() {
     try {
-      int looks = 0;
-      while (looks < LOOKS) {
+      int samples = 0;
+      while (samples < SAMPLES) {
         long begin = clock.millis();
         long collected = collectingMillis();
-        Thread.sleep(LOOK_EVERY);
+        Thread.sleep(POLL_INTERVAL);
         long share = 100 * (collectingMillis() - collected) / (clock.millis() - begin);
-        looks = share > MOST_PERCENT ? looks + 1 : 0;
+        samples = share > MOST_PERCENT ? samples + 1 : 0;
       }
       say.accept(
-          "java heap: found more than "
+          "out of heap space: garbage collection took more than "
               + MOST_PERCENT
-              + " % of the time spent on collections for "
-              + LOOKS
-              + " s, expected room; start with a larger -Xmx in ADN_JAVA_OPTS");
+              + " % of the last "
+              + SAMPLES
+              + " s. Restart with a larger -Xmx in ADN_JAVA_OPTS.");
       Runtime.getRuntime().halt(EXIT_CODE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -16,12 +16,15 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
 
-/** The public and the admin port of a running node, and the file that leads commands to both. */
+/**
+ * Opens a node's public and admin HTTP ports, and writes the file from which the command line finds
+ * them.
+ */
 record HttpPorts(CliContext context, NodeConfig config, HomeLayout home, NodeShutdown shutdown) {
   private static final int TOKEN_BYTES = 32;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** Opens both; returns where the public one listens. */
+  /** Opens both ports and returns the address of the public port. */
   ListenAddress open(ActorSystem<Node.Command> system, LiveNode node, ValidatorPort validator)
       throws IOException {
     HttpServer rest =
@@ -31,7 +34,7 @@ record HttpPorts(CliContext context, NodeConfig config, HomeLayout home, NodeShu
     HttpServer admin = new AdminServer(node, validator, token).bind(config.adminPort());
     shutdown.closeFirst(system, admin);
     AdminFile.write(home.admin(), admin.port(), token, config.rest().local(rest.port()));
-    rest.serve(); // whoever sees the node answer may type a command with its home
+    rest.serve(); // last, so that the command line works as soon as the public port responds
     return new ListenAddress(config.rest().host(), rest.port());
   }
 

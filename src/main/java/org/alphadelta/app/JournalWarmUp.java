@@ -14,8 +14,8 @@ import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.SharedJournal;
 
 /**
- * Reads the shared journal once, beside the start of a machine. Loading its libraries takes longer
- * than the rest of a take-over, and most machines take the seat once in their life.
+ * Reads the shared journal once while a machine starts, to load the database libraries. Loading
+ * them would otherwise take longer than all the rest of a failover.
  */
 final class JournalWarmUp {
   private JournalWarmUp() {}

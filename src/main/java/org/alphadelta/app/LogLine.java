@@ -9,8 +9,8 @@ import org.alphadelta.core.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message of a log event as one printable line, and an exception below it. Named in {@code
- * conf/logback.xml}, so that no caller has to remember that a peer may have written the text.
+ * Formats a log message as one printable line, followed by its exception. {@code conf/logback.xml}
+ * applies it to every message, because a message may contain text from an untrusted peer.
  */
 public final class LogLine extends ThrowableHandlingConverter {
   @Override
@@ -33,7 +33,8 @@ public final class LogLine extends ThrowableHandlingConverter {
   }
 
   /**
-   * A database that refuses or is away is no defect of ours, and where it was noticed helps nobody.
+   * Returns whether the database caused the failure. Such failures are not bugs, so their stack
+   * traces are omitted.
    */
   private static boolean isOfDatabase(@Nullable IThrowableProxy failure) {
     return failure != null

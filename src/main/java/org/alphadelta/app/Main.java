@@ -27,7 +27,8 @@ public final class Main {
 
   /** Runs one command and returns its exit code. */
   public static int run(Shell shell, String... args) {
-    // To read the options of all commands takes longer than to run most of them.
+    // Build only the named command, because building all of them takes longer than most commands
+    // run.
     String name = args.length == 0 ? "" : args[0];
     if (name.equals("version")) {
       return Commands.version(shell, build(), args);
@@ -44,7 +45,7 @@ public final class Main {
     return BuildInfo.ofJar(List.of(new BuildInfo.Module("upgrades", Upgrades.present())));
   }
 
-  /** The context of this build's commands. */
+  /** Returns the context that the commands of this build share. */
   public static CliContext context(Shell shell) {
     return new CliContext(
         shell,
@@ -55,20 +56,20 @@ public final class Main {
         Stream.concat(JournaledActors.start().stream(), Upgrades.actors().stream()).toList());
   }
 
-  /** {@code adn start} alone, over another disk than this machine's. */
+  /** Returns a command line with only {@code adn start}, which uses the given disk. */
   public static CommandLine node(CliContext context, Disk disk) {
     return node(context, disk, Ed25519.verifier());
   }
 
-  /** Like the other, with a verifier that may count what it is asked. */
+  /** Returns a command line with only {@code adn start}, which uses the given disk and verifier. */
   public static CommandLine node(CliContext context, Disk disk, SignatureVerifier verifier) {
     return Commands.of(context, List.of(new StartCommand(context, disk, verifier)));
   }
 
   /**
-   * The whole command tree of this build.
+   * Returns all commands of this build.
    *
-   * @param tools commands that come in a jar of their own
+   * @param tools additional commands from the tools jar
    */
   public static CommandLine commands(CliContext context, List<Object> tools) {
     List<Object> commands = new ArrayList<>(Upgrades.commands(context));

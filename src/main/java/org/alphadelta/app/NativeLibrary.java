@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The native library of LevelDB, which unpacks itself into a directory of temporary files. */
+/** Chooses the directory into which LevelDB unpacks its native library. */
 final class NativeLibrary {
   private NativeLibrary() {}
 
-  /** Empties the directory: it holds only what the library leaves behind after a kill. */
+  /**
+   * Sets the directory and empties it, since a killed process leaves its copy of the library
+   * behind.
+   */
   static void unpackInto(Path scratch, boolean used) throws IOException {
     Files.createDirectories(scratch);
     try (var entries = Files.list(scratch)) {

@@ -11,8 +11,8 @@ import org.alphadelta.core.OperatorError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the nodes that run one after another in a process, with a thread beside it that says when
- * it is the next one's turn.
+ * One run of a node in a clustered validator's process. A background thread watches the seat and
+ * stops the node when the machine's role changes.
  */
 final class NodeIncarnation {
   private final NodeProcess node;
@@ -22,19 +22,25 @@ final class NodeIncarnation {
     this.node = node;
   }
 
-  /** Runs beside a node; what it throws ends the process as it would end a command. */
+  /**
+   * A task that runs alongside the node. An exception from it ends the process with an operator
+   * error.
+   */
   interface Watch {
     void run() throws InterruptedException;
   }
 
-  /** Ends the node and not the process. */
+  /** Stops this node but lets the process continue. */
   void over(String reason) {
     Node.Stop why = new Node.Stop(ExitCode.DONE, reason);
     over.compareAndSet(null, why);
     node.end(why);
   }
 
-  /** Runs the node to its end; returns why the process has to end, or nothing if it goes on. */
+  /**
+   * Runs the node until it stops. Returns why the process must exit, or empty if it should start
+   * the next node.
+   */
   Optional<Node.Stop> run(List<String> recovered, Watch watch) throws IOException {
     Thread beside = Thread.ofPlatform().daemon().name("seat").start(() -> watch(watch));
     try {

@@ -30,6 +30,7 @@ import org.alphadelta.actor.node.NodeStart;
 import org.alphadelta.actor.peer.PeerPort;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.api.http.BindFailure;
+import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
@@ -59,9 +60,9 @@ import org.alphadelta.wire.ListenAddress;
  * home's lock.
  */
 final class NodeProcess {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** How the operating system says it. */
+  /** The operating system's message for a full disk (ENOSPC). */
   private static final String NO_SPACE = "No space left on device";
 
   private final CliContext context;
@@ -73,7 +74,7 @@ final class NodeProcess {
   private final Optional<PublicKey> self;
   private final NodeStorage storage;
   private final HomeLayout home;
-  private final FreeSpaceCheck room;
+  private final FreeSpaceCheck freeSpace;
   private final Disk disk;
   private final SignatureVerifier verifier;
   private final InstantSource clock = InstantSource.system();
@@ -82,15 +83,18 @@ final class NodeProcess {
   private final Function<Journaling, UpgradeProtocol.Upgrades> upgrades;
   private final StreamStates states = new StreamStates();
 
-  /** Has a port that the system chose until the peer port opens, seconds later. */
+  /**
+   * When the peer port is configured as 0, this socket reserves the chosen port until the listener
+   * opens.
+   */
   private final Socket chosenPort = new Socket();
 
   private volatile NetworkId network;
 
   /**
-   * What a node signs with: its identity on the wire and, for a validator, its votes.
+   * The keys of a node: the node key identifies it to peers, and the validator key signs votes.
    *
-   * @param self the validator to which the node belongs, also while another machine signs for it
+   * @param self the validator that this node belongs to, even while another machine holds the seat
    */
   record Keys(KeyPair node, Optional<KeyPair> validator, Optional<PublicKey> self) {
     Keys(KeyPair node, Optional<KeyPair> validator) {
@@ -98,12 +102,14 @@ final class NodeProcess {
     }
   }
 
-  /** Which node runs: its build, its configuration, and the governors that it trusts. */
+  /** The build, configuration and pinned governors of a node. */
   record Definition(CliContext context, NodeConfig config, Pins pins) {}
 
   /**
-   * @param verifier checks a signature; the node remembers the valid ones
-   * @param upgrades who carries them out
+   * Prepares a node without starting it.
+   *
+   * @param verifier verifies signatures; the node caches the valid ones
+   * @param upgrades creates the actor that carries out upgrades
    */
   NodeProcess(
       Definition definition,
@@ -124,19 +130,21 @@ final class NodeProcess {
     this.settings = new StartSettings(context, config, nodeKey);
     this.validator = keys.validator().map(key -> key);
     this.self = keys.self();
-    this.room = new FreeSpaceCheck(home.home(), config.settings().get(ConfigKeys.DISK_WARN));
+    this.freeSpace = new FreeSpaceCheck(home.home(), config.settings().get(ConfigKeys.DISK_WARN));
     this.anchor =
         new AnchorWriter(
-            // Only now: a start that the checks of a home refuse leaves it as it was.
+            // The anchor is created this late so that a failed start-up check leaves the home
+            // unchanged.
             AnchorFile.open(disk, home)
                 .orElseGet(() -> AnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical())),
             e -> shutdown.begin(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage())));
   }
 
   /**
-   * Runs until the node stops or is told to; returns the exit code.
+   * Runs the node until it stops, and returns the exit code.
    *
-   * @param recovered what a crash left and the check before this start cut
+   * @param recovered descriptions of the incomplete writes that the start-up check removed after a
+   *     crash
    */
   int run(List<String> recovered) throws IOException {
     Node.Stop why = runToEnd(recovered);
@@ -146,16 +154,19 @@ final class NodeProcess {
     return why.exitCode();
   }
 
-  /** As {@link #run}, without a word about the reason. */
+  /**
+   * Runs the node like {@link #run}, but returns the reason for stopping instead of printing it.
+   */
   Node.Stop runToEnd(List<String> recovered) throws IOException {
     Optional<String> smallHeap = settings.heapShare().problem();
     if (smallHeap.isPresent()) {
       return new Node.Stop(ExitCode.USAGE, smallHeap.get());
     }
-    Optional<String> full = room.shortage();
+    Optional<String> full = freeSpace.shortage();
     if (full.isPresent()) {
       return new Node.Stop(ExitCode.NO_ROOM, full.get());
     }
+    Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     NativeLibrary.unpackInto(home.temporary(), config.journalNative());
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peers(peerPort(), tls, storage.others().endpoints(), clock);
@@ -163,7 +174,8 @@ final class NodeProcess {
         ActorSystem.create(Node.create(setup(peers, recovered)), "adn", settings.akka(storage));
 
     shutdown.follow(system);
-    FreeSpaceMonitor.start(system, room, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
+    FreeSpaceMonitor.start(
+        system, freeSpace, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
     try {
       open(system, peers);
     } catch (BindFailure e) {
@@ -187,12 +199,12 @@ final class NodeProcess {
     return chosenPort.getLocalPort();
   }
 
-  /** Ends the node in order, unless it ends for another reason. */
+  /** Starts an orderly shutdown. If one is already in progress, its reason is kept. */
   void end(Node.Stop why) {
     shutdown.begin(why);
   }
 
-  /** A write that failed for want of room is no reason never to start again. */
+  /** Reports a write that failed on a full disk with the exit code that allows a restart. */
   private Node.Stop fullOr(Node.Stop why) {
     return why.exitCode() != ExitCode.DONE && why.reason().contains(NO_SPACE)
         ? new Node.Stop(
@@ -204,14 +216,16 @@ final class NodeProcess {
     context.shell().say("adn: " + what);
   }
 
-  /** Ends a node whose ports are not open; the first reason counts here too. */
+  /**
+   * Stops a node that could not open its ports. An earlier reason for stopping takes precedence.
+   */
   private Node.Stop unopened(ActorSystem<Node.Command> system, Node.Stop why) {
     shutdown.begin(why);
     end(system);
     return fullOr(shutdown.await());
   }
 
-  /** After this the next start may succeed. */
+  /** Reports a failed start with the exit code that allows a restart. */
   private static Node.Stop unopened(CompletionException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     return new Node.Stop(ExitCode.FAILURE, "the node did not start: " + cause);
@@ -222,7 +236,7 @@ final class NodeProcess {
         answered(
             system,
             AskPattern.<Node.Command, Node.Services>ask(
-                system, Node.AskServices::new, PATIENCE, system.scheduler()));
+                system, Node.AskServices::new, TIMEOUT, system.scheduler()));
     chosenPort.close();
     try {
       PeerPort.bind(system, peers, services.peers());
@@ -248,12 +262,18 @@ final class NodeProcess {
                 + rest);
   }
 
-  /** Waits for an answer, unless the system ends: then its time-outs have ended too. */
+  /**
+   * Waits for an actor's reply. Fails if the actor system terminates, because ask timeouts no
+   * longer fire then.
+   */
   private static <T> T answered(ActorSystem<Node.Command> system, CompletionStage<T> question) {
     CompletableFuture<T> answer = question.toCompletableFuture();
     system
         .getWhenTerminated()
-        .thenRun(() -> answer.completeExceptionally(new IllegalStateException("it has ended")));
+        .thenRun(
+            () ->
+                answer.completeExceptionally(
+                    new IllegalStateException("the actor system has terminated")));
     return answer.join();
   }
 
@@ -265,7 +285,7 @@ final class NodeProcess {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | IOException e) {
-      say("the node did not end in order: " + e);
+      say("the node did not shut down cleanly: " + e);
     }
   }
 
@@ -290,7 +310,7 @@ final class NodeProcess {
         context.build().kind().label(),
         context.build().version(),
         new NodeStart(settings.digest(), recovered, anchor.before(), storage.others().seat()),
-        room,
+        freeSpace,
         running -> network = running,
         shutdown::begin);
   }

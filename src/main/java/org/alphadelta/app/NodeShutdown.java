@@ -15,12 +15,12 @@ import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.core.ExitCode;
 
 /**
- * Ends a node in order and knows why: a reason of its own, a signal, or an actor system that ended
- * by itself. The first reason counts, and the journal holds it.
+ * Shuts a node down in order and records why in the journal. The cause may be the node itself, a
+ * signal, or an unexpected end of the actor system. Only the first cause is kept.
  */
 final class NodeShutdown {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
-  private static final Duration LAST_WORDS = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration JOURNAL_TIMEOUT = Duration.ofSeconds(2);
 
   private final CompletableFuture<Node.Stop> reason = new CompletableFuture<>();
 
@@ -32,12 +32,12 @@ final class NodeShutdown {
     reason.complete(why);
   }
 
-  /** Waits until there is a reason to end. */
+  /** Blocks until a shutdown is requested, and returns its reason. */
   Node.Stop await() {
     return reason.join();
   }
 
-  /** From now on a signal, or the end of the actor system, is a reason too. */
+  /** Makes a signal, or the termination of the actor system, request a shutdown too. */
   void follow(ActorSystem<Node.Command> system) {
     CoordinatedShutdown phases = CoordinatedShutdown.get(system);
     phases.addTask(
@@ -49,11 +49,14 @@ final class NodeShutdown {
           begin(reasonOf(phases));
           return CompletableFuture.completedFuture(Done.getInstance());
         });
-    // A guardian that ends takes the system with it, without any of these phases.
+    // If the guardian actor stops, the system terminates without running these phases.
     system.getWhenTerminated().whenComplete((done, failure) -> begin(reasonOf(phases)));
   }
 
-  /** Requests under way are answered while the actors that answer them still run. */
+  /**
+   * Closes an HTTP port early in the shutdown, while the actors can still serve requests in
+   * progress.
+   */
   void closeFirst(ActorSystem<Node.Command> system, HttpServer server) {
     CoordinatedShutdown.get(system)
         .addTask(
@@ -68,27 +71,30 @@ final class NodeShutdown {
                     Thread::startVirtualThread));
   }
 
-  /** Ends the actor system and waits for it. */
+  /** Terminates the actor system and waits for it. */
   void end(ActorSystem<Node.Command> system)
       throws InterruptedException, ExecutionException, TimeoutException {
     system.terminate();
-    system.getWhenTerminated().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    system.getWhenTerminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Only a signal means that somebody told the node to stop. */
+  /** Returns a successful exit after a signal, and a failure otherwise. */
   private static Node.Stop reasonOf(CoordinatedShutdown phases) {
     boolean signal =
         phases.getShutdownReason().filter(CoordinatedShutdown.jvmExitReason()::equals).isPresent();
     return signal
         ? new Node.Stop(ExitCode.DONE, "told to stop")
-        : new Node.Stop(ExitCode.FAILURE, "the actor system ended by itself");
+        : new Node.Stop(ExitCode.FAILURE, "the actor system terminated unexpectedly");
   }
 
-  /** Journals why the process ends; a journal that cannot answer does not keep it from ending. */
+  /**
+   * Writes the reason for stopping to the journal. An unresponsive journal does not block the
+   * shutdown.
+   */
   private CompletionStage<Done> journal(ActorSystem<Node.Command> system) {
     Node.Stop why = reason.getNow(reasonOf(CoordinatedShutdown.get(system)));
     return AskPattern.<Node.Command, Done>ask(
-            system, replyTo -> new Node.Ending(why, replyTo), LAST_WORDS, system.scheduler())
+            system, replyTo -> new Node.Ending(why, replyTo), JOURNAL_TIMEOUT, system.scheduler())
         .exceptionally(silence -> Done.getInstance());
   }
 }

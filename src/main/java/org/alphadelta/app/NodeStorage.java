@@ -13,9 +13,9 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Where a node keeps what it must not forget.
+ * The durable storage of a node.
  *
- * @param akka settings of its actor system, the journal's above all
+ * @param akka settings for the actor system, mainly those of the journal plugin
  */
 record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMachines others) {
   NodeStorage {
@@ -23,10 +23,10 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
   }
 
   /**
-   * What a node has to do with the validator's other machines.
+   * A node's links to the other machines of a clustered validator.
    *
-   * @param heights hears where the chains are
-   * @param commands given this node, the one that carries out an operator's commands
+   * @param heights receives the current heights of the chains
+   * @param commands maps this node to the node that executes an operator's commands
    */
   record OtherMachines(
       SeatReport seat,
@@ -35,7 +35,7 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
       KnownEndpoints endpoints,
       UnaryOperator<ValidatorPort> commands) {}
 
-  /** Everything on this machine, the journal in LevelDB. */
+  /** Returns storage that is entirely on this machine, with the journal in LevelDB. */
   static NodeStorage local(Disk disk, HomeLayout home, NodeConfig config) {
     return new NodeStorage(
         disk,
@@ -53,7 +53,7 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
             node -> node));
   }
 
-  /** The same on one machine of several. */
+  /** Returns this storage for a machine of a clustered validator. */
   NodeStorage among(OtherMachines machines) {
     return new NodeStorage(disk, home, akka, machines);
   }

@@ -12,15 +12,17 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * Checks that the configured ports can be bound before anything is touched. Each port is released
- * at once, so another process may still take it: the real bind must check again.
+ * Checks that the configured ports are free before the node changes any file. Each port is released
+ * at once, so the real bind can still fail.
  */
 final class PortCheck {
   private static final String LOOPBACK = "127.0.0.1";
 
   private PortCheck() {}
 
-  /** Exit code 2 with the key of the first port that cannot be bound; 0 means any free one. */
+  /**
+   * Throws a usage error that names the configuration key of the first port that cannot be bound.
+   */
   static void requireFree(NodeConfig config) {
     require(ConfigKeys.P2P_PORT, config.p2p().host(), config.p2p().port());
     require(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port());
@@ -43,9 +45,12 @@ final class PortCheck {
       socket.bind(address);
     } catch (IOException e) {
       throw OperatorError.usage(
-          key.key(),
-          ListenAddress.text(host, port) + ", which cannot be bound (" + e.getMessage() + ")",
-          "a free port of this machine");
+          key.key()
+              + ": cannot listen on "
+              + ListenAddress.text(host, port)
+              + " ("
+              + e.getMessage()
+              + "). Choose a free port and an address of this machine.");
     }
   }
 }

@@ -28,19 +28,20 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine that follows and asks for the seat: takes it when nobody holds it, and helps a database
- * that has forgotten something before anybody does.
+ * Competes for the seat (the exclusive right to sign) on behalf of a follower machine. It takes the
+ * seat when it is free. After a database rollback, it first repairs the signing state in the
+ * database.
  */
 final class SeatCandidate {
   private static final Duration CATCH_UP = Duration.ofMillis(100);
 
-  /** After so many looks no peer has the missing block. */
-  private static final int LOOKS_FOR_PEERS = 30;
+  /** After this many polls, the machine assumes that no peer has the missing blocks. */
+  private static final int MAX_CATCH_UP_POLLS = 30;
 
-  /** For a machine that remembers what the database forgot. */
+  /** After a database rollback, how long to wait for a machine that still has the lost data. */
   private static final Duration OTHER_MACHINES = Duration.ofSeconds(5);
 
-  /** For another machine, which may have it, to take the seat. */
+  /** How long to wait after giving up the seat, so that a better prepared machine can take it. */
   private static final Duration OTHERS_FIRST = Duration.ofSeconds(1);
 
   private final HomeLayout home;
@@ -53,9 +54,9 @@ final class SeatCandidate {
   private final MonotonicClock clock = MonotonicClock.system();
 
   /**
-   * The seat, and what this machine shares while it holds it.
+   * A seat that this machine has taken, and the files that it shares through the database.
    *
-   * @param reason how the machine before it ended
+   * @param reason why the previous holder no longer has the seat
    */
   record Taken(HeldSeat seat, SharedHome shared, String reason) {}
 
@@ -74,10 +75,11 @@ final class SeatCandidate {
   }
 
   /**
-   * Waits for a free seat, takes it, and catches up with its last holder. Returns nothing when the
-   * peers have to be asked anew, because what they said before a doubt does not count.
+   * Waits for the seat to be free, takes it, and catches up with the previous holder. Returns null
+   * if the follower node must restart, because heights that peers reported before a suspected
+   * database rollback cannot be trusted.
    *
-   * @param beganMillis before the node that follows had any connection
+   * @param beganMillis a monotonic time before the follower node's first peer connection
    */
   @Nullable Taken take(MemberHeights heights, long beganMillis) throws InterruptedException {
     String said = "";
@@ -85,7 +87,7 @@ final class SeatCandidate {
       try {
         switch (machines.await()) {
           case SeatWatch.Free free -> {
-            // Without a genesis it would wait for the attestation that only a holder can make.
+            // Without a genesis, the holder would wait for an attestation that only it could sign.
             if (disk.exists(home.current())) {
               return caughtUp(database.take(validator, free.look()), free.reason());
             }
@@ -93,7 +95,10 @@ final class SeatCandidate {
           case SeatWatch.Remind remind -> {
             try (HeldSeat seat = database.take(validator, remind.look())) {
               share(seat).remind();
-              say.accept("has told the database what it forgot (" + remind.doubt() + ")");
+              say.accept(
+                  "restored the data that the database lost in a rollback ("
+                      + remind.doubt()
+                      + ")");
             }
           }
           case SeatWatch.Doubted doubted -> {
@@ -114,8 +119,11 @@ final class SeatCandidate {
     }
   }
 
-  /** Nothing is signed where the last signature may have been, as the other validators show it. */
-  private void forbid(SeatPoll look, MemberHeights heights) throws SQLException, IOException {
+  /**
+   * Forbids signing at every height at which this validator may already have signed, judging by the
+   * other validators' heights.
+   */
+  private void forbid(SeatPoll poll, MemberHeights heights) throws SQLException, IOException {
     Optional<Map<ChainId, Long>> last =
         new ChainPointer(disk, home)
             .read()
@@ -124,10 +132,12 @@ final class SeatCandidate {
                     heights.lastSigned(
                         validator, Stream.of(ChainKind.values()).map(pair::chain).toList()));
     if (last.isPresent()) {
-      try (HeldSeat seat = database.take(validator, look)) {
+      try (HeldSeat seat = database.take(validator, poll)) {
         share(seat).forbid(validator, last.get());
         say.accept(
-            "signs again above " + last.get().values() + ", where it may have signed before");
+            "signing resumes above heights "
+                + last.get().values()
+                + ", because the validator may already have signed up to them");
       }
     }
   }
@@ -142,17 +152,18 @@ final class SeatCandidate {
       if (!shared.copyUnlessTooLate()) {
         seat.giveUp();
         Thread.sleep(OTHERS_FIRST);
-        throw seat.lose("a machine with the old chains has to finish the upgrade");
+        throw seat.lose("a machine that has the source chains must finish the upgrade");
       }
-      for (int look = 1;
+      for (int poll = 1;
           !shared.hasGenesis(validator) || !shared.hasBlocks(SharedHome::storedHeight, true);
-          look++) {
+          poll++) {
         seat.check();
         Thread.sleep(CATCH_UP);
-        if (look % LOOKS_FOR_PEERS == 0) {
+        if (poll % MAX_CATCH_UP_POLLS == 0) {
           seat.giveUp();
           say.accept(
-              "has given up the seat: it lacks a genesis or blocks that the validator has had");
+              "this machine has given up the seat: it lacks a genesis or blocks that the "
+                  + "previous holder had");
           Thread.sleep(OTHERS_FIRST);
           seat.check();
         }
@@ -163,7 +174,7 @@ final class SeatCandidate {
       throw e;
     } catch (RuntimeException e) {
       try (seat) {
-        seat.check(); // the end of this epoch looks like a failed disk
+        seat.check(); // losing the seat can surface as a disk failure
       }
       throw e;
     }

@@ -41,12 +41,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn start}: runs the node of a home until it is told to stop. Configuration, build, keys
- * and pins are checked before the home is touched; the lock is taken before anything else starts.
+ * The command {@code adn start}, which runs a node until it is stopped. It checks the
+ * configuration, build, keys and pin file, and locks the home, before the node starts.
  */
 @Command(
     name = "start",
-    description = "Run the node of a home until it is stopped.",
+    description = "Run a node until it is stopped.",
     footer = {
       "Examples:",
       "  adn start --home node1",
@@ -62,7 +62,7 @@ final class StartCommand extends AdnCommand {
 
   @Option(
       names = "--archive",
-      description = "Serve the chains of a home without any key of it, and sign nothing.")
+      description = "Serve the stored chains read-only. Needs no keys and signs nothing.")
   private boolean archive;
 
   StartCommand(CliContext context) {
@@ -88,7 +88,7 @@ final class StartCommand extends AdnCommand {
     Optional<GenesisPairId> handedOver = Takeover.handedOver(disk, layout);
     requireBuild(config, handedOver);
     if (config.clustered() && handedOver.filter(takeover(layout)::isDue).isPresent()) {
-      goOnAlone(config);
+      leaveCluster(config);
     }
     return start(HomeFiles.config(existing, context), handedOver);
   }
@@ -127,23 +127,28 @@ final class StartCommand extends AdnCommand {
     }
   }
 
-  /** What the validator has signed since it has several machines is not in this home. */
+  /**
+   * Refuses to run a clustered machine's home alone. Its latest signing state is in the database,
+   * so it could sign twice.
+   */
   private void requireOnlyMachine(HomeLayout home) {
     if (disk.exists(home.follower().records())) {
       throw new OperatorError(
           ExitCode.SAFETY_STOP,
           ClusterKeys.MACHINE.key()
-              + ": found nothing, expected the name with which "
+              + " is not set, but "
               + home.home()
-              + " has run as one machine of several");
+              + " belongs to a clustered validator, and running it alone could sign twice. "
+              + "Set the key to this machine's name.");
     }
   }
 
   /**
-   * Another build takes over the files of one machine: the first to get here has the validator from
-   * now on, and no other one signs again.
+   * Turns a clustered validator into a single machine for a handover, because the next build reads
+   * only local files. The first machine to get here keeps the validator, and the others never sign
+   * again.
    */
-  private void goOnAlone(NodeConfig config) throws IOException, KeyFileException {
+  private void leaveCluster(NodeConfig config) throws IOException, KeyFileException {
     new Migration(
             config.home(),
             new Database(ClusterSettings.of(config)),
@@ -151,8 +156,8 @@ final class StartCommand extends AdnCommand {
         .back();
     shell()
         .say(
-            "adn: the validator goes on with this machine alone; 'adn cluster init' with a new"
-                + " database brings it onto several again");
+            "adn: the validator now runs on this machine alone. To cluster it again, run "
+                + "'adn cluster init' with a new database.");
   }
 
   private int startClustered(NodeConfig config, Pins pins)
@@ -166,14 +171,17 @@ final class StartCommand extends AdnCommand {
         disk);
   }
 
-  /** Exit code 20 when the build that goes on with this home is another one, 11 when none does. */
+  /**
+   * Fails with exit code 20 if the home now needs the mainnet build, or 11 if this build cannot run
+   * its network.
+   */
   private void requireBuild(NodeConfig config, Optional<GenesisPairId> handedOver) {
     BuildInfo build = context.build();
     if (handedOver.filter(pair -> !build.kind().runs(pair.network())).isPresent()
         && build.kind().runs(config.network())) {
       throw new OperatorError(
           ExitCode.OTHER_BUILD,
-          "this home was handed over and goes on as "
+          "this home was handed over and continues as "
               + handedOver.get()
               + ": start the mainnet build");
     }
@@ -182,8 +190,8 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Serves a home without any of its keys. A name on the wire is all that such a node needs, so it
-   * makes one for itself.
+   * Runs an archive node, which uses none of the home's keys. It generates a temporary node key for
+   * its peer connections.
    */
   private int serve() throws IOException, ConfigException {
     Home existing = home.existing();
@@ -221,7 +229,7 @@ final class StartCommand extends AdnCommand {
     }
   }
 
-  /** In the place of the upgrade, which tells a node how far it has come. */
+  /** Stands in for the upgrade actor. It only reports to the node which chain pair is current. */
   private static Behavior<UpgradeProtocol.Command> swappedTo(
       Optional<GenesisPairId> pair, ActorRef<UpgradeProtocol.Notification> node) {
     node.tell(new UpgradeProtocol.Recovered(pair));

@@ -29,7 +29,7 @@ import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.wire.ListenAddress;
 
-/** What a node's configuration means for its parts: peers, agreement, the actor system. */
+/** Translates a node's configuration into settings for peers, consensus and the actor system. */
 record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   private static final Duration HANDSHAKE = Duration.ofSeconds(10);
   private static final Duration SILENCE = Duration.ofSeconds(30);
@@ -69,7 +69,9 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         c.growth().toMillis());
   }
 
-  /** Tells one configuration from another, without its secrets. */
+  /**
+   * Returns a hash of the effective configuration, by which the journal shows that it has changed.
+   */
   Hash digest() {
     return Sha256.plain(
         Bytes.utf8(
@@ -83,14 +85,14 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
     values.put("akka.persistence.snapshot-store.local.dir", storage.home().snapshots().toString());
     values.put(
         GovernorJournal.SNAPSHOT_EVENTS, config.settings().get(ConfigKeys.JOURNAL_SNAPSHOT_EVENTS));
-    // A machine of several chooses the moment at which its node ends.
+    // A clustered machine has its own shutdown hook, which waits for a gap between votes.
     values.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", !config.clustered());
     ClassLoader libraries = config.clustered() ? UsedLibraries.WITH_DATABASE : UsedLibraries.ALONE;
     return ActorSystemSetup.create(
         bootstrap(values, libraries), AdnSerialization.ofEvents(context.codecs()));
   }
 
-  /** The settings of a node's actor system, with some values changed. */
+  /** Returns the Akka configuration of a node, overridden by {@code values}. */
   static BootstrapSetup bootstrap(Map<String, Object> values, ClassLoader libraries) {
     Config akka =
         ConfigFactory.parseMap(values)

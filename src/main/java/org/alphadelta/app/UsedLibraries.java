@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Hides the settings of libraries that a node does not use. Akka reads those of every jar and
- * starts each serializer that they name, which would make every node pay for the cluster.
+ * A class loader that hides the {@code reference.conf} of libraries that a node does not use. Akka
+ * starts every serializer named in those files, so the cluster libraries would slow down every
+ * start.
  */
 final class UsedLibraries extends ClassLoader {
   private static final String CLUSTER =

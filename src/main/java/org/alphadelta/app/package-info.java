@@ -1,9 +1,8 @@
 /**
- * The composition root: wires configuration, keys, actors and HTTP ports, and contains the command
- * {@code adn}.
+ * The entry point of {@code adn}. It wires configuration, keys, actors and HTTP ports into a
+ * running node, and contains no protocol rules.
  *
- * <p>Must not know: rules of any kind. Read first: {@link org.alphadelta.app.Main}, {@link
- * org.alphadelta.app.NodeProcess}.
+ * <p>Start with {@link org.alphadelta.app.Main} and {@link org.alphadelta.app.NodeProcess}.
  */
 @NullMarked
 package org.alphadelta.app;

@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * The build that runs and the networks it may run. The composition root supplies the modules; this
- * class does not look for them.
+ * Describes the running build: its kind, its version and its optional modules. The kind decides
+ * which networks it may run.
  */
 public record BuildInfo(Kind kind, String version, List<Module> modules) {
   private static final String RESOURCE = "/adn-build.properties";
 
-  /** One of three builds of the same source. */
+  /** The three builds that are compiled from this source tree. */
   public enum Kind {
     MAINNET("mainnet"),
     NETWORK_UPGRADES("network-upgrades"),
@@ -39,7 +39,7 @@ public record BuildInfo(Kind kind, String version, List<Module> modules) {
       };
     }
 
-    /** "testnet, devnet", for error messages. */
+    /** Returns the networks that this build runs, such as "testnet, devnet", for error messages. */
     public String networks() {
       return List.of(NetworkId.values()).stream()
           .filter(this::runs)
@@ -57,7 +57,7 @@ public record BuildInfo(Kind kind, String version, List<Module> modules) {
     }
   }
 
-  /** A part that some builds contain. */
+  /** An optional module, and whether this build contains it. */
   public record Module(String name, boolean present) {}
 
   public BuildInfo {
@@ -65,9 +65,9 @@ public record BuildInfo(Kind kind, String version, List<Module> modules) {
   }
 
   /**
-   * Reads the description in the jar.
+   * Reads the build's kind and version from the jar.
    *
-   * @throws IllegalStateException when the jar was assembled wrongly
+   * @throws IllegalStateException if the jar's build properties are missing or invalid
    */
   public static BuildInfo ofJar(List<Module> modules) {
     Properties properties = new Properties();

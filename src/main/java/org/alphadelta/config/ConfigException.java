@@ -3,7 +3,7 @@ package org.alphadelta.config;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** All mistakes of a configuration or pin file together; exit code 2. */
+/** Reports all errors in a configuration or pin file at once. It leads to exit code 2. */
 public final class ConfigException extends Exception {
   private static final long serialVersionUID = 1;
 
@@ -18,7 +18,7 @@ public final class ConfigException extends Exception {
     return problems;
   }
 
-  /** One line per mistake. */
+  /** Returns one line for each error. */
   public List<String> lines() {
     return problems.stream().map(ConfigProblem::sentence).toList();
   }

@@ -15,14 +15,14 @@ import java.net.URL;
 import java.nio.file.Path;
 
 /**
- * Reads HOCON of which every value can be seen in files of this machine: {@code include file(...)}
- * is followed once, relative to the file that has it; nothing is fetched from a URL or a class
- * path, and nothing is substituted from variables or other keys.
+ * Parses a restricted HOCON in which every value is visible in a local file. The main file may use
+ * {@code include file(...)}, relative to itself. Nested includes, URL and classpath includes, and
+ * substitutions are rejected.
  */
 final class ConfigFile {
   private ConfigFile() {}
 
-  /** HOCON that is well formed and not read here. */
+  /** Thrown for valid HOCON that uses a feature which is not allowed here. */
   static final class Refused extends ConfigException {
     private static final long serialVersionUID = 1;
 
@@ -43,13 +43,13 @@ final class ConfigFile {
   /**
    * Parses a file.
    *
-   * @throws ConfigException when it is no such HOCON; the message says what was found
+   * @throws ConfigException if the file is malformed or uses a feature that is not allowed
    */
   static Config parse(Path file) {
     return plain(ConfigFactory.parseFile(file.toFile(), options(new LocalFiles(file))));
   }
 
-  /** As {@link #parse(Path)}, for a text without a file. */
+  /** Parses text that has no file, and therefore may not include anything. */
   static Config parse(String text, String origin) {
     return plain(
         ConfigFactory.parseString(text, options(new Refusing()).setOriginDescription(origin)));
@@ -66,12 +66,12 @@ final class ConfigFile {
     return config;
   }
 
-  /** Refuses every include: of a text, and inside an included file. */
+  /** Rejects every include. It is used for plain text and inside an included file. */
   private static class Refusing
       implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
     @Override
     public ConfigIncluder withFallback(ConfigIncluder fallback) {
-      return this; // the fallback is the library's own, which looks everywhere
+      return this; // ignore the library's includer, which would also load URLs and resources
     }
 
     @Override
@@ -95,7 +95,7 @@ final class ConfigFile {
     }
 
     private static ConfigException refused(String found) {
-      return new Refused(found, "include file(\"NAME\"), in config/adn.conf alone");
+      return new Refused(found, "only include file(\"NAME\"), and only in config/adn.conf");
     }
   }
 

@@ -11,8 +11,8 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.HeapShortage;
 
 /**
- * The configuration keys of every build, in the order of the reference file. Builds with more keys
- * pass theirs to the loader.
+ * The configuration keys that all builds share. A build passes any additional keys to {@link
+ * ConfigLoader}.
  */
 public final class ConfigKeys {
   private static final Duration STEP = Duration.ofMillis(1);
@@ -21,160 +21,171 @@ public final class ConfigKeys {
       Setting.required(
           "adn.network",
           labelled(NetworkId.values(), NetworkId::label),
-          "The network this node belongs to. It has no default: nobody joins a network by"
-              + " accident.");
+          "The network that this node joins. It has no default, so that a node never "
+              + "joins a network by accident.");
   public static final Setting<NodeConfig.NodeRole> ROLE =
       Setting.of(
           "adn.role",
           "validator",
           labelled(NodeConfig.NodeRole.values(), NodeConfig.NodeRole::label),
-          "validator: signs with keys/validator.key when a committee names it. observer: has no"
-              + " such key, never signs.");
+          "A validator signs with keys/validator.key while it is in a committee. An "
+              + "observer has no validator key and never signs.");
   public static final Setting<String> PASSPHRASE_FILE =
       Setting.of(
           "adn.keys.passphrase-file",
           "keys/passphrase",
           ValueFormat.fileName(),
-          "File whose first line opens the key files. A relative name starts at the home.");
+          "File whose first line is the passphrase of the key files. A relative path is "
+              + "resolved against the home directory.");
   public static final Setting<String> P2P_HOST =
       Setting.of(
           "adn.p2p.host",
           "0.0.0.0",
           ValueFormat.host(),
-          "Address that other nodes' connections come in on.");
+          "Address on which the node listens for peers.");
   public static final Setting<Integer> P2P_PORT =
       Setting.of(
           "adn.p2p.port",
           "4130",
           ValueFormat.port(),
-          "TCP port for other nodes; 0 takes any free one.");
+          "TCP port on which the node listens for peers. 0 picks any free port.");
   public static final Setting<Optional<String>> P2P_ADVERTISED_HOST =
       Setting.of(
           "adn.p2p.advertised-host",
           "\"\"",
           ValueFormat.optionalHost(),
-          "Host that other nodes are told to dial. Empty: adn.p2p.host, unless that is a"
-              + " wildcard.");
+          "Host that the node advertises to peers. If empty, adn.p2p.host is "
+              + "advertised, unless it is a wildcard address.");
   public static final Setting<List<PeerAddress>> P2P_PEERS =
       Setting.of(
           "adn.p2p.peers",
           "[]",
           ValueFormat.peers(),
-          "Peers to dial from the start, each "
+          "Peers to dial at start-up, each as "
               + PeerAddress.EXPECTED
-              + ". With a node key, nobody else is accepted there.");
+              + ". If a node key is given, the peer at that address must have that key.");
   public static final Setting<Integer> P2P_MAX_PEERS =
       Setting.of(
           "adn.p2p.max-peers",
           "64",
           ValueFormat.integer(1, 1024),
-          "Most connections at once. Committee members and the peers above find a place even when"
-              + " all are taken.");
+          "Maximum number of peer connections. Committee members and the peers in "
+              + "adn.p2p.peers get a slot even when all slots are taken.");
   public static final Setting<Integer> P2P_MEMORY =
       Setting.of(
           "adn.p2p.memory",
           "40",
           ValueFormat.integer(10, HeapShortage.MOST_FOR_PEERS),
-          "Part of the heap, in percent, that bytes of peers may take. A node does not start when"
-              + " the largest messages do not fit in it, or its genesis not beside it.");
+          "Percentage of the heap reserved for peer messages. The node refuses to start "
+              + "if the largest messages do not fit in this share, or if the genesis does not "
+              + "fit in the rest.");
   public static final Setting<String> REST_HOST =
       Setting.of(
           "adn.rest.host",
           "127.0.0.1",
           ValueFormat.host(),
-          "Address of the public REST port and the console.");
+          "Address on which the public REST API listens.");
   public static final Setting<Integer> REST_PORT =
       Setting.of(
           "adn.rest.port",
           "4180",
           ValueFormat.port(),
-          "TCP port of the public REST port; 0 takes any free one.");
+          "TCP port of the public REST API. 0 picks any free port.");
   public static final Setting<Integer> ADMIN_PORT =
       Setting.of(
           "adn.admin.port",
           "0",
           ValueFormat.port(),
-          "TCP port of the admin port, always on loopback; 0 takes any free one. run/admin.json"
-              + " says which.");
+          "TCP port of the admin API, which listens only on loopback. 0 picks any free "
+              + "port. The node writes the port to run/admin.json.");
 
   public static final Setting<NodeConfig.Follow> GENESIS_FOLLOW =
       Setting.of(
           "adn.genesis.follow",
           "succession",
           labelled(NodeConfig.Follow.values(), NodeConfig.Follow::label),
-          "succession: a joiner follows upgrade certificates from the pinned generation to the"
-              + " newest. chain: it stays on the pinned one.");
+          "Which generation of the chains a joining node runs. With succession, it "
+              + "follows upgrade certificates from the generation in the pin file to the "
+              + "newest. With chain, it stays on the pinned generation.");
   public static final Setting<Duration> PROPOSE_TIMEOUT =
       time("propose-timeout", "1s", "How long to wait for a proposal in round 0.");
   public static final Setting<Duration> PREVOTE_TIMEOUT =
       time(
           "prevote-timeout",
           "500ms",
-          "How long to wait for more prevotes when two thirds disagree in round 0.");
+          "How long to wait for more prevotes in round 0 when over two thirds have "
+              + "prevoted but do not agree.");
   public static final Setting<Duration> PRECOMMIT_TIMEOUT =
       time(
           "precommit-timeout",
           "500ms",
-          "How long to wait for more precommits when two thirds disagree in round 0.");
+          "How long to wait for more precommits in round 0 when over two thirds have "
+              + "precommitted but do not agree.");
   public static final Setting<Duration> REPAIR_TIMEOUT =
       time(
           "repair-timeout",
           "2s",
-          "How long nothing may move in round 0 before own votes are sent again.");
+          "How long round 0 may be stalled before the node resends its votes.");
   public static final Setting<Duration> TIMEOUT_GROWTH =
-      time("timeout-growth", "500ms", "How much longer each further round waits, in every step.");
+      time(
+          "timeout-growth",
+          "500ms",
+          "How much each consensus timeout grows with every further round.");
   public static final Setting<Integer> MEMPOOL_MAX =
       Setting.of(
           "adn.mempool.max-transactions",
           "5000",
           ValueFormat.integer(1, 1_000_000),
-          "Most transactions that wait for a block, per chain; more are refused.");
+          "Maximum number of pending transactions per chain. Further transactions are "
+              + "rejected.");
   public static final Setting<Integer> KEPT_STATES =
       Setting.of(
           "adn.state.keep-heights",
           "1000",
           ValueFormat.integer(100, Integer.MAX_VALUE),
-          "For how many heights below the newest the state of a chain can be read.");
+          "Number of recent heights at which a chain's state can be queried.");
   public static final Setting<Integer> KEPT_BLOCKS =
       Setting.of(
           "adn.ledger.keep-blocks",
           "0",
           ValueFormat.integer(0, Integer.MAX_VALUE),
-          "How many of its newest blocks a chain keeps; 0 keeps all. Headers stay, and blocks that"
-              + " prove an upgrade. Nobody can sync older blocks from this node. A joiner that does"
-              + " not keep all begins with a snapshot of its peers.");
+          "Number of recent blocks that each chain keeps. 0 keeps all. Headers and the "
+              + "blocks that prove an upgrade are never pruned. Peers cannot sync pruned "
+              + "blocks from this node. A joining node that prunes starts from a peer's "
+              + "snapshot.");
   public static final Setting<Integer> SNAPSHOT_HEIGHTS =
       Setting.of(
           "adn.state.snapshot-heights",
           "10000",
           ValueFormat.integer(0, Integer.MAX_VALUE),
-          "At every so many heights of Alpha the node writes a snapshot of both chains for joiners;"
-              + " 0 writes none. A node that keeps fewer blocks than two snapshots need writes them"
-              + " more often.");
+          "Number of Alpha blocks between two snapshots of both chains, which joining "
+              + "nodes can download. 0 disables snapshots. If keep-blocks is too small to "
+              + "cover two snapshots, they are written more often.");
   public static final Setting<Integer> DISK_WARN =
       Setting.of(
           "adn.disk.warn-below-mib",
           "1024",
           ValueFormat.integer(32, 100_000_000),
-          "Free mebibytes on the disk of the home below which status, log and metrics warn. Below"
-              + " 32 the node stops.");
+          "Free disk space, in MiB, below which the status, the log and the metrics "
+              + "show a warning. The node stops below 32 MiB.");
   public static final Setting<Boolean> JOURNAL_NATIVE =
       Setting.of(
           "adn.journal.native",
           "true",
           ValueFormat.bool(),
-          "true: LevelDB's native library. false: its port to Java, for machines without one"
-              + " (arm64).");
+          "Whether the journal uses LevelDB's native library. Set it to false to use "
+              + "the Java implementation on platforms without that library, such as arm64.");
 
   public static final Setting<Integer> JOURNAL_SNAPSHOT_EVENTS =
       Setting.of(
           "adn.journal.snapshot-events",
           "10000",
           ValueFormat.integer(0, Integer.MAX_VALUE),
-          "After so many events of stream governor the node writes a snapshot of its state, and a"
-              + " start replays only what follows; 0 writes none.");
+          "Number of events in the governor journal stream between two snapshots of its "
+              + "state. At start-up, the node replays only the events after the last "
+              + "snapshot. 0 disables snapshots.");
 
-  /** All keys. */
+  /** All keys, in the order of the reference configuration file. */
   public static final List<Setting<?>> ALL =
       List.of(
           NETWORK,
@@ -225,7 +236,7 @@ public final class ConfigKeys {
         "adn.consensus." + name,
         standard,
         ValueFormat.duration(STEP),
-        meaning + " With unit (ms, s).");
+        meaning + " Include the unit (ms or s).");
   }
 
   private static <T> ValueFormat<T> labelled(T[] values, Function<T, String> label) {

@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Resolves every known key (option, then environment, then {@code config/adn.conf}, then default)
- * and collects every mistake.
+ * Loads a node's configuration and reports all errors at once. A command-line option overrides an
+ * environment variable, which overrides {@code config/adn.conf}, which overrides the default.
  */
 public final class ConfigLoader {
-  /** Variables of the launcher, which are not keys. */
+  /** Environment variables that belong to the launcher script and are not configuration keys. */
   private static final Set<String> FOREIGN_VARIABLES =
       Set.of("ADN_BUILD", "ADN_JAVA_OPTS", "ADN_LOG");
 
@@ -37,16 +37,17 @@ public final class ConfigLoader {
     known.addAll(extra);
   }
 
-  /** A value before it is parsed. {@code shown} is as the operator wrote it. */
+  /** An unparsed value. {@code shown} is the text as the operator wrote it. */
   private record Raw(Object value, String shown, String origin) {}
 
   /**
    * Loads the configuration of a home.
    *
-   * @param options full key to text, from the command line
-   * @param environment all variables; those that begin with {@code ADN_} are read
-   * @param extra keys that this build knows beyond {@link ConfigKeys#ALL}
-   * @throws ConfigException with all mistakes
+   * @param options values from the command line, by full key
+   * @param environment the process environment; only variables that start with {@code ADN_} are
+   *     read
+   * @param extra keys of this build in addition to {@link ConfigKeys#ALL}
+   * @throws ConfigException with all errors that were found
    */
   public static NodeConfig load(
       Home home,
@@ -61,8 +62,10 @@ public final class ConfigLoader {
   }
 
   /**
-   * The configuration of a home with this text as its file, without options and environment; errors
-   * as {@link #load}.
+   * Loads {@code text} as if it were the home's configuration file, ignoring options and the
+   * environment.
+   *
+   * @throws ConfigException with all errors that were found
    */
   public static NodeConfig check(Home home, String text, List<Setting<?>> extra)
       throws ConfigException {
@@ -76,8 +79,7 @@ public final class ConfigLoader {
       Home home, Map<String, Raw> raw, Map<String, String> options, Map<String, String> environment)
       throws ConfigException {
     if (unreadable) {
-      throw new ConfigException(
-          problems); // a file that cannot be parsed hides which keys are missing
+      throw new ConfigException(problems); // without a parsed file, missing keys cannot be detected
     }
     fromEnvironment(environment, raw);
     fromOptions(options, raw);
@@ -110,7 +112,10 @@ public final class ConfigLoader {
     if (file.toFile().length() > MAX_BYTES) {
       problems.add(
           new ConfigProblem(
-              file.toString(), "more than " + MAX_BYTES + " bytes", "a configuration", "home"));
+              file.toString(),
+              "more than " + MAX_BYTES + " bytes",
+              "a smaller configuration file",
+              "home"));
       unreadable = true;
       return;
     }
@@ -173,7 +178,9 @@ public final class ConfigLoader {
             new ConfigProblem(
                 name,
                 "an unknown variable",
-                NearestKey.of(name, keys.keySet()).map(n -> "a known one like " + n).orElse("none"),
+                NearestKey.of(name, keys.keySet())
+                    .map(n -> "a known variable such as " + n)
+                    .orElse("none"),
                 "environment"));
       }
     }
@@ -221,13 +228,13 @@ public final class ConfigLoader {
             new ConfigProblem(
                 setting.key(),
                 String.valueOf(port),
-                "another port than that of " + other.key(),
+                "a different port from " + other.key(),
                 settings.entry(setting).origin()));
       }
     }
   }
 
-  /** Parses a default exactly as if it were in a file. */
+  /** Parses a default value exactly as if it were written in a file. */
   private static Raw standard(String text) {
     ConfigValue value = ConfigFactory.parseString("v = " + text).getValue("v");
     return new Raw(unwrapped(value), text, "default");
@@ -237,13 +244,14 @@ public final class ConfigLoader {
     return value.valueType() == ConfigValueType.NULL ? new NoValue() : value.unwrapped();
   }
 
-  /** A key set to null; no format accepts it. */
+  /** The value of a key that is set to null. No format accepts it. */
   private record NoValue() {}
 
   private void unknown(String key, String origin) {
     List<String> names = known.stream().map(Setting::key).toList();
     String nearest = NearestKey.of(key, names).orElse("none");
-    problems.add(new ConfigProblem(key, "an unknown key", "a known one like " + nearest, origin));
+    problems.add(
+        new ConfigProblem(key, "an unknown key", "a known key such as " + nearest, origin));
   }
 
   private boolean isKnown(String key) {

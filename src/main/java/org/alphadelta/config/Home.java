@@ -4,15 +4,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The directory of one node, with the files that the operator writes. {@code store.HomeLayout} has
- * those of the node.
+ * The paths of the configuration and key files in a node's home directory. {@code HomeLayout} has
+ * the paths of the node's data.
  */
 public record Home(Path root) {
   public Home {
     root = root.toAbsolutePath().normalize();
   }
 
-  /** Whether {@code init} has made this directory a home. */
+  /** Returns whether {@code adn init} has initialized this directory. */
   public boolean exists() {
     return Files.exists(configFile());
   }
@@ -45,7 +45,7 @@ public record Home(Path root) {
     return keys().resolve("passphrase");
   }
 
-  /** Port, token and process id of the running node's admin port (mode 0600). */
+  /** Returns the file with the running node's admin port, token and process id (mode 0600). */
   public Path adminFile() {
     return root.resolve("run").resolve("admin.json");
   }

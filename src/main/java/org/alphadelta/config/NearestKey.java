@@ -5,7 +5,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Suggests a known name for a mistyped one: the least edit distance (Levenshtein), then the first.
+ * Suggests the known name with the smallest Levenshtein distance from a mistyped name. The first
+ * name wins a tie.
  */
 public final class NearestKey {
   private NearestKey() {}

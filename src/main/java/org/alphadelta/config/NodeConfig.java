@@ -27,7 +27,7 @@ public record NodeConfig(
     boolean journalNative,
     Settings settings) {
 
-  /** Whether this node's validator has several machines. */
+  /** Returns whether this node is one machine of a clustered validator. */
   public boolean clustered() {
     return !settings.get(ClusterKeys.MACHINE).isEmpty();
   }
@@ -48,7 +48,10 @@ public record NodeConfig(
     }
   }
 
-  /** How a joiner uses upgrade certificates of generations after the pinned one. */
+  /**
+   * Whether a joining node follows upgrades past the pinned generation (SUCCESSION) or stays on it
+   * (CHAIN).
+   */
   public enum Follow {
     SUCCESSION("succession"),
     CHAIN("chain");
@@ -76,29 +79,29 @@ public record NodeConfig(
     }
 
     /**
-     * The host that peers can dial: the advertised one, else the bound one unless that is a
-     * wildcard.
+     * Returns the host that peers can dial: the advertised host, or else the listen host unless it
+     * is a wildcard.
      */
     public Optional<String> dialableHost() {
       return advertisedHost.or(() -> Optional.of(host).filter(h -> !isWildcard(h)));
     }
   }
 
-  /** The public HTTP port; 0 takes any free one. */
+  /** The address of the public HTTP port. Port 0 picks any free port. */
   public record Rest(String host, int port) {
-    /** Where a process on this machine finds it; {@code bound} is the port in use. */
+    /** Returns the URL for clients on this machine, given the port that was actually bound. */
     public URI local(int bound) {
       return URI.create(
           "http://" + new ListenAddress(isWildcard(host) ? "127.0.0.1" : host, bound));
     }
   }
 
-  /** Whether a host means every address of this machine, so that nobody can dial it. */
+  /** Returns whether the host stands for all local addresses, and so cannot be dialed. */
   private static boolean isWildcard(String host) {
     return host.equals("0.0.0.0") || host.equals("::");
   }
 
-  /** Timeouts of round 0 and the increment per round. */
+  /** The consensus timeouts of round 0, and their increase per round. */
   public record Consensus(
       Duration propose, Duration prevote, Duration precommit, Duration repair, Duration growth) {}
 

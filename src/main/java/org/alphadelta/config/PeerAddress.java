@@ -7,15 +7,15 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * A peer's address and, if known, the node key it must prove. Text: {@code [<64 hex
- * digits>@]host:port}.
+ * A peer's address and, optionally, the node key that it must have. The text form is {@code [<64
+ * hex digits>@]host:port}.
  */
 public record PeerAddress(Optional<PublicKey> nodeKey, ListenAddress address) {
   public static final String EXPECTED = "[<64 hex digits of the node key>@]host:port";
 
   private static final Pattern TEXT = Pattern.compile("(?:([0-9a-fA-F]{64})@)?([^@]*)");
 
-  /** Parses an address; empty when the text is malformed. */
+  /** Parses the text form. Returns empty if it is malformed. */
   public static Optional<PeerAddress> parse(String text) {
     Matcher match = TEXT.matcher(text.strip());
     return match.matches()

@@ -23,8 +23,9 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.Pins;
 
 /**
- * The pin file: {@code {"network": "testnet", "generation": 0, "governors": ["axtest1..."]}}. It is
- * the root of a joiner's trust, so anything doubtful in it is an error.
+ * Reads and writes the pin file, which lists the governors whose genesis a joining node trusts:
+ * {@code {"network": "testnet", "generation": 0, "governors": ["axtest1..."]}}. The file is the
+ * node's root of trust, so it is parsed strictly.
  */
 public final class PinFile {
   private static final Set<String> FIELDS = Set.of("network", "generation", "governors");
@@ -45,7 +46,7 @@ public final class PinFile {
   /**
    * Reads a pin file.
    *
-   * @throws ConfigException with all mistakes in it, an empty list of governors among them
+   * @throws ConfigException with all errors in the file; an empty list of governors is an error
    */
   public static Pins read(Path file) throws ConfigException {
     PinFile reader = new PinFile(file);
@@ -56,7 +57,7 @@ public final class PinFile {
     return pins.get();
   }
 
-  /** The file's text. */
+  /** Returns the content of a pin file for these pins. */
   public static String text(Pins pins) {
     ObjectNode root = JSON.createObjectNode();
     root.put("network", pins.network().label());
@@ -96,7 +97,8 @@ public final class PinFile {
                 problem(
                     name,
                     "an unknown field",
-                    "a known one like " + NearestKey.of(name, new TreeSet<>(FIELDS)).orElseThrow());
+                    "a known field such as "
+                        + NearestKey.of(name, new TreeSet<>(FIELDS)).orElseThrow());
               }
             });
     Optional<NetworkId> network = NetworkId.ofLabel(root.path("network").asText(""));
@@ -107,7 +109,7 @@ public final class PinFile {
     if (!generation.isIntegralNumber()
         || !generation.canConvertToInt()
         || generation.intValue() < 0) {
-      problem("generation", shown(root, "generation"), "a whole number from 0 on");
+      problem("generation", shown(root, "generation"), "a whole number of 0 or more");
     }
     SortedSet<PublicKey> governors = governors(root, network);
     if (!problems.isEmpty() || network.isEmpty()) {
@@ -131,7 +133,7 @@ public final class PinFile {
       try {
         PublicKey key = Address.parse(network.get(), list.get(i).asText("")).key();
         if (!Ed25519.isValid(key)) {
-          problem(name, "an address whose key is no Ed25519 key", "a governor's address");
+          problem(name, "an address that is not a valid Ed25519 key", "a governor's address");
         } else if (!keys.add(key)) {
           problem(name, "the address of an earlier entry", "each governor once");
         }

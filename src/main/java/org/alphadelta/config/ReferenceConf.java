@@ -5,28 +5,30 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes the commented configuration file: every key with meaning, default and environment
+ * Generates the commented configuration file, with each key's description, default and environment
  * variable.
  */
 public final class ReferenceConf {
   private static final int WIDTH = 100;
   private static final String HEAD =
       """
-      # Configuration of one adn node, in HOCON. A home has its own copy: config/adn.conf.
+      # Configuration of an adn node, in HOCON. Each home directory has its own copy in config/adn.conf.
       #
-      # Precedence: command-line option, environment variable, this file, default. A key that is not listed here is an
-      # error; all errors are reported at once, and the exit code is 2. A line without '#' before the key takes effect.
-      # include file("NAME") adds a file beside this one. Nothing else is included, and nothing is substituted.
+      # To set a key, remove the '#' before it. A command-line option overrides an environment variable, which
+      # overrides this file. Unknown keys are errors. All errors are reported at once, with exit code 2.
+      # include file("NAME") includes a file next to this one. Other includes and substitutions are not allowed.
       """;
 
   private ReferenceConf() {}
 
-  /** The reference: every key at its default, commented out. */
+  /** Returns the reference file, in which every key is commented out and shows its default. */
   public static String text() {
     return text(ConfigKeys.ALL, Map.of());
   }
 
-  /** The reference with some keys set; values as in a file. */
+  /**
+   * Returns the reference file with the {@code chosen} keys set. Their values are in HOCON syntax.
+   */
   public static String text(List<Setting<?>> settings, Map<String, String> chosen) {
     StringBuilder text = new StringBuilder(HEAD);
     for (Setting<?> setting : settings) {

@@ -4,8 +4,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One known key: its full path, its default (as in a file; empty when the operator must set it),
- * its meaning with its unit, and its format.
+ * The definition of a configuration key.
+ *
+ * @param key the full path, such as {@code adn.rest.port}
+ * @param standard the default in HOCON syntax, or empty if the operator must set the key
+ * @param meaning the description for the reference file, including the unit
  */
 public record Setting<T>(
     String key, Optional<String> standard, String meaning, ValueFormat<T> format) {
@@ -18,7 +21,10 @@ public record Setting<T>(
     return new Setting<>(key, Optional.empty(), meaning, format);
   }
 
-  /** The environment variable of this key: {@code adn.rest.port} is {@code ADN_REST_PORT}. */
+  /**
+   * Returns the key's environment variable, such as {@code ADN_REST_PORT} for {@code
+   * adn.rest.port}.
+   */
   public String variable() {
     return key.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
   }

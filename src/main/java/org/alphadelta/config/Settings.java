@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The effective values, each with its origin. */
+/** The effective value of every configuration key, and where it was set. */
 public final class Settings {
   private final Map<String, Entry> entries;
 
@@ -12,31 +12,31 @@ public final class Settings {
     this.entries = new LinkedHashMap<>(entries);
   }
 
-  /** One value: typed, as written, and its origin. */
+  /** A key's parsed value, its text as written, and where it was set. */
   public record Entry(String key, Object value, String shown, String origin) {}
 
   /**
-   * The value of a setting.
+   * Returns the value of a key.
    *
-   * @throws IllegalStateException when the setting was not among those loaded
+   * @throws IllegalStateException if the key was not known to the loader
    */
   public <T> T get(Setting<T> setting) {
-    @SuppressWarnings("unchecked") // the format of the setting with this key made the entry
+    @SuppressWarnings("unchecked") // this setting's own format produced the value
     T value = (T) entry(setting).value();
     return value;
   }
 
-  /** The value with its origin; errors as {@link #get}. */
+  /** Returns the value of a key together with its origin. Fails like {@link #get}. */
   public Entry entry(Setting<?> setting) {
     Entry entry = entries.get(setting.key());
     if (entry == null) {
       throw new IllegalStateException(
-          "not a known key when the configuration was loaded: " + setting.key());
+          "this key was not passed to the configuration loader: " + setting.key());
     }
     return entry;
   }
 
-  /** Every entry, in the order of the reference file. */
+  /** Returns all entries in the order of the reference file. */
   public List<Entry> entries() {
     return List.copyOf(entries.values());
   }

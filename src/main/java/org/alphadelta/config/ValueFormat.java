@@ -15,12 +15,13 @@ import org.alphadelta.core.Digits;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * Parses a value from a file (text, number, list) or a variable (text).
+ * Parses a configuration value from a file (text, number or list) or from an environment variable
+ * (text).
  *
- * @param expected completes "expected ..." in an error
+ * @param expected describes valid values; it follows the word "expected" in an error message
  */
 public record ValueFormat<T>(String expected, Function<Object, Optional<T>> reader) {
-  /** The value; empty when it is malformed. */
+  /** Returns the parsed value, or empty if it is malformed. */
   public Optional<T> read(Object raw) {
     return reader.apply(raw);
   }
@@ -42,7 +43,7 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
     return oneOf(Map.of("true", true, "false", false), List.of("true", "false"));
   }
 
-  /** A time with unit, from {@code least} to ten minutes. */
+  /** Accepts a duration with a unit, from {@code least} to ten minutes. */
   public static ValueFormat<Duration> duration(Duration least) {
     return new ValueFormat<>(
         "a time with unit, like 500ms or 3s, from " + least.toMillis() + "ms to 600s",
@@ -56,8 +57,9 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
         "a host name or address", raw -> text(raw).flatMap(ListenAddress::hostOf));
   }
 
-  /** A host; the empty text means none. */
-  @SuppressWarnings("OptionalMapToOptional") // outer: is it well formed; inner: is there one
+  /** Accepts a host, or the empty string for no host. */
+  @SuppressWarnings("OptionalMapToOptional") // the outer Optional means valid, the inner one means
+  // present
   public static ValueFormat<Optional<String>> optionalHost() {
     return new ValueFormat<>(
         "a host name or address, or \"\" for none",
@@ -77,14 +79,14 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
     return new ValueFormat<>("a list of " + PeerAddress.EXPECTED, ValueFormat::peers);
   }
 
-  /** A name that needs no quotes anywhere, of at least so many characters. */
+  /** Accepts a name of {@code least} to 63 characters that never need quoting. */
   public static ValueFormat<String> name(int least) {
     return new ValueFormat<>(
         "a name of " + least + " to 63 letters, digits, '.', '_' and '-'",
         raw -> text(raw).filter(t -> t.matches("[A-Za-z0-9._-]{" + least + ",63}")));
   }
 
-  /** Addresses, each once. */
+  /** Accepts a list of {@code host:port} addresses and removes duplicates. */
   public static ValueFormat<List<ListenAddress>> addresses() {
     return new ValueFormat<>(
         "a list of " + ListenAddress.EXPECTED,
@@ -94,7 +96,7 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
                 .map(all -> all.stream().map(PeerAddress::address).distinct().toList()));
   }
 
-  /** A locale without UTF-8 cannot express every name. */
+  /** Checks that the text is a valid path. Some names are invalid in a locale without UTF-8. */
   private static boolean isFileName(String text) {
     try {
       return !Path.of(text).toString().isEmpty();
@@ -103,7 +105,7 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
     }
   }
 
-  /** One of {@code choices}, by label. */
+  /** Accepts one of the labels in {@code choices}. Error messages list them in {@code order}. */
   public static <T> ValueFormat<T> oneOf(Map<String, T> choices, List<String> order) {
     return new ValueFormat<>(String.join(" or ", order), raw -> text(raw).map(choices::get));
   }
@@ -135,7 +137,7 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
     return text(raw).map(String::trim).filter(t -> t.matches("-?[0-9]{1,18}")).map(Digits::toLong);
   }
 
-  /** HOCON's durations, except that a bare number is refused: its unit would be a guess. */
+  /** Parses a HOCON duration, but rejects a number without a unit. */
   private static Optional<Duration> time(Object raw) {
     if (!(raw instanceof String text) || text.trim().matches("[0-9.]*")) {
       return Optional.empty();

@@ -1,10 +1,9 @@
 /**
- * Configuration of a node: typed values with their precedence and errors, the pin file, the
- * operator's files in a home, and the build.
+ * Loads and validates a node's configuration file and pin file, and describes the running build.
+ * This package does not depend on the code that uses the values.
  *
- * <p>Must not know: what the values are used for, actors, the journal, the command line. Read
- * first: {@link org.alphadelta.config.ConfigKeys}, {@link org.alphadelta.config.NodeConfig}, {@link
- * org.alphadelta.config.PinFile}.
+ * <p>Start with {@link org.alphadelta.config.ConfigKeys}, {@link org.alphadelta.config.NodeConfig}
+ * and {@link org.alphadelta.config.PinFile}.
  */
 @NullMarked
 package org.alphadelta.config;

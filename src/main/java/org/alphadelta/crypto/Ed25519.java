@@ -10,22 +10,23 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one Ed25519 verifier (RFC 8032, 5.1.7, pure), on BouncyCastle's arithmetic without a security
- * provider. Verifiers differ on edge cases; tests freeze this one's results.
+ * Verifies Ed25519 signatures (RFC 8032, 5.1.7) with BouncyCastle's low-level API. Implementations
+ * disagree on edge cases, so all nodes must use this class. Tests pin its results.
  */
 public final class Ed25519 {
-  /** Keys whose points a verifier remembers: committees, and accounts that send often; 1 MB. */
+  /** The number of decoded public keys that a verifier caches (about 1 MB). */
   private static final int MOST_POINTS = 4_096;
 
   private Ed25519() {}
 
   /**
-   * Accepts when {@code [8][s]B = [8]R + [8][k]A} (the cofactored equation), key and R are
-   * canonical encodings, s is below the group order and the key is not of small order. A
-   * cofactorless verifier, such as the JDK's, refuses some signatures that this one accepts; only
-   * the holder of the secret can craft them. Malformed input gives {@code false}; nothing throws.
+   * Returns a thread-safe verifier that caches decoded keys. It returns {@code false} for malformed
+   * input and never throws.
    *
-   * <p>The verifier decodes a key once as long as it remembers its point. Any thread may use it.
+   * <p>A signature is valid if {@code [8][s]B = [8]R + [8][k]A} (the cofactored equation), the key
+   * and R are canonically encoded, s is below the group order, and the key is not of small order. A
+   * cofactorless verifier, such as the JDK's, rejects some of these signatures. Only the holder of
+   * the private key can craft such a signature.
    */
   public static SignatureVerifier verifier() {
     Map<PublicKey, PublicPoint> points = new ConcurrentHashMap<>();
@@ -33,8 +34,9 @@ public final class Ed25519 {
   }
 
   /**
-   * Whether a key may enter a committee: a canonical encoding of a point of the prime-order
-   * subgroup, not the neutral element. It is no proof that anybody holds the secret.
+   * Returns whether a key may join a committee. It must canonically encode a point of the
+   * prime-order subgroup other than the identity. This does not prove possession of the private
+   * key.
    */
   public static boolean isValid(PublicKey key) {
     return org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyFull(key.bytes().toArray(), 0);
@@ -49,7 +51,7 @@ public final class Ed25519 {
         return false;
       }
       if (points.size() >= MOST_POINTS) {
-        points.clear(); // those in use come back at once
+        points.clear(); // keys that are in use are soon cached again
       }
       points.put(key, point);
     }
@@ -58,7 +60,7 @@ public final class Ed25519 {
         signature.bytes().toArray(), 0, point, content, 0, content.length);
   }
 
-  /** Null when the key is no canonical encoding, or of small order. */
+  /** Decodes a key. Returns null if it is not canonically encoded or has small order. */
   private static @Nullable PublicPoint point(PublicKey key) {
     return org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyPartialExport(
         key.bytes().toArray(), 0);

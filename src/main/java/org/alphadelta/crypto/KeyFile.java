@@ -23,11 +23,13 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
 
 /**
- * Reads and writes one private key in one file: encrypted PKCS#8 PEM (RFC 5958, RFC 8018), which
- * OpenSSL reads too. A file is created whole and synced or not at all, is readable by its owner
- * alone, and is never overwritten. Its first line (explanatory text, RFC 7468, 5.2) names the
- * public key, because PBES2 has no integrity protection and a flipped bit could decrypt to another
- * key. A file without that line, made by another program, is read too.
+ * Reads and writes a private key as encrypted PKCS#8 PEM (RFC 5958, RFC 8018), compatible with
+ * OpenSSL. A key file is created atomically, is readable only by its owner, and is never
+ * overwritten.
+ *
+ * <p>The first line names the public key (RFC 7468, 5.2). PBES2 has no integrity check, so without
+ * this line a flipped bit could decrypt to a different key. Files from other programs may omit the
+ * line.
  */
 public final class KeyFile {
   private static final String PEM_TYPE = "ENCRYPTED PRIVATE KEY";
@@ -37,11 +39,10 @@ public final class KeyFile {
   private KeyFile() {}
 
   /**
-   * Writes a key durably: temporary file, fsync, name, fsync of the directory. The directory must
-   * exist.
+   * Writes a key durably into an existing directory. Both the file and the directory are synced.
    *
-   * @throws KeyFileException {@code Exists} when the file is there, {@code Unusable} when the disk
-   *     refuses
+   * @throws KeyFileException with code {@code key-file-exists} if the file exists, or {@code
+   *     key-file-unusable} if it cannot be written
    */
   public static void write(Path file, KeyPair key, Passphrase passphrase, SecureRandom random)
       throws KeyFileException {
@@ -65,7 +66,7 @@ public final class KeyFile {
     try {
       try {
         writeSynced(temporary, text);
-        // Unlike a rename, a link does not replace a file that appeared in between.
+        // Unlike a rename, a link fails if another process has created the file meanwhile.
         Files.createLink(file, temporary);
       } finally {
         Files.deleteIfExists(temporary);
@@ -82,7 +83,8 @@ public final class KeyFile {
   /**
    * Reads and decrypts a key.
    *
-   * @throws KeyFileException with the expectation that failed
+   * @throws KeyFileException if the file is missing, malformed or accessible to other users, or the
+   *     passphrase is wrong
    */
   public static KeyPair read(Path file, Passphrase passphrase) throws KeyFileException {
     String text = text(file);
@@ -94,12 +96,15 @@ public final class KeyFile {
     return key;
   }
 
-  /** The public key that a file names, for which no passphrase is needed; unverified. */
+  /**
+   * Returns the public key from the file's first line, if any. This needs no passphrase and is not
+   * verified.
+   */
   public static Optional<PublicKey> publicKey(Path file) {
     try {
       return named(text(file)).map(PublicKey::ofHex);
     } catch (KeyFileException | IllegalArgumentException unreadable) {
-      return Optional.empty(); // its reader says why
+      return Optional.empty(); // read() reports the error
     }
   }
 
@@ -174,7 +179,7 @@ public final class KeyFile {
     }
   }
 
-  /** The operating system's reason, without the path, which the problem names already. */
+  /** Returns the operating system's reason for a failure, without the file's path. */
   static String reason(IOException failure) {
     if (failure instanceof FileSystemException named && named.getReason() != null) {
       return named.getReason();

@@ -1,8 +1,8 @@
 package org.alphadelta.crypto;
 
 /**
- * A key file or passphrase file that the operator must repair; its message is the problem's one
- * line.
+ * Thrown when a key file or passphrase file cannot be used. The message is one line for the
+ * operator.
  */
 public final class KeyFileException extends Exception {
   private static final long serialVersionUID = 1;

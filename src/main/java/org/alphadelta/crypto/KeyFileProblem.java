@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 
-/** Why a key file or passphrase file is refused, with its path. It never holds a secret. */
+/** The reason why a key file or passphrase file was rejected. It never contains a secret. */
 public record KeyFileProblem(Path file, String code, String found, String expected)
     implements Rejection {
-  /** One line for the operator: file, found, expected. */
+  /** Returns one line for the operator that starts with the file's path. */
   @Override
   public String sentence() {
     return file + ": found " + found + ", expected " + expected;
@@ -18,18 +18,21 @@ public record KeyFileProblem(Path file, String code, String found, String expect
     return new KeyFileProblem(file, "key-file-missing", "no file", expected);
   }
 
-  /** The file exists but cannot be read or written: permissions, a directory, a full disk. */
+  /** The file cannot be read or written, for example because of its permissions or a full disk. */
   static KeyFileProblem unusable(Path file, String found, String expected) {
     return new KeyFileProblem(file, "key-file-unusable", found, expected);
   }
 
-  /** A key is never overwritten. */
+  /** The file to be created already exists. */
   static KeyFileProblem exists(Path file) {
     return new KeyFileProblem(
-        file, "key-file-exists", "an existing file", "none: a key file is never overwritten");
+        file,
+        "key-file-exists",
+        "an existing file",
+        "an unused file name, because a key file is never overwritten");
   }
 
-  /** The file is not an encrypted PKCS#8 PEM in the one form that is read. */
+  /** The file is not an encrypted PKCS#8 PEM with the supported algorithms. */
   static KeyFileProblem notEncryptedPem(Path file, String found) {
     return new KeyFileProblem(
         file,
@@ -50,13 +53,16 @@ public record KeyFileProblem(Path file, String code, String found, String expect
         "the passphrase this key was encrypted with");
   }
 
-  /** The file holds a key of another kind. */
+  /** The file contains a key that is not an Ed25519 key. */
   static KeyFileProblem notEd25519(Path file, String found) {
     return new KeyFileProblem(
         file, "key-file-not-ed25519", found, "an Ed25519 private key (1.3.101.112)");
   }
 
-  /** The file holds another key than its first line names: damage, or two files mixed. */
+  /**
+   * The decrypted key does not match the public key in the file's first line, so the file is
+   * damaged.
+   */
   static KeyFileProblem otherKey(Path file, PublicKey key, String named) {
     return new KeyFileProblem(
         file,
@@ -65,7 +71,7 @@ public record KeyFileProblem(Path file, String code, String found, String expect
         "that of " + named + ", which its first line names");
   }
 
-  /** A passphrase file without a usable first line. */
+  /** The first line of a passphrase file is empty, too long or not UTF-8. */
   static KeyFileProblem badPassphrase(Path file, String found) {
     return new KeyFileProblem(
         file,

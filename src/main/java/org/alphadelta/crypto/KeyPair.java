@@ -8,9 +8,9 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 
 /**
- * An Ed25519 private key with its public key (RFC 8032, 5.1.5). It signs anything; the caller
- * decides whether a signature may be made. The secret leaves this package only encrypted or inside
- * TLS.
+ * An Ed25519 private key and its public key (RFC 8032, 5.1.5). It signs any message, so the caller
+ * must guard against double signing. The private key leaves this package only in encrypted form or
+ * for use by TLS.
  */
 public final class KeyPair implements Signer {
   public static final int SEED_LENGTH = 32;
@@ -32,9 +32,9 @@ public final class KeyPair implements Signer {
   }
 
   /**
-   * The key of a 32-byte seed, RFC 8032's private key.
+   * Returns the key pair for a 32-byte seed, which RFC 8032 calls the private key.
    *
-   * @throws IllegalArgumentException when there are not 32 bytes; the message does not show them
+   * @throws IllegalArgumentException if the seed has another length
    */
   public static KeyPair ofSeed(Bytes seed) {
     if (seed.length() != SEED_LENGTH) {
@@ -72,7 +72,7 @@ public final class KeyPair implements Signer {
     return publicKey.hashCode();
   }
 
-  /** Shows the public key alone. */
+  /** Returns a description that contains only the public key. */
   @Override
   public String toString() {
     return "key pair of " + publicKey.hex();

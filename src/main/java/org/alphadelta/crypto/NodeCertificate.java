@@ -25,15 +25,15 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.operator.ContentSigner;
 
 /**
- * Self-signed X.509 certificate of a node key (RFC 5280, RFC 8410): a function of the key alone,
- * the same bytes at every start. It proves a key and grants nothing; the handshake decides who the
- * peer is.
+ * The self-signed X.509 certificate of a node key (RFC 5280, RFC 8410). The same key always yields
+ * the same bytes. The certificate only carries the key through TLS; the peer handshake decides how
+ * far to trust that key.
  */
 public final class NodeCertificate {
   private static final X500Name NAME = new X500Name("CN=adn node");
   private static final Date NOT_BEFORE = Date.from(Instant.parse("2020-01-01T00:00:00Z"));
 
-  /** RFC 5280, 4.1.2.5: a certificate without a well-defined end. */
+  /** The date that means "no expiry" (RFC 5280, 4.1.2.5). */
   private static final Date NOT_AFTER = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
 
   private static final int SERIAL_BYTES = 16;
@@ -58,7 +58,8 @@ public final class NodeCertificate {
               .generatePrivate(new PKCS8EncodedKeySpec(Pkcs8Encryption.plain(key)));
       return new NodeCertificate(certificate, privateKey);
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("no certificate for node key " + key.publicKey(), e);
+      throw new IllegalStateException(
+          "cannot create a certificate for node key " + key.publicKey(), e);
     }
   }
 
@@ -66,12 +67,12 @@ public final class NodeCertificate {
     return certificate;
   }
 
-  /** The private key in the JDK's form, for TLS only. */
+  /** Returns the private key as a JDK object, for use by TLS only. */
   PrivateKey privateKey() {
     return privateKey;
   }
 
-  /** The raw key of a certificate; empty when it is not an Ed25519 key of 32 bytes. */
+  /** Returns the certificate's public key, or empty if it is not a 32-byte Ed25519 key. */
   public static Optional<PublicKey> keyOf(X509Certificate certificate) {
     SubjectPublicKeyInfo info =
         SubjectPublicKeyInfo.getInstance(certificate.getPublicKey().getEncoded());
@@ -87,13 +88,16 @@ public final class NodeCertificate {
         new SubjectPublicKeyInfo(
             new AlgorithmIdentifier(EdECObjectIdentifiers.id_Ed25519), key.bytes().toArray());
     Bytes digest = Sha256.tagged("adn/node-certificate-serial", key.bytes()).bytes();
-    // RFC 5280, 4.1.2.2: positive, at most 20 octets.
+    // The serial number must be positive and at most 20 bytes long (RFC 5280, 4.1.2.2).
     BigInteger serial =
         new BigInteger(1, digest.slice(0, SERIAL_BYTES).toArray()).max(BigInteger.ONE);
     return new X509v3CertificateBuilder(NAME, serial, NOT_BEFORE, NOT_AFTER, NAME, info);
   }
 
-  /** Lets bcpkix sign with our own key, without a provider. */
+  /**
+   * Lets BouncyCastle's certificate builder sign with a {@link KeyPair}, without a security
+   * provider.
+   */
   private record NodeKeySigner(KeyPair key, ByteArrayOutputStream content)
       implements ContentSigner {
     NodeKeySigner(KeyPair key) {

@@ -15,22 +15,25 @@ import javax.net.ssl.TrustManager;
 import org.alphadelta.core.PublicKey;
 
 /**
- * TLS 1.3 between nodes by the JDK: both sides show a self-signed Ed25519 certificate and prove its
- * key. Any such key is accepted, and nothing else; the caller identifies the peer afterwards by
- * {@link #peerKey}. Host names are not checked. A client learns that its certificate was refused
- * only with its first read (RFC 8446, 4.4.2.4).
+ * Sets up mutual TLS 1.3 between nodes, using the JDK. Each side presents a self-signed Ed25519
+ * certificate. Any such certificate is accepted and host names are not checked, so the caller must
+ * identify the peer with {@link #peerKey}.
+ *
+ * <p>A client learns that its certificate was rejected only on its first read (RFC 8446, 4.4.2.4).
  */
 public final class NodeTls {
   private static final String[] PROTOCOLS = {"TLSv1.3"};
   private static final String[] SIGNATURE_SCHEMES = {"ed25519"};
 
-  /** One: a client makes a key for each that it offers, and strangers connect often. */
+  /**
+   * Only one group is offered, because a client generates a key for each group on every connection.
+   */
   private static final String[] NAMED_GROUPS = {"x25519"};
 
   /**
-   * By preference. The JDK's AES-GCM takes 70 ns a byte until the optimizing compiler has replaced
-   * it, which is more than an answer is charged; ChaCha20 takes 12 ns, and 3 afterwards. The others
-   * are for peers that lack it (RFC 8446, 9.1).
+   * The cipher suites in order of preference. Before JIT compilation, the JDK's AES-GCM costs 70 ns
+   * per byte, which is more than peers are charged for a response. ChaCha20 costs 12 ns before and
+   * 3 ns after. AES remains for peers without ChaCha20 (RFC 8446, 9.1).
    */
   private static final String[] CIPHER_SUITES = {
     "TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384"
@@ -49,27 +52,27 @@ public final class NodeTls {
       context.init(new KeyManager[] {own}, new TrustManager[] {new SelfSignedTrustManager()}, null);
       return new NodeTls(context);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("no TLS 1.3 in this JDK", e);
+      throw new IllegalStateException("this JDK does not support TLS 1.3", e);
     }
   }
 
-  /** A fresh engine for one accepted connection. */
+  /** Returns a new engine for one inbound connection. */
   public SSLEngine serverEngine() {
     return engine(false);
   }
 
   /**
-   * A fresh engine for one dialled connection. It is given no host and port, so it neither resumes
-   * sessions nor names a host.
+   * Returns a new engine for one outbound connection. It does not resume sessions or send a host
+   * name.
    */
   public SSLEngine clientEngine() {
     return engine(true);
   }
 
   /**
-   * A client socket for tools that use blocking I/O; the handshake is still to be made.
+   * Wraps an outbound socket for tools that use blocking I/O. The handshake is not started.
    *
-   * @throws IOException when the socket is not connected
+   * @throws IOException if the socket is not connected
    */
   public SSLSocket clientSocket(Socket connected) throws IOException {
     SSLSocket socket =
@@ -80,9 +83,9 @@ public final class NodeTls {
   }
 
   /**
-   * Like {@link #clientSocket}, for a connection that was accepted.
+   * Wraps an inbound socket for tools that use blocking I/O. The handshake is not started.
    *
-   * @throws IOException when the socket is not connected
+   * @throws IOException if the socket is not connected
    */
   public SSLSocket serverSocket(Socket accepted) throws IOException {
     SSLSocket socket =
@@ -95,9 +98,9 @@ public final class NodeTls {
   }
 
   /**
-   * The raw key the peer has proven in this session.
+   * Returns the public key that the peer authenticated with.
    *
-   * @throws SSLPeerUnverifiedException when the handshake is not over, or without an Ed25519
+   * @throws SSLPeerUnverifiedException if the handshake is incomplete or the peer has no Ed25519
    *     certificate
    */
   public static PublicKey peerKey(SSLSession session) throws SSLPeerUnverifiedException {

@@ -10,8 +10,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents the node's one certificate wherever an Ed25519 key is accepted, whatever issuers the
- * peer names.
+ * Presents the node's certificate whenever the peer accepts Ed25519, regardless of the issuers that
+ * it asks for.
  */
 final class OneKeyManager extends X509ExtendedKeyManager {
   private static final String ALIAS = "node";

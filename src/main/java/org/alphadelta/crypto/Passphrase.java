@@ -27,7 +27,7 @@ public final class Passphrase {
     this.guessable = guessable;
   }
 
-  /** A new passphrase of 256 random bits, and the line for its file. */
+  /** A generated passphrase with 256 random bits, and the line to write to its file. */
   public record Generated(Passphrase passphrase, String line) {
     @Override
     public String toString() {
@@ -43,10 +43,9 @@ public final class Passphrase {
   }
 
   /**
-   * A passphrase given as text.
+   * Returns a passphrase with the given text.
    *
-   * @throws IllegalArgumentException when it is empty, too long or has a line break; the message
-   *     does not show it
+   * @throws IllegalArgumentException if the text is empty, too long or contains a line break
    */
   public static Passphrase of(String text) {
     if (!isUsable(text) || text.lines().count() != 1) {
@@ -57,8 +56,7 @@ public final class Passphrase {
   }
 
   /**
-   * The first line of a UTF-8 file, without its line break, as OpenSSL's {@code -passin file:}
-   * reads it.
+   * Reads the passphrase from the first line of a UTF-8 file, like OpenSSL's {@code -passin file:}.
    */
   public static Passphrase read(Path file) throws KeyFileException {
     String text;
@@ -77,7 +75,7 @@ public final class Passphrase {
       throw new KeyFileException(
           KeyFileProblem.unusable(file, KeyFile.reason(e), "a readable passphrase file"));
     }
-    // Some editors begin a file with a byte order mark, which nobody can type.
+    // Skip the byte order mark that some editors add, since it is not part of the passphrase.
     String line =
         (text.startsWith("\uFEFF") ? text.substring(1) : text).lines().findFirst().orElse("");
     if (!isUsable(line)) {
@@ -92,7 +90,10 @@ public final class Passphrase {
     return !text.isEmpty() && text.length() <= MAX_LENGTH;
   }
 
-  /** False only for one that was generated here; a person may have chosen any other. */
+  /**
+   * Returns true unless this passphrase came from {@link #generate}, since a user may have chosen
+   * it.
+   */
   boolean isGuessable() {
     return guessable;
   }

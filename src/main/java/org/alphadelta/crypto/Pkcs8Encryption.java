@@ -28,15 +28,20 @@ import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 
-/** PBES2 over a PKCS#8 Ed25519 key (RFC 8018, RFC 8410), bytes to bytes. */
+/** Encrypts and decrypts a PKCS#8 Ed25519 key with PBES2 (RFC 8018, RFC 8410). */
 final class Pkcs8Encryption {
-  /** Against guessing; low enough that decrypting a node's two keys delays its start little. */
+  /**
+   * The PBKDF2 iteration count. It slows down guessing without noticeably delaying a node's start.
+   */
   static final int ITERATIONS = 80_000;
 
-  /** The least of RFC 8018, 4.2: no count makes 256 random bits harder to guess than AES's key. */
+  /**
+   * The count for a generated passphrase, whose 256 random bits need no stretching. It is the
+   * minimum of RFC 8018, 4.2.
+   */
   static final int ITERATIONS_UNGUESSABLE = 1_000;
 
-  /** Higher counts are refused: a file must not delay a start for minutes. */
+  /** Higher counts are rejected, so that a key file cannot delay a start for minutes. */
   static final int MAX_ITERATIONS = 5_000_000;
 
   private static final int SALT_LENGTH = 16;
@@ -50,13 +55,16 @@ final class Pkcs8Encryption {
   /** The decryption parameters, as read from the file. */
   private record Scheme(Bytes salt, int iterations, Bytes iv, Bytes encrypted) {}
 
-  /** The private key as PKCS#8, version 0 without attributes, which OpenSSL and the JDK read. */
+  /**
+   * Returns the private key as unencrypted PKCS#8 (version 0, no attributes), which OpenSSL and the
+   * JDK read.
+   */
   static byte[] plain(KeyPair key) {
     try {
       AlgorithmIdentifier ed25519 = new AlgorithmIdentifier(EdECObjectIdentifiers.id_Ed25519);
       return new PrivateKeyInfo(ed25519, new DEROctetString(key.seed())).getEncoded("DER");
     } catch (IOException e) {
-      throw new IllegalStateException("encoding to memory does not fail", e);
+      throw new IllegalStateException("cannot encode the private key", e);
     }
   }
 
@@ -83,7 +91,7 @@ final class Pkcs8Encryption {
               PKCSObjectIdentifiers.id_PBES2, new PBES2Parameters(derivation, encryption));
       return new EncryptedPrivateKeyInfo(pbes2, encrypted).getEncoded("DER");
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("every JDK has PBKDF2 and AES", e);
+      throw new IllegalStateException("this JDK does not support PBKDF2 or AES", e);
     }
   }
 
@@ -95,7 +103,8 @@ final class Pkcs8Encryption {
                     new KeyFileException(
                         KeyFileProblem.notEncryptedPem(file, "another encryption scheme")));
     byte[] plain = decrypted(file, scheme, passphrase);
-    // One wrong passphrase in 256 decrypts to a valid padding, but not to PKCS#8.
+    // About 1 in 256 wrong passphrases yields valid padding, so a parse error also means a wrong
+    // passphrase.
     PrivateKeyInfo info =
         structure(() -> PrivateKeyInfo.getInstance(plain))
             .orElseThrow(() -> new KeyFileException(KeyFileProblem.wrongPassphrase(file)));
@@ -115,7 +124,7 @@ final class Pkcs8Encryption {
     } catch (BadPaddingException | IllegalBlockSizeException e) {
       throw new KeyFileException(KeyFileProblem.wrongPassphrase(file));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has PBKDF2 and AES", e);
+      throw new IllegalStateException("this JDK does not support PBKDF2 or AES", e);
     }
   }
 
@@ -136,7 +145,10 @@ final class Pkcs8Encryption {
                     KeyFileProblem.notEd25519(file, "an Ed25519 key that is not 32 bytes")));
   }
 
-  /** Parses a structure; BouncyCastle reports malformed bytes by various unchecked exceptions. */
+  /**
+   * Parses ASN.1, or returns empty. BouncyCastle reports malformed input with various unchecked
+   * exceptions.
+   */
   private static <T> Optional<T> structure(Supplier<T> parse) {
     try {
       return Optional.ofNullable(parse.get());

@@ -8,7 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The rule for files with a secret in them: nobody but their owner may use them. */
+/** Checks that a file with a secret is accessible only to its owner. */
 final class SecretFile {
   private static final Set<PosixFilePermission> OWNER =
       EnumSet.of(
@@ -19,9 +19,10 @@ final class SecretFile {
   private SecretFile() {}
 
   /**
-   * Requires that group and others have no rights, where the file system knows rights.
+   * Checks that the group and other users have no permissions. File systems without POSIX
+   * permissions always pass.
    *
-   * @throws KeyFileException with the rights that were found
+   * @throws KeyFileException if the permissions are too open
    */
   static void requirePrivate(Path file) throws IOException, KeyFileException {
     if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -32,8 +33,8 @@ final class SecretFile {
       throw new KeyFileException(
           KeyFileProblem.unusable(
               file,
-              "rights " + PosixFilePermissions.toString(rights),
-              "rw------- (chmod 600): it holds a secret"));
+              "permissions " + PosixFilePermissions.toString(rights),
+              "rw------- because the file holds a secret (run chmod 600)"));
     }
   }
 }

@@ -11,9 +11,9 @@ import org.alphadelta.core.Signature;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts exactly one self-signed Ed25519 certificate that is valid now and whose signature
- * verifies. It authenticates nobody: it only ensures that the session has one raw key. The extended
- * class keeps the JDK from adding checks of its own.
+ * Accepts a chain of exactly one currently valid, self-signed Ed25519 certificate. It does not
+ * decide whether the key is trusted. It extends {@link X509ExtendedTrustManager} so that the JDK
+ * adds no checks of its own.
  */
 final class SelfSignedTrustManager extends X509ExtendedTrustManager {
   private static final String ED25519 = "1.3.101.112";
@@ -56,7 +56,7 @@ final class SelfSignedTrustManager extends X509ExtendedTrustManager {
     check(chain);
   }
 
-  /** None: any node may present its certificate, so no issuers are named. */
+  /** Returns no issuers, because every node signs its own certificate. */
   @Override
   public X509Certificate[] getAcceptedIssuers() {
     return new X509Certificate[0];
@@ -83,7 +83,8 @@ final class SelfSignedTrustManager extends X509ExtendedTrustManager {
     }
     certificate.checkValidity();
     if (!isSignedBy(key, certificate)) {
-      throw new CertificateException("found a signature that does not verify, expected its own");
+      throw new CertificateException(
+          "the certificate's signature does not verify with its own key");
     }
   }
 

@@ -12,30 +12,29 @@ import org.alphadelta.core.SignatureVerifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A verifier that remembers which signatures are valid, so that a node checks each once: when it
- * arrives, and not again when its block is built, validated and executed. Any thread may use it;
- * one that asks while another checks the same signature waits for that result.
+ * A thread-safe verifier that caches valid signatures. A node verifies a signature when it arrives,
+ * and not again when the block is built, validated and executed. Concurrent calls for the same
+ * signature share one verification.
  *
- * <p>A signature is known by the SHA-256 of key, message and signature together. An id that leaves
- * out the signature would let one valid signature vouch for another one, and nodes would judge one
- * block differently. Only valid ones are kept: whoever wants to fill the memory needs signatures of
- * keys that the callers care about, which are those of members and of funded accounts.
+ * <p>The cache key is the SHA-256 of key, message and signature. If it left out the signature, a
+ * forged signature could pass on some nodes and fail on others. Only valid signatures are cached,
+ * so filling the cache requires the key of a committee member or a funded account.
  *
- * <p>There are two generations. A full young one becomes the old one, whose entries are forgotten
- * unless they were used since.
+ * <p>The cache has two generations. When the young one is full, it replaces the old one. An entry
+ * that is used again is copied to the young generation.
  */
 public final class VerifiedSignatures implements SignatureVerifier {
-  /** Has room for three full blocks; about 4 MB in each generation. */
+  /** The number of entries per generation, enough for three full blocks (about 4 MB). */
   public static final int GENERATION = 32_768;
 
-  /** Fewer signatures are checked before another thread has woken. */
+  /** Smaller batches are not worth waking other threads for. */
   private static final int MANY = 8;
 
   private final SignatureVerifier verifier;
   private final int most;
   private volatile Generations known = new Generations(fresh(), fresh());
 
-  /** Sets of questions; the values are always true. */
+  /** Two sets of cache keys. The map values are always true. */
   private record Generations(
       ConcurrentHashMap<Hash, Boolean> young, ConcurrentHashMap<Hash, Boolean> old) {}
 
@@ -50,15 +49,15 @@ public final class VerifiedSignatures implements SignatureVerifier {
 
   @Override
   public boolean verify(PublicKey key, Bytes message, Signature signature) {
-    Hash question = Sha256.tagged("adn/verified", key.bytes(), message, signature.bytes());
+    Hash cacheKey = Sha256.tagged("adn/verified", key.bytes(), message, signature.bytes());
     Generations now = known;
-    if (now.young().containsKey(question)) {
+    if (now.young().containsKey(cacheKey)) {
       return true;
     }
     @Nullable Boolean valid =
         now.young()
             .computeIfAbsent(
-                question,
+                cacheKey,
                 asked ->
                     now.old().containsKey(asked) || verifier.verify(key, message, signature)
                         ? true
@@ -72,7 +71,10 @@ public final class VerifiedSignatures implements SignatureVerifier {
     return true;
   }
 
-  /** Checks on all processors; each stops at a forged claim, so many of those cost no more. */
+  /**
+   * Fills the cache using all processors. It stops at the first invalid claim, so many forgeries
+   * cost no more than one.
+   */
   @Override
   public <T> void expect(List<T> claims, BiPredicate<T, SignatureVerifier> rule) {
     if (claims.size() >= MANY) {

@@ -1,11 +1,10 @@
 /**
- * Signing and verification, key files, certificates and the TLS between nodes: the only user of
- * BouncyCastle.
+ * Ed25519 signing and verification, key files, and TLS between nodes. This is the only package that
+ * uses BouncyCastle, and it registers no security provider. It does not know what the signed bytes
+ * mean.
  *
- * <p>One Ed25519 verifier serves everything this project signs; the JDK verifies only inside TLS.
- * No security provider is registered or looked up by order. Must not know: what is signed and why,
- * committees, peers, actors, homes. Read first: {@link org.alphadelta.crypto.Ed25519}, {@link
- * org.alphadelta.crypto.KeyFile}, {@link org.alphadelta.crypto.NodeTls}.
+ * <p>Start with {@link org.alphadelta.crypto.Ed25519}, which verifies every signature outside TLS.
+ * Then read {@link org.alphadelta.crypto.KeyFile} and {@link org.alphadelta.crypto.NodeTls}.
  */
 @NullMarked
 package org.alphadelta.crypto;

@@ -21,13 +21,13 @@ public final class ActorRefs {
   }
 
   /**
-   * The actor of this name; a dead reference when the actor is gone.
+   * Resolves a serialized reference. If the actor has stopped, messages to it become dead letters.
    *
-   * @throws IllegalArgumentException when the text names no actor
+   * @throws IllegalArgumentException if the text is not an actor path
    */
   public <T> ActorRef<T> read(String text) {
     if (ActorPathExtractor.unapply(text).isEmpty()) {
-      throw new IllegalArgumentException("found '" + text + "', expected a reference of an actor");
+      throw new IllegalArgumentException("found '" + text + "', expected an actor path");
     }
     return resolver.resolveActorRef(text);
   }

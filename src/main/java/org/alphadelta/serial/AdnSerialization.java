@@ -8,13 +8,16 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.Linked;
 
 /**
- * Registers the serializers of an actor system, with the codecs of the build; used with {@code adn-
- * serialization.conf}, which turns Java serialization off.
+ * Registers adn's serializers with an actor system. {@code adn-serialization.conf} turns Java
+ * serialization off.
  */
 public final class AdnSerialization {
   private AdnSerialization() {}
 
-  /** For a node, whose actors say nothing to another machine. */
+  /**
+   * Returns the setup for a node's actor system, which journals events but sends no remote
+   * messages.
+   */
   public static SerializationSetup ofEvents(EventCodecs events) {
     return SerializationSetup.create(
         system ->
@@ -23,7 +26,10 @@ public final class AdnSerialization {
                     "adn-journal", new JournalSerializer(events), List.of(Linked.class))));
   }
 
-  /** For the cluster of a validator's machines, which stores nothing. */
+  /**
+   * Returns the setup for the actor system that connects a validator's machines, which stores
+   * nothing.
+   */
   public static SerializationSetup ofMessages() {
     return SerializationSetup.create(
         system ->

@@ -5,7 +5,10 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.serial.proto.CommandResultAccepted;
 import org.alphadelta.serial.proto.CommandResultRefused;
 
-/** Codecs of command results, which may come from another machine than the one that asked. */
+/**
+ * Codecs for command results, which the seat holder sends back to the machine that forwarded the
+ * command.
+ */
 public final class CommandResultMessages {
   public static final List<MessageCodec<?, ?>> ALL =
       List.of(

@@ -11,8 +11,8 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Linked;
 
 /**
- * Serializes linked events for the journal: the record's canonical bytes under one manifest,
- * whatever the event. Links are verified by the actor that replays and by the inspector.
+ * Serializes every journal event as the canonical bytes of its hash-linked record, under a single
+ * manifest. The hash links are verified elsewhere, during replay and by the journal verifier.
  */
 public final class JournalSerializer extends SerializerWithStringManifest {
   private final EventCodecs codecs;
@@ -42,7 +42,8 @@ public final class JournalSerializer extends SerializerWithStringManifest {
   @Override
   public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
     if (!manifest.equals(JournalFormat.MANIFEST)) {
-      throw new NotSerializableException("journal record with manifest '" + manifest + "'");
+      throw new NotSerializableException(
+          "the journal record has the unknown manifest '" + manifest + "'");
     }
     JournalRecord record =
         switch (JournalRecord.CODEC.decode(Bytes.of(bytes))) {

@@ -17,7 +17,7 @@ import org.alphadelta.serial.proto.MachineRoster;
 import org.alphadelta.serial.proto.MachineSubmit;
 import org.alphadelta.serial.proto.MachineVote;
 
-/** Codecs of what the machines of a validator and their coordinator say to each other. */
+/** Codecs for the messages between the machines of a clustered validator and their coordinator. */
 final class MachineMessages {
 
   static final List<MessageCodec<?, ?>> ALL =
@@ -104,7 +104,7 @@ final class MachineMessages {
         refs.read(fields.getReplyTo()));
   }
 
-  /** A payload under the number of its kind, as in a transaction. */
+  /** Returns a codec that encodes a payload with its type tag, as in a transaction. */
   private static Codec<Payload> payload() {
     return Codec.of(
         "payload",

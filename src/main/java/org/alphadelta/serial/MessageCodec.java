@@ -7,9 +7,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * One kind of message between the machines of one operator: its manifest, short and versioned
- * ({@code machine.vote.1}), the actor's class {@code type}, and its protobuf message {@code P}.
- * {@code reader} throws {@link IllegalArgumentException} on fields that make no {@code M}.
+ * Converts one type of message between a validator's machines to protobuf and back.
+ *
+ * @param manifest a short, versioned name such as {@code machine.vote.1}
+ * @param reader throws {@link IllegalArgumentException} if the fields are invalid
  */
 public record MessageCodec<M, P extends Message>(
     String manifest,
@@ -18,7 +19,7 @@ public record MessageCodec<M, P extends Message>(
     BiFunction<M, ActorRefs, P> writer,
     BiFunction<P, ActorRefs, M> reader) {
 
-  /** A codec of a message without actor references. */
+  /** Returns a codec for a message that contains no actor references. */
   public static <M, P extends Message> MessageCodec<M, P> of(
       String manifest,
       Class<M> type,

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Serializes marked messages between machines of one operator, each by its own codec. Never used
- * for stored data, nor between operators.
+ * Serializes the messages between the machines of a clustered validator. It is never used for
+ * stored data or for peer messages.
  */
 public final class MessageSerializer extends SerializerWithStringManifest {
-  /** Differs from the identifier of every other serializer. */
+  /** The Akka serializer id, which must be unique in the actor system. */
   public static final int IDENTIFIER = 7302;
 
   private static final List<MessageCodec<?, ?>> CODECS =
@@ -64,8 +64,8 @@ public final class MessageSerializer extends SerializerWithStringManifest {
   }
 
   /**
-   * Looked up per message, because the typed system does not exist yet when serializers are
-   * created.
+   * Creates the resolver on each use, because the typed actor system does not exist yet when this
+   * serializer is created.
    */
   private ActorRefs refs() {
     return new ActorRefs(Adapter.toTyped(system));

@@ -7,8 +7,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Codec;
 
 /**
- * Converts domain values to fields of a protobuf message and back; fields that make no value are
- * refused with {@link IllegalArgumentException}.
+ * Converts domain values to protobuf fields and back. An invalid field causes an {@link
+ * IllegalArgumentException}.
  */
 public final class ProtoFields {
   private ProtoFields() {}

@@ -1,9 +1,9 @@
 /**
- * Serialization at the boundary of an actor system: events into the journal, messages to other
- * machines of the same operator. Java serialization is off; every manifest is short and ours.
+ * Akka serializers for journal events and for messages between the machines of a clustered
+ * validator. Java serialization is turned off. The peer protocol is separate, in the {@code wire}
+ * package.
  *
- * <p>Must not know: the protocol between operators (that is {@code wire}), what a message leads to.
- * Read first: {@link org.alphadelta.serial.AdnSerialization}, {@link
+ * <p>Start with {@link org.alphadelta.serial.AdnSerialization} and {@link
  * org.alphadelta.serial.MessageCodec}.
  */
 @NullMarked

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FewDescriptorsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final String SAYS = "accepts no connection for now: ";
+  private static final String SAYS = "cannot accept connections";
 
   @TempDir private Path directory;
 
@@ -39,7 +39,7 @@ class FewDescriptorsTest {
 
       process.outputWriter().append('\n').flush();
       assertThat(out.readLine()).isEqualTo("full");
-      // The waiting port had a descriptor already, and the process may have closed others since.
+      // A blocked accept may have reserved a descriptor, so several connections may be needed.
       await()
           .atMost(PATIENCE)
           .pollInterval(Duration.ofMillis(500))

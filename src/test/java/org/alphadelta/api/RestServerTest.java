@@ -130,6 +130,7 @@ class RestServerTest {
                 .header("If-None-Match", tag));
     assertThat(again.statusCode()).isEqualTo(304);
     assertThat(again.body()).isEmpty();
+    assertThat(again.headers().firstValue("Content-Length")).isEmpty();
     assertThat(servers.get("/network/alpha/block/latest").headers().firstValue("ETag")).isEmpty();
   }
 
@@ -381,7 +382,6 @@ class RestServerTest {
     int taken = servers.open.getPort();
     assertThatThrownBy(() -> second.bind("127.0.0.1", taken))
         .isInstanceOf(BindFailure.class)
-        .hasMessageContaining("127.0.0.1:" + taken)
-        .hasMessageContaining("expected a free port");
+        .hasMessageContaining("127.0.0.1:" + taken);
   }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A process whose heap is full but for a little, which it uses again and again. */
+/** Runs a process whose heap is almost full and which keeps allocating. */
 @Tag("slow")
 class HeapWatchdogTest {
   @Test
@@ -37,7 +37,7 @@ class HeapWatchdogTest {
     }
   }
 
-  /** Keeps small objects, as many as there is room for, and gives a hundredth back. */
+  /** Fills the heap with small objects, then frees one percent of them. */
   static final class Full {
     private static final int BLOCK = 1_000;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A process that logs what a stranger wrote, by the configuration that nodes have. */
+/** Runs a process that logs untrusted text with the node's logging configuration. */
 class LogLineTest {
   private static final String HOSTILE =
       "a\u001b]0;t\u0007\r\n"

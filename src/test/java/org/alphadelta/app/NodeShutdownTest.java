@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A whole node in this process, whose actor system ends while the node has no reason to. */
+/** Runs a whole node in this process and terminates its actor system from outside. */
 @NotInMainnetBuild
 @Tag("slow")
 class NodeShutdownTest {
@@ -65,7 +65,7 @@ class NodeShutdownTest {
     assertThat(journal.out()).contains("Stopped with exit code " + exitCode + ": " + why);
   }
 
-  /** It would end this process when another test collects garbage for a while. */
+  /** A leftover watchdog could halt the test JVM during another test's garbage collection. */
   @AfterEach
   void theWatchOverTheHeapEndsWithTheNode() {
     await()
@@ -77,7 +77,7 @@ class NodeShutdownTest {
                     .doesNotContain(HeapWatchdog.THREAD));
   }
 
-  /** Then no phase of an orderly shutdown runs. */
+  /** When the guardian stops, the coordinated shutdown phases do not run. */
   @Test
   void theProcessEndsWithItsGuardianToo() throws Exception {
     Home home = new Home(SoleValidator.found(directory).home());
@@ -114,7 +114,7 @@ class NodeShutdownTest {
     return ended.get(SoleValidator.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** The upgrade's place is where a test gets at the actor system. */
+  /** The upgrade actor's factory gives the test access to the actor system. */
   private static NodeProcess node(Home home, CompletableFuture<ActorSystem<?>> system)
       throws Exception {
     return node(

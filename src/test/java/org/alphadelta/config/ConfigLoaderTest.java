@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Precedence and every kind of mistake; does not look at what a value is used for. */
+/** Tests the precedence of configuration sources and every kind of configuration error. */
 class ConfigLoaderTest {
   private static final String HEX = "a".repeat(64);
 

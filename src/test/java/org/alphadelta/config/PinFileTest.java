@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a pin file may hold; does not know who the governors are. */
+/** Tests which pin files are accepted. */
 class PinFileTest {
   private static final PublicKey ONE = key("one");
   private static final PublicKey TWO = key("two");

@@ -16,8 +16,8 @@ import org.alphadelta.core.Vectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The verifier against vectors of others. Where verifiers differ, our verdicts are frozen: a change
- * would fork chains.
+ * Tests the verifier against published vectors. Results for edge cases are pinned, because a change
+ * would fork the chains.
  */
 class Ed25519VectorsTest {
   private static final String VERDICTS = "/ed25519-verdicts.properties";
@@ -101,7 +101,10 @@ class Ed25519VectorsTest {
     }
   }
 
-  /** The frozen numbers as a rule: a residue of small order is forgiven, nothing else is. */
+  /**
+   * States the pinned results as a rule: only a small-order difference in the equation is
+   * tolerated.
+   */
   @Test
   void refusesExactlySmallOrderKeysAndOtherEncodings() {
     for (JsonNode test : Vectors.json("cctv-ed25519/VALIDATIONVECTORS.json.gz")) {
@@ -133,7 +136,7 @@ class Ed25519VectorsTest {
     assertThat(cases).isEqualTo(128);
   }
 
-  /** A signature of another length than 64 cannot even be spoken of. */
+  /** A signature that is not 64 bytes long cannot be constructed, so it counts as rejected. */
   private static boolean accepts(String key, Bytes message, Bytes signature) {
     return signature.length() == Signature.LENGTH
         && Ed25519.verifier().verify(PublicKey.ofHex(key), message, new Signature(signature));

@@ -71,7 +71,7 @@ class NodeTlsTest {
     assertThat(client.protocol()).isEqualTo("TLSv1.3");
   }
 
-  /** The price of an answer's bytes holds for this cipher from a node's first second. */
+  /** Peers are charged per byte at a rate that only ChaCha20 meets before JIT compilation. */
   @Test
   void aServerChoosesChaChaThoughTheClientPrefersAes() throws Exception {
     SSLEngine stranger = Stranger.honest(CLIENT).engine("TLSv1.3", true);
@@ -97,7 +97,7 @@ class NodeTlsTest {
     }
   }
 
-  /** The strangers' way of connecting is sound: with an honest certificate it is let in. */
+  /** A control for the rejection tests: the same test peer is accepted with a valid certificate. */
   @Test
   void aStrangerWithAHonestCertificateIsLetIn() throws Exception {
     SSLEngine stranger = Stranger.honest(CLIENT).engine("TLSv1.3", true);
@@ -153,8 +153,8 @@ class NodeTlsTest {
   }
 
   /**
-   * The trust manager alone, where the agreed signature schemes would have refused before it was
-   * asked.
+   * Tests the trust manager directly, because a real handshake would fail earlier on the signature
+   * scheme.
    */
   @ParameterizedTest
   @MethodSource("refused")

@@ -11,8 +11,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Key files of which the passphrase is checked at once, for tests that are about something else: to
- * try a passphrase takes a tenth of a second on purpose.
+ * Writes key files that decrypt quickly, for tests that are not about encryption. Normal key
+ * stretching takes about 0.1 s.
  */
 public final class QuickKeys {
   private QuickKeys() {}

@@ -23,10 +23,7 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/**
- * Somebody on the other end of a TLS connection who trusts everybody and shows what it likes: a
- * certificate chain with the key of its first certificate; without a key, no certificate.
- */
+/** A TLS test peer that trusts every certificate and presents an arbitrary chain, or none. */
 record Stranger(String name, Optional<PrivateKey> key, List<X509Certificate> chain) {
   @Override
   public String toString() {
@@ -77,7 +74,7 @@ record Stranger(String name, Optional<PrivateKey> key, List<X509Certificate> cha
                 .build(new JcaContentSignerBuilder(algorithm).build(signer.getPrivate())));
   }
 
-  /** A fresh engine of this stranger. */
+  /** Returns a new engine for this peer. */
   SSLEngine engine(String protocol, boolean client) throws Exception {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(

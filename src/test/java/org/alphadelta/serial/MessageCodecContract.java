@@ -29,12 +29,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What every codec of a protocol between the machines of one validator keeps. */
+/** The tests that every codec for messages between a validator's machines must pass. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class MessageCodecContract {
   private static final int SEEDS = 20;
 
-  /** A number that no message gives to a field. */
+  /** A field number that no message uses. */
   private static final int UNKNOWN_FIELD = 3000;
 
   private static final int UNKNOWN_ENUM_NUMBER = 99;
@@ -77,7 +77,7 @@ public abstract class MessageCodecContract {
     return operator;
   }
 
-  /** The message after it went through its bytes. */
+  /** Returns the message after encoding and decoding it. */
   protected final <M> M there(M message) {
     MessageCodec<M, ?> codec = codec(message);
     return codec.decode(codec.encode(message, refs), refs);
@@ -126,7 +126,7 @@ public abstract class MessageCodecContract {
     }
   }
 
-  /** What a newer machine adds at any place, an older one passes over. */
+  /** An older machine must ignore fields that a newer machine adds at any depth. */
   @ParameterizedTest
   @MethodSource("types")
   void unknownFieldsArePassedOver(Class<?> type) {

@@ -18,7 +18,10 @@ import org.alphadelta.swap.SuccessionCheck;
 import org.alphadelta.swap.SwapCodecs;
 import org.alphadelta.swap.cli.UpgradeCommand;
 
-/** Additions of a build that can carry out upgrades. */
+/**
+ * Connects the upgrade code to the node. The mainnet build replaces this class with an empty
+ * version.
+ */
 public final class Upgrades {
   private Upgrades() {}
 
@@ -26,32 +29,36 @@ public final class Upgrades {
     return true;
   }
 
-  /** Additional configuration keys. */
+  /** Returns the configuration keys for upgrades. */
   public static List<Setting<?>> settings() {
     return List.of(UpgradeCommand.FREE_SPACE);
   }
 
-  /** Codecs of additional events. */
+  /** Returns the codecs of the upgrade's journal events. */
   public static List<EventCodec<?>> codecs() {
     return SwapCodecs.ALL;
   }
 
-  /** Additional checks of what events mean. */
+  /** Returns the checks that the journal verifier applies to upgrade events. */
   public static List<Supplier<SemanticCheck>> rules() {
     return List.of(() -> new SuccessionCheck(Ed25519.verifier()));
   }
 
-  /** Additional event-sourced actors before their first event. */
+  /** Returns the initial state of the event-sourced upgrade actor, for replaying its journal. */
   public static List<Journaled<?, ?>> actors() {
     return List.of(ChainSwap.start());
   }
 
-  /** Additional commands. */
+  /** Returns the {@code adn upgrade} commands. */
   public static List<Object> commands(CliContext context) {
     return List.of(UpgradeCommand.tree(context));
   }
 
-  /** The actor behind the port; {@code runs}: what this build does. Its file work blocks. */
+  /**
+   * Returns the factory of the upgrade actor, which does blocking file I/O.
+   *
+   * @param runs whether this build can run a network
+   */
   public static UpgradeProtocol.Upgrades succession(
       Journaling journaling, Predicate<NetworkId> runs) {
     return (node, environment) ->

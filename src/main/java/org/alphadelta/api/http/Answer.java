@@ -1,12 +1,7 @@
 package org.alphadelta.api.http;
 
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -29,10 +24,6 @@ public record Answer(
   private static final String ETAG = "ETag";
   public static final String JSON = "application/json";
   public static final String PROBLEM_JSON = "application/problem+json";
-
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
 
   public Answer {
     headers = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(headers));
@@ -89,29 +80,5 @@ public record Answer(
     // revalidate.
     all.put("Cache-Control", headers.containsKey(ETAG) ? "no-cache" : "no-store");
     return all;
-  }
-
-  /** Status line and headers; {@code isKept}: whether another request may follow. */
-  byte[] head(boolean isKept) {
-    StringBuilder head = new StringBuilder("HTTP/1.1 ");
-    head.append(status.code()).append(' ').append(status.title()).append("\r\n");
-    head.append("Date: ").append(DATE.format(Instant.now())).append("\r\n");
-    head.append("Connection: ").append(isKept ? "keep-alive" : "close").append("\r\n");
-    if (status != Status.NOT_MODIFIED) {
-      head.append("Content-Type: ").append(contentType).append("\r\n");
-      if (sequel.isEmpty()) {
-        head.append("Content-Length: ").append(body.length()).append("\r\n");
-      }
-    }
-    allHeaders().forEach((name, value) -> field(head, name, value));
-    HttpGateway.SECURITY_HEADERS.forEach((name, value) -> field(head, name, value));
-    return head.append("\r\n").toString().getBytes(StandardCharsets.US_ASCII);
-  }
-
-  private static void field(StringBuilder head, String name, String value) {
-    if (value.chars().anyMatch(c -> c < ' ' || c > '~')) {
-      throw new IllegalStateException("a header that would not be one line: " + name);
-    }
-    head.append(name).append(": ").append(value).append("\r\n");
   }
 }

@@ -4,8 +4,8 @@ import java.net.BindException;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * A port could not be bound: the operator's host or port is not available. The message is the one
- * line for the operator; the caller chooses the exit code.
+ * Thrown when a TCP port cannot be bound. The message is one line for the operator, and the caller
+ * chooses the exit code.
  */
 public final class BindFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -14,9 +14,9 @@ public final class BindFailure extends RuntimeException {
     super(
         "cannot listen on "
             + ListenAddress.text(host, port)
-            + ": found "
+            + ": "
             + reason(cause)
-            + ", expected a free port",
+            + ". Choose a free port and an address of this machine.",
         cause);
   }
 

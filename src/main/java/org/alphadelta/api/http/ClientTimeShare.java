@@ -13,24 +13,28 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.TimeDebt;
 
 /**
- * A share of time for all clients from other hosts together: one has its turn, and a rest follows
- * in proportion to what it took. Networks take turns, and so do their addresses. The operator's own
- * host never waits. Any thread may call it.
+ * Limits all remote clients together to a fraction of the time. One client is served at a time,
+ * followed by a delay in proportion to the time it took. Waiting clients are served round-robin,
+ * first by network and then by address. Clients on 127.0.0.1 or ::1 never wait. This class is
+ * thread-safe.
  */
 final class ClientTimeShare {
-  /** What a turn costs at least: the way from the socket and back. */
+  /** The minimum charge for a request, which covers reading from and writing to the socket. */
   static final long LEAST_NANOS = 125_000;
 
-  /** Rest that an idle port saves up. */
+  /** The maximum credit that an idle port accumulates. */
   static final long BURST_NANOS = Duration.ofMillis(250).toNanos();
 
-  /** The longest turn that others wait for, and the longest rest: the node itself may be slow. */
+  /**
+   * The longest time that clients wait for another client's request, and the longest delay after
+   * it. The cap keeps a slow node from blocking all clients.
+   */
   static final long LONGEST_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final Set<String> OWN_HOST = Set.of("127.0.0.1", "0:0:0:0:0:0:0:1");
 
-  /** Ends when it is closed. */
-  interface Turn extends AutoCloseable {
+  /** Permission to do one piece of work. Closing it charges the elapsed time. */
+  interface Permit extends AutoCloseable {
     @Override
     void close();
   }
@@ -42,7 +46,7 @@ final class ClientTimeShare {
   private final TimeDebt debt;
   private long nextNanos;
 
-  /** Turns take one in {@code part} of the time. */
+  /** Creates a share of {@code 1 / part} of the time. */
   ClientTimeShare(int part, MonotonicClock clock) {
     this.part = part;
     this.clock = clock;
@@ -50,8 +54,12 @@ final class ClientTimeShare {
     this.debt = new TimeDebt(BURST_NANOS, nextNanos);
   }
 
-  /** Waits for a turn of this client, or until its connection is dismissed. */
-  Turn take(InetAddress client) throws InterruptedIOException {
+  /**
+   * Blocks until this client may proceed.
+   *
+   * @throws InterruptedIOException if the client's connection is closed meanwhile
+   */
+  Permit take(InetAddress client) throws InterruptedIOException {
     if (OWN_HOST.contains(client.getHostAddress())) {
       return () -> {};
     }

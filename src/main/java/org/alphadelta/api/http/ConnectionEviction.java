@@ -9,53 +9,54 @@ import java.util.Optional;
 import org.alphadelta.actor.peer.AddressRange;
 
 /**
- * Chooses the client that has to leave when a newcomer finds no free connection. A newcomer always
- * gets in, so that nobody can shut others out by keeping connections: first leaves who keeps the
- * server waiting, at the address with the most connections. Sockets are not its concern.
+ * Chooses the connection to close when a new client finds no free slot. A new client is always
+ * admitted, so holding connections open cannot lock others out. The victim belongs to the new
+ * client's address if that address is at its limit, and otherwise to the address with the most
+ * connections.
  *
- * @param total connections of one port
- * @param perAddress connections from one address
+ * @param total the maximum number of connections to one port
+ * @param perAddress the maximum number of connections from one address
  */
 public record ConnectionEviction(int total, int perAddress) {
-  /** What a connection is doing, in the order in which it has to go. */
+  /** The current activity of a connection. Earlier constants are evicted first. */
   enum Activity {
-    /** The client is to send or to read. */
-    CLIENTS_TURN,
-    /** A whole request waits until others are answered. */
-    IN_LINE,
-    /** The node works on the answer. */
+    /** The server is waiting for the client to send or to read. */
+    AWAITING_CLIENT,
+    /** A complete request is waiting in a queue. */
+    QUEUED,
+    /** The node is computing the response. */
     SERVED
   }
 
   /**
-   * One connection.
+   * The state of one connection that matters for eviction.
    *
-   * @param isTrusted whether its client has shown the token; it leaves after all others
+   * @param isTrusted whether the client is authorized; authorized clients are evicted last
    * @param sinceNanos when the activity began, on a monotonic clock
    */
-  record Place(AddressRange from, boolean isTrusted, Activity activity, long sinceNanos) {
-    Place now(Activity next, long nanos) {
-      return new Place(from, isTrusted, next, nanos);
+  record Slot(AddressRange from, boolean isTrusted, Activity activity, long sinceNanos) {
+    Slot now(Activity next, long nanos) {
+      return new Slot(from, isTrusted, next, nanos);
     }
 
-    Place trusted() {
-      return new Place(from, true, activity, sinceNanos);
+    Slot trusted() {
+      return new Slot(from, true, activity, sinceNanos);
     }
   }
 
-  /** The part of a process's descriptors that one port may take; the rest is for the chains. */
+  /** One port may use at most an eighth of the process's file descriptors. */
   private static final int PART = 8;
 
-  /** As many places as a process with so many file descriptors can afford. */
+  /** Returns these limits, reduced to fit a process with the given file descriptor limit. */
   ConnectionEviction among(long descriptors) {
     int most = (int) Math.max(PART, Math.min(total, descriptors / PART));
     return new ConnectionEviction(most, Math.min(perAddress, most));
   }
 
-  /** The connection that a newcomer replaces; empty while there is room. */
-  <C> Optional<C> leaver(Map<C, Place> taken, AddressRange newcomer) {
+  /** Returns the connection to evict for a new client, or empty if a slot is free. */
+  <C> Optional<C> victim(Map<C, Slot> taken, AddressRange newcomer) {
     Map<AddressRange, Integer> counts = new HashMap<>();
-    taken.values().forEach(place -> counts.merge(place.from(), 1, Integer::sum));
+    taken.values().forEach(slot -> counts.merge(slot.from(), 1, Integer::sum));
     if (counts.getOrDefault(newcomer, 0) >= perAddress) {
       return first(taken, newcomer);
     }
@@ -66,28 +67,34 @@ public record ConnectionEviction(int total, int perAddress) {
             .flatMap(busiest -> first(taken, busiest.getKey()));
   }
 
-  /** The connection that has kept the server waiting longest, if since before {@code nanos}. */
-  static <C> Optional<C> waitingSince(Map<C, Place> taken, long nanos) {
+  /**
+   * Returns the connection to evict among those that have awaited their client since before {@code
+   * nanos}.
+   */
+  static <C> Optional<C> waitingSince(Map<C, Slot> taken, long nanos) {
     return taken.entrySet().stream()
-        .filter(entry -> entry.getValue().activity() == Activity.CLIENTS_TURN)
+        .filter(entry -> entry.getValue().activity() == Activity.AWAITING_CLIENT)
         .filter(entry -> entry.getValue().sinceNanos() - nanos < 0)
         .min(Map.Entry.comparingByValue(ORDER))
         .map(Map.Entry::getKey);
   }
 
-  private static <C> Optional<C> first(Map<C, Place> taken, AddressRange from) {
-    List<Map.Entry<C, Place>> candidates = new ArrayList<>(taken.entrySet());
+  private static <C> Optional<C> first(Map<C, Slot> taken, AddressRange from) {
+    List<Map.Entry<C, Slot>> candidates = new ArrayList<>(taken.entrySet());
     candidates.removeIf(entry -> !entry.getValue().from().equals(from));
     return candidates.stream().min(Map.Entry.comparingByValue(ORDER)).map(Map.Entry::getKey);
   }
 
-  /** Of those in line the last goes: the first would have waited for nothing. */
-  private static final Comparator<Place> ORDER =
-      Comparator.comparing(Place::isTrusted)
-          .thenComparing(Place::activity)
+  /**
+   * The eviction order. The oldest idle connection goes first, but the newest queued request does,
+   * because older requests are about to be served.
+   */
+  private static final Comparator<Slot> ORDER =
+      Comparator.comparing(Slot::isTrusted)
+          .thenComparing(Slot::activity)
           .thenComparing(
               (a, b) -> {
                 int older = Long.signum(a.sinceNanos() - b.sinceNanos());
-                return a.activity() == Activity.IN_LINE ? -older : older;
+                return a.activity() == Activity.QUEUED ? -older : older;
               });
 }

@@ -2,44 +2,45 @@ package org.alphadelta.api.http;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.core.Bytes;
+import org.eclipse.jetty.util.BufferUtil;
 
 /**
- * Keeps an answer of server-sent events going until its reader leaves. Each part is the answer to
- * the same request with a later {@code Last-Event-ID}, so it waits in line and is bounded as any
- * other. Between parts a reader holds its connection and nothing else.
+ * Sends server-sent events until the client disconnects. Each batch is produced by repeating the
+ * request with a later {@code Last-Event-ID}, so it is queued and limited like any other request.
+ * Between batches, the client holds only its connection slot.
  */
-public record EventStream(
-    HttpGateway gateway, HttpConnection.Exchange exchange, DeadlineInput client) {
-  /** A comment is sent after so much silence, so that proxies keep the connection. */
+public record EventStream(HttpGateway gateway, Exchange exchange) {
+  /**
+   * After this long without events, a comment line is sent so that proxies keep the connection
+   * open.
+   */
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(5);
 
-  /** How often a waiting reader looks for news. */
-  private static final Duration PAUSE = Duration.ofMillis(250);
+  /** How often an idle stream checks for new events. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private static final Bytes RECONNECT_AFTER_A_SECOND = Bytes.utf8("retry: 1000\n\n");
   private static final Bytes KEEP_ALIVE = Bytes.utf8(": keep-alive\n\n");
 
-  /** Where a stream goes on; {@code hasNews} answers from memory. */
+  /** The position at which a stream continues. {@code hasNews} must not block or read the disk. */
   public record Sequel(String lastEventId, BooleanSupplier hasNews) {}
 
-  /** Sends the parts after the first one; it ends by an exception when the reader has gone. */
-  void follow(RequestHead request, Sequel first) throws IOException {
-    exchange.write(RECONNECT_AFTER_A_SECOND);
+  /** Sends all batches after the first. Ends with an IOException when the client disconnects. */
+  void follow(Sequel first) throws IOException {
+    exchange.write(RECONNECT_AFTER_A_SECOND, false);
     Sequel at = first;
     while (true) {
       awaitNews(at);
-      Answer part = gateway.answer(request.after(at.lastEventId()), exchange);
-      Sequel next = part.sequel().orElse(at);
+      Sequel next = gateway.sendEvents(exchange, at);
       if (next.lastEventId().equals(at.lastEventId())) {
-        // The node is busy, or its journal does not answer: the reader loses nothing by waiting.
-        exchange.write(KEEP_ALIVE);
+        // The node is busy or the journal did not respond. The next attempt resumes at the same
+        // event.
+        exchange.write(KEEP_ALIVE, false);
         pause();
-      } else {
-        exchange.write(part.body());
       }
       at = next;
     }
@@ -49,21 +50,23 @@ public record EventStream(
     Duration silence = Duration.ZERO;
     while (!at.hasNews().getAsBoolean()) {
       pause();
-      silence = silence.plus(PAUSE);
+      silence = silence.plus(POLL_INTERVAL);
       if (silence.compareTo(LONGEST_SILENCE) >= 0) {
-        exchange.write(KEEP_ALIVE);
+        exchange.write(KEEP_ALIVE, false);
         silence = Duration.ZERO;
       }
     }
   }
 
-  /** Waits on the socket, so that a reader that leaves frees its place at once. */
+  /** Sleeps for one poll interval, then checks that the client is still connected and silent. */
   private void pause() throws IOException {
-    client.allow(PAUSE);
     try {
-      throw new EOFException(client.read() < 0 ? "the reader has gone" : "a reader sends nothing");
-    } catch (SocketTimeoutException e) {
-      // It is still there.
+      Thread.sleep(POLL_INTERVAL);
+    } catch (InterruptedException e) {
+      throw new InterruptedIOException("the connection was closed");
+    }
+    if (exchange.connection().fill(BufferUtil.allocate(1)) != 0) {
+      throw new EOFException("the client has left the event stream");
     }
   }
 }

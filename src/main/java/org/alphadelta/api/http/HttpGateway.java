@@ -10,15 +10,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 
 /**
- * Turns HTTP requests into calls of a route table. Few are worked on at a time, so that clients
- * have their share of processor and heap and no more; the others wait in line.
+ * Passes HTTP requests to a route table. Only a few requests are processed at a time and the rest
+ * are queued, which bounds the CPU and heap that clients can use. Health checks bypass the queue.
  */
 public final class HttpGateway {
-  /** Browsers may not run, frame or sniff these answers. */
+  /** Headers that forbid browsers to execute, frame or MIME-sniff a response. */
   static final Map<String, String> SECURITY_HEADERS =
       Map.of(
           "X-Content-Type-Options", "nosniff",
@@ -27,12 +26,12 @@ public final class HttpGateway {
           "Cross-Origin-Resource-Policy", "same-origin");
 
   private static final int MOST_SERVED = 4;
-  private static final int LINE_SECONDS = 10;
+  private static final int QUEUE_SECONDS = 10;
 
-  /** Requests with a body that one address may have in line: more would only wait longer. */
+  /** The maximum number of pending requests with a body per address. */
   static final int MOST_SUBMITTED = 50;
 
-  /** Clients from other hosts have one in so many parts of the time. */
+  /** Remote clients together may use an eighth of the time for having their requests read. */
   static final int READING_PART = 8;
 
   private static final int VITAL_PART = 16;
@@ -42,22 +41,23 @@ public final class HttpGateway {
   private final Gate gate;
   private final Semaphore served = new Semaphore(MOST_SERVED, true);
 
-  /**
-   * Requests with a body have a line before the common one, so that no reader waits behind many.
-   */
+  /** Requests with a body pass this extra queue first, so that they cannot crowd out queries. */
   private final Semaphore submitting = new Semaphore(MOST_SERVED, true);
 
   private final Map<InetAddress, Integer> submitted = new ConcurrentHashMap<>();
   private final LargeAnswers large = new LargeAnswers(MonotonicClock.system());
 
-  // Shares of their own, so that costly questions delay neither reading nor a look at the health.
+  // Separate shares keep expensive queries from delaying request parsing and health checks.
   private final ClientTimeShare reading =
       new ClientTimeShare(READING_PART, MonotonicClock.system());
   private final ClientTimeShare vital = new ClientTimeShare(VITAL_PART, MonotonicClock.system());
   private final ClientTimeShare working =
       new ClientTimeShare(WORKING_PART, MonotonicClock.system());
 
-  /** Admits a request, or refuses it before anything else in it is read. */
+  /**
+   * Checks a request's Authorization header. Returns the error response, or empty to admit the
+   * request.
+   */
   @FunctionalInterface
   public interface Gate {
     Optional<Answer> refuse(Optional<String> authorization);
@@ -68,39 +68,62 @@ public final class HttpGateway {
     this.gate = gate;
   }
 
-  /** Waits until a request of this client, or a kilobyte of one, may be parsed. */
+  /** Blocks until the client's share allows one more request, or one more kilobyte, to be read. */
   void awaitReading(InetAddress client) throws InterruptedIOException {
     reading.take(client).close();
   }
 
   /**
-   * The answer to a request.
+   * Sends the response to a request. For an event stream, this blocks until the client leaves.
    *
-   * @throws IOException when the client has gone
+   * @throws IOException if the client has disconnected or was too slow
    */
-  Answer answer(RequestHead head, HttpConnection.Exchange exchange) throws IOException {
-    Optional<Answer> refused = gate.refuse(head.header("authorization"));
+  void respond(Exchange exchange) throws IOException {
+    Optional<EventStream.Sequel> sequel = sendFirst(exchange);
+    if (sequel.isPresent() && !exchange.isHead()) {
+      new EventStream(this, exchange).follow(sequel.get());
+    }
+  }
+
+  private Optional<EventStream.Sequel> sendFirst(Exchange exchange) throws IOException {
+    try {
+      Answer answer = answer(exchange, exchange.header("Last-Event-ID"));
+      exchange.send(answer);
+      return answer.sequel();
+    } finally {
+      large.sent(exchange);
+    }
+  }
+
+  /** Sends the events after {@code at}, if there are any, and returns the new position. */
+  EventStream.Sequel sendEvents(Exchange exchange, EventStream.Sequel at) throws IOException {
+    try {
+      Answer part = answer(exchange, Optional.of(at.lastEventId()));
+      EventStream.Sequel next = part.sequel().orElse(at);
+      if (!next.lastEventId().equals(at.lastEventId())) {
+        exchange.write(part.body(), false);
+      }
+      return next;
+    } finally {
+      large.sent(exchange);
+    }
+  }
+
+  private Answer answer(Exchange exchange, Optional<String> lastEventId) throws IOException {
+    Optional<Answer> refused = gate.refuse(exchange.header("Authorization"));
     if (refused.isPresent()) {
       return refused.get();
     }
-    exchange.trust();
-    Call call =
-        new Call(
-            head.method(),
-            head.segments(),
-            Map.of(),
-            head.query(),
-            head.contentType(),
-            Bytes.EMPTY,
-            head.header("last-event-id"));
-    String method = head.method().equals("HEAD") ? "GET" : head.method();
+    exchange.connection().trust();
     try {
-      return switch (routes.find(method, head.segments())) {
+      Call call = exchange.call(lastEventId);
+      String method = exchange.isHead() ? "GET" : call.method();
+      return switch (routes.find(method, call.segments())) {
         case RouteTable.Found.NotFound() -> RouteTable.notFound(call);
         case RouteTable.Found.WrongMethod(String allowed) ->
-            RouteTable.wrongMethod(head.method(), allowed);
+            RouteTable.wrongMethod(call.method(), allowed);
         case RouteTable.Found.Route(Operation operation, Map<String, String> places) ->
-            handle(operation, call.at(places), exchange).unless(head.header("if-none-match"));
+            handle(operation, call.at(places), exchange).unless(exchange.header("If-None-Match"));
       };
     } catch (ProblemException e) {
       return e.problem().answer();
@@ -109,11 +132,11 @@ public final class HttpGateway {
     }
   }
 
-  private Answer handle(Operation operation, Call call, HttpConnection.Exchange exchange)
+  private Answer handle(Operation operation, Call call, Exchange exchange)
       throws IOException, InterruptedException {
     Operation.Body body = operation.body();
     if (body.maxBytes() == 0) {
-      return inTurn(operation, call, exchange);
+      return withinShare(operation, call, exchange);
     }
     if (!body.contentTypes().contains(call.contentType())) {
       String expected = String.join(" or ", body.contentTypes());
@@ -125,10 +148,10 @@ public final class HttpGateway {
           .exception();
     }
     Call whole = call.withBody(exchange.body(body.maxBytes()));
-    InetAddress client = exchange.client();
+    InetAddress client = exchange.connection().client();
     int waiting = submitted.merge(client, 1, Integer::sum);
     try {
-      return waiting > MOST_SUBMITTED ? overloaded() : inTurn(operation, whole, exchange);
+      return waiting > MOST_SUBMITTED ? overloaded() : withinShare(operation, whole, exchange);
     } finally {
       submitted.computeIfPresent(client, (same, count) -> count == 1 ? null : count - 1);
     }
@@ -138,16 +161,17 @@ public final class HttpGateway {
     return Problem.of(
             Status.TOO_MANY_REQUESTS,
             "overloaded",
-            MOST_SUBMITTED + " requests of this address wait already")
+            MOST_SUBMITTED
+                + " requests from this address are already pending. Try again in a second.")
         .answer()
         .with("Retry-After", "1");
   }
 
-  private Answer inTurn(Operation operation, Call whole, HttpConnection.Exchange exchange)
+  private Answer withinShare(Operation operation, Call whole, Exchange exchange)
       throws IOException, InterruptedException {
-    exchange.now(operation.isVital() ? Activity.SERVED : Activity.IN_LINE);
-    try (ClientTimeShare.Turn turn =
-        (operation.isVital() ? vital : working).take(exchange.client())) {
+    exchange.connection().now(operation.isVital() ? Activity.SERVED : Activity.QUEUED);
+    try (ClientTimeShare.Permit permit =
+        (operation.isVital() ? vital : working).take(exchange.connection().client())) {
       if (operation.isVital()) {
         return result(operation, whole);
       }
@@ -157,9 +181,9 @@ public final class HttpGateway {
     }
   }
 
-  private Answer submit(Operation operation, Call whole, HttpConnection.Exchange exchange)
+  private Answer submit(Operation operation, Call whole, Exchange exchange)
       throws InterruptedException {
-    if (!submitting.tryAcquire(LINE_SECONDS, TimeUnit.SECONDS)) {
+    if (!submitting.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS)) {
       return busy();
     }
     try {
@@ -169,22 +193,17 @@ public final class HttpGateway {
     }
   }
 
-  private Answer serve(Operation operation, Call whole, HttpConnection.Exchange exchange)
+  private Answer serve(Operation operation, Call whole, Exchange exchange)
       throws InterruptedException {
-    if (!served.tryAcquire(LINE_SECONDS, TimeUnit.SECONDS)) {
+    if (!served.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS)) {
       return busy();
     }
     try {
-      exchange.now(Activity.SERVED);
+      exchange.connection().now(Activity.SERVED);
       Answer answer = result(operation, whole);
-      if (answer.body().length() <= LargeAnswers.BYTES) {
-        return answer;
-      }
-      if (!large.begin(exchange)) {
-        return busy();
-      }
-      exchange.whenSent(() -> large.sent(exchange));
-      return answer;
+      return answer.body().length() <= LargeAnswers.BYTES || large.begin(exchange)
+          ? answer
+          : busy();
     } finally {
       served.release();
     }
@@ -194,12 +213,15 @@ public final class HttpGateway {
     try {
       return routes.answer(operation, call).toCompletableFuture().get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a route table turns failures into answers", e);
+      throw new IllegalStateException("the route table must turn every failure into a response", e);
     }
   }
 
   private static Answer busy() {
-    return Problem.of(Status.UNAVAILABLE, "busy", "the node answers others")
+    return Problem.of(
+            Status.UNAVAILABLE,
+            "busy",
+            "The node is busy with other requests. Try again in a second.")
         .answer()
         .with("Retry-After", "1");
   }

@@ -6,9 +6,9 @@ import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.ledger.LedgerRejections;
 
 /**
- * HTTP status of a refusal: 409 when the present state of the chain or the node prevents the
- * request, 429 when too many transactions wait, 422 when its content can never be accepted. The
- * refusal's code is decisive; the status is for clients that know no codes.
+ * Maps rejection codes to HTTP statuses: 409 if the current state of the chain or node prevents the
+ * request, 429 if the mempool is full, and 422 if the request can never be accepted. Clients should
+ * rely on the code, which is more precise than the status.
  */
 public final class Refusals {
   private static final List<String> CONFLICTS =
@@ -35,7 +35,7 @@ public final class Refusals {
 
   private Refusals() {}
 
-  /** The problem for bytes that cannot be decoded. */
+  /** Returns the problem details for a body that cannot be decoded. */
   public static Problem malformed(DecodingRejection rejection) {
     return switch (rejection.kind()) {
       case TOO_LARGE -> Problem.of(Status.TOO_LARGE, rejection);

@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Clients behind one that has its turn; the test moves the clock. */
+/** Queues clients behind a client that holds the permit, with a manual clock. */
 @Timeout(60)
 class ClientTimeShareTest {
   private final AtomicLong nanos = new AtomicLong(-5);
   private final ClientTimeShare turns = new ClientTimeShare(4, nanos::get);
   private final List<String> served = new CopyOnWriteArrayList<>();
 
-  private ClientTimeShare.Turn take(String address) throws IOException {
+  private ClientTimeShare.Permit take(String address) throws IOException {
     return turns.take(InetAddress.getByName(address));
   }
 
@@ -29,7 +29,7 @@ class ClientTimeShareTest {
             .daemon()
             .start(
                 () -> {
-                  try (ClientTimeShare.Turn turn = take(address)) {
+                  try (ClientTimeShare.Permit permit = take(address)) {
                     served.add(address);
                   } catch (IOException e) {
                     served.add("dismissed");
@@ -43,7 +43,7 @@ class ClientTimeShareTest {
 
   @Test
   void manyAddressesOfOneNetworkDelayAnotherByOneTurn() throws Exception {
-    ClientTimeShare.Turn first = take("10.0.0.1");
+    ClientTimeShare.Permit first = take("10.0.0.1");
     waiting("10.0.0.2");
     Thread last = waiting("10.0.0.3");
     waiting("10.0.1.1");
@@ -56,7 +56,7 @@ class ClientTimeShareTest {
 
   @Test
   void aDismissedClientKeepsNobodyWaiting() throws Exception {
-    ClientTimeShare.Turn first = take("10.0.0.1");
+    ClientTimeShare.Permit first = take("10.0.0.1");
     Thread dismissed = waiting("10.0.0.2");
     Thread next = waiting("10.0.0.3");
 
@@ -70,7 +70,7 @@ class ClientTimeShareTest {
 
   @Test
   void aLongTurnIsFollowedByARestForAllButTheOwnHost() throws Exception {
-    try (ClientTimeShare.Turn first = take("10.0.0.1")) {
+    try (ClientTimeShare.Permit first = take("10.0.0.1")) {
       nanos.addAndGet(ClientTimeShare.BURST_NANOS / 3);
     }
     Thread next = waiting("10.0.1.1");

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.alphadelta.actor.peer.AddressRange;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
-import org.alphadelta.api.http.ConnectionEviction.Place;
+import org.alphadelta.api.http.ConnectionEviction.Slot;
 import org.alphadelta.core.Bytes;
 import org.junit.jupiter.api.Test;
 
@@ -16,54 +16,54 @@ class ConnectionEvictionTest {
   private static final AddressRange C = new AddressRange(Bytes.of((byte) 3));
 
   private final ConnectionEviction places = new ConnectionEviction(4, 3);
-  private final Map<String, Place> taken = new LinkedHashMap<>();
+  private final Map<String, Slot> taken = new LinkedHashMap<>();
 
   @Test
   void nobodyLeavesWhileThereIsRoom() {
-    take("a1", A, Activity.CLIENTS_TURN, 1);
-    take("a2", A, Activity.CLIENTS_TURN, 2);
-    take("b1", B, Activity.CLIENTS_TURN, 3);
+    take("a1", A, Activity.AWAITING_CLIENT, 1);
+    take("a2", A, Activity.AWAITING_CLIENT, 2);
+    take("b1", B, Activity.AWAITING_CLIENT, 3);
 
-    assertThat(places.leaver(taken, A)).isEmpty();
+    assertThat(places.victim(taken, A)).isEmpty();
   }
 
   @Test
   void anAddressWithAllItsPlacesReplacesItsOwn() {
-    take("b1", B, Activity.CLIENTS_TURN, 0);
-    take("a1", A, Activity.CLIENTS_TURN, 2);
-    take("a2", A, Activity.CLIENTS_TURN, 1);
-    take("a3", A, Activity.CLIENTS_TURN, 3);
+    take("b1", B, Activity.AWAITING_CLIENT, 0);
+    take("a1", A, Activity.AWAITING_CLIENT, 2);
+    take("a2", A, Activity.AWAITING_CLIENT, 1);
+    take("a3", A, Activity.AWAITING_CLIENT, 3);
 
-    assertThat(places.leaver(taken, A)).contains("a2");
+    assertThat(places.victim(taken, A)).contains("a2");
   }
 
   @Test
   void aFullPortTakesFromTheAddressWithMost() {
-    take("b1", B, Activity.CLIENTS_TURN, 0);
-    take("c1", C, Activity.CLIENTS_TURN, 0);
+    take("b1", B, Activity.AWAITING_CLIENT, 0);
+    take("c1", C, Activity.AWAITING_CLIENT, 0);
     take("a1", A, Activity.SERVED, 1);
-    take("a2", A, Activity.IN_LINE, 2);
+    take("a2", A, Activity.QUEUED, 2);
 
-    assertThat(places.leaver(taken, B)).contains("a2");
+    assertThat(places.victim(taken, B)).contains("a2");
   }
 
   @Test
   void whoWaitsLongestInLineGoesLast() {
-    take("a1", A, Activity.IN_LINE, Long.MAX_VALUE);
-    take("a2", A, Activity.IN_LINE, Long.MIN_VALUE + 5); // later: the clock has passed its end
+    take("a1", A, Activity.QUEUED, Long.MAX_VALUE);
+    take("a2", A, Activity.QUEUED, Long.MIN_VALUE + 5); // later: the clock has passed its end
     take("a3", A, Activity.SERVED, 0);
 
-    assertThat(places.leaver(taken, A)).contains("a2");
+    assertThat(places.victim(taken, A)).contains("a2");
   }
 
   @Test
   void whoHasTheTokenGoesAfterAllOthers() {
-    take("known", A, Activity.CLIENTS_TURN, 0);
-    taken.replaceAll((name, place) -> place.trusted());
+    take("known", A, Activity.AWAITING_CLIENT, 0);
+    taken.replaceAll((name, slot) -> slot.trusted());
     take("a2", A, Activity.SERVED, 1);
     take("a3", A, Activity.SERVED, 2);
 
-    assertThat(places.leaver(taken, A)).contains("a2");
+    assertThat(places.victim(taken, A)).contains("a2");
   }
 
   @Test
@@ -77,6 +77,6 @@ class ConnectionEvictionTest {
   }
 
   private void take(String name, AddressRange from, Activity activity, long since) {
-    taken.put(name, new Place(from, false, activity, since));
+    taken.put(name, new Slot(from, false, activity, since));
   }
 }

@@ -21,19 +21,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The journal's live stream, over sockets. */
 @Tag("slow")
 class EventStreamTest {
-  private static final int PLACES = 8;
+  private static final int SLOTS = 8;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final FakeNode node = new FakeNode();
   private final List<EventClient> readers = new ArrayList<>();
   private final HttpServer server =
-      HttpServer.bind(
-          "127.0.0.1",
-          0,
-          new HttpGateway(
-              new RouteTable(RestServer.endpoints(node, NodeEvents.codecs())),
-              authorization -> Optional.empty()),
-          new ConnectionEviction(PLACES, PLACES));
+      HttpServer.listen(
+              "127.0.0.1",
+              0,
+              new HttpGateway(
+                  new RouteTable(RestServer.endpoints(node, NodeEvents.codecs())),
+                  authorization -> Optional.empty()),
+              new ConnectionEviction(SLOTS, SLOTS))
+          .serve();
 
   private EventClient reader(String lastEventId) throws IOException {
     readers.add(new EventClient(server.port(), lastEventId));
@@ -74,10 +75,10 @@ class EventStreamTest {
 
   @Test
   void waitingReadersAreBoundedAndShutNobodyOut() throws IOException {
-    for (int i = 0; i < 3 * PLACES; i++) {
+    for (int i = 0; i < 3 * SLOTS; i++) {
       assertThat(reader("genesis=2,governor=2").next("retry: ")).isEqualTo("1000");
     }
-    assertThat(server.connections()).isLessThanOrEqualTo(PLACES);
+    assertThat(server.connections()).isLessThanOrEqualTo(SLOTS);
     node.votes = 2;
     assertThat(readers.getLast().next("id: ")).isEqualTo("genesis=2,governor=3");
   }

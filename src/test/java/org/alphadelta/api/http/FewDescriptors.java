@@ -11,25 +11,29 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
-/** A process with an HTTP port that takes all file descriptors left when it reads a byte. */
+/**
+ * A process with an HTTP port. It uses up all remaining file descriptors when it reads a byte from stdin.
+ */
 public final class FewDescriptors {
   private FewDescriptors() {}
 
   public static void main(String[] args) throws IOException {
     HttpServer server =
-        HttpServer.bind(
-            "127.0.0.1",
-            0,
-            new HttpGateway(
-                new RouteTable(
-                    List.of(
-                        Operation.get(
-                            "/livez",
-                            "",
-                            call -> CompletableFuture.completedFuture(Answer.ok(Map.of()))))),
-                authorization -> Optional.empty()),
-            new ConnectionEviction(20, 20));
-    // Loads from directories of this build what a line takes; a jar is open already.
+        HttpServer.listen(
+                "127.0.0.1",
+                0,
+                new HttpGateway(
+                    new RouteTable(
+                        List.of(
+                            Operation.get(
+                                "/livez",
+                                "",
+                                call ->
+                                    CompletableFuture.completedFuture(Answer.ok(Map.of()))))),
+                    authorization -> Optional.empty()),
+                new ConnectionEviction(20, 20))
+            .serve();
+    // Load the logging classes now. Loading from a class directory needs a file descriptor.
     LoggerFactory.getLogger(FewDescriptors.class).warn("ready");
     say("port " + server.port());
     System.in.read();

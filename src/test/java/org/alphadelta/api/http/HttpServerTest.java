@@ -12,21 +12,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A port among clients that keep it waiting, over real sockets. */
+/** Tests the HTTP port's limits against slow, greedy and malformed clients, over real sockets. */
 @Tag("slow")
 class HttpServerTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration SHORT = Duration.ofMillis(400);
-  private static final HttpConnection.Deadlines DEADLINES =
-      new HttpConnection.Deadlines(Duration.ofSeconds(30), SHORT, SHORT, SHORT, 16 << 20);
+  private static final Deadlines DEADLINES =
+      new Deadlines(Duration.ofSeconds(30), SHORT, SHORT, SHORT, 16 << 20);
+  private static final String POST =
+      "POST /body HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\n";
   private static final String TOKEN = "secret";
   private static final int LARGE = 8 << 20;
   private static final CompletableFuture<Answer> LARGE_ANSWER = done("x".repeat(LARGE));
@@ -39,6 +43,7 @@ class HttpServerTest {
               List.of(
                   Operation.get("/livez", "", call -> done("alive")).vital(),
                   Operation.get("/small", "", call -> done("small")),
+                  Operation.get("/echo/{a}/{b}", "", call -> done(call.segments().toString())),
                   Operation.get("/large", "", call -> LARGE_ANSWER),
                   Operation.get("/never", "", call -> never),
                   Operation.post(
@@ -50,7 +55,7 @@ class HttpServerTest {
                       call -> done(call.body().utf8())))),
           authorization -> authorization.filter(a -> !a.equals(TOKEN)).map(a -> Answer.ok(a)));
   private final HttpServer server =
-      HttpServer.bind("127.0.0.1", 0, gateway, new ConnectionEviction(40, 30), DEADLINES);
+      HttpServer.listen("127.0.0.1", 0, gateway, new ConnectionEviction(40, 30), DEADLINES).serve();
 
   private static CompletableFuture<Answer> done(String text) {
     return CompletableFuture.completedFuture(Answer.of(Status.OK, "text/plain", Bytes.utf8(text)));
@@ -97,7 +102,7 @@ class HttpServerTest {
                 + "Content-Length: 9\r\n\r\n"
                 + "12");
 
-    assertThat(all(head)).startsWith("HTTP/1.1 408 ").contains("unfinished headers");
+    assertThat(all(head)).startsWith("HTTP/1.1 408 ").contains("malformed-request");
     assertThat(all(body)).startsWith("HTTP/1.1 408 ").contains("body-too-slow");
   }
 
@@ -123,7 +128,7 @@ class HttpServerTest {
               ? 1
               : 0;
     }
-    // Four have their fair time; the others are told to come again.
+    // The first four responses keep their slots for now, and the others get a 503.
     assertThat(refused).isPositive();
     await()
         .atMost(PATIENCE)
@@ -161,7 +166,8 @@ class HttpServerTest {
             + "Content-Length: 1\r\n\r\n"
             + "1";
     try (HttpServer roomy =
-        HttpServer.bind("127.0.0.1", 0, gateway, new ConnectionEviction(100, 100), DEADLINES)) {
+        HttpServer.listen("127.0.0.1", 0, gateway, new ConnectionEviction(100, 100), DEADLINES)
+            .serve()) {
       Socket other = client(roomy, "127.0.0.2", post);
       List<Socket> many = new ArrayList<>();
       for (int i = 0; i <= HttpGateway.MOST_SUBMITTED; i++) {
@@ -225,16 +231,96 @@ class HttpServerTest {
             "127.0.0.1",
             "HEAD /small HTTP/1.1\r\nHost: x\r\n\r\n"
                 + "POST /body HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\n"
-                + "Transfer-Encoding: chunked\r\nExpect: 100-continue\r\n\r\n"
+                + "Transfer-Encoding: chunked\r\n\r\n"
                 + "3;a=b\r\nabc\r\n2\r\nde\r\n0\r\nTrailer: x\r\n\r\n"
                 + "GET /small HTTP/1.0\r\n\r\n");
 
     assertThat(all(client))
-        .containsSubsequence(
-            "200 OK", "Content-Length: 5", "100 Continue", "200 OK", "abcde", "200 OK", "small");
+        .containsSubsequence("200 OK", "Content-Length: 5", "200 OK", "abcde", "200 OK", "small");
   }
 
-  /** A slow machine takes longer still. */
+  @Test
+  void asksForTheBodyOfAClientThatExpects100Continue() throws IOException {
+    Socket client =
+        client(
+            "127.0.0.1",
+            POST + "Connection: close\r\nExpect: 100-continue\r\nContent-Length: 1\r\n\r\n");
+    assertThat(client.getInputStream().readNBytes(12))
+        .asString(StandardCharsets.US_ASCII)
+        .isEqualTo("HTTP/1.1 100");
+
+    client.getOutputStream().write('z');
+    assertThat(all(client)).contains("HTTP/1.1 200").endsWith("z");
+  }
+
+  @Test
+  void splitsThePathBeforeDecodingIt() throws IOException {
+    assertThat(get("127.0.0.1", "/echo/a%2Fb%20c/d+e;f")).endsWith("[echo, a/b c, d+e;f]");
+    assertThat(get("127.0.0.1", "http://x/small")).endsWith("small");
+  }
+
+  static Stream<String> malformedRequests() {
+    String get = "GET /small HTTP/1.1\r\nHost: x\r\n";
+    Stream<String> targets =
+        Stream.of("x", "/#a", "/%", "/%-1", "/small?a=1&a=2", "/small?a=%")
+            .map(target -> "GET " + target + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+    Stream<String> heads =
+        Stream.of(
+            "GET /\r\n\r\n",
+            "GET / HTTP/2.0\r\nHost: x\r\n\r\n",
+            "GET / HTTP/1.1\r\n\r\n",
+            "GET / HTTP/1.1\r\nHost : x\r\n\r\n",
+            "GET / HTTP/1.1\nHost: x\n\n",
+            "POST /body HTTP/1.0\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
+            get + "Host: y\r\n\r\n",
+            get + " folded\r\n\r\n",
+            get + "A: \0\r\n\r\n",
+            get + "A: b\rc\r\n\r\n",
+            get + "A: " + "x".repeat(16 * 1024) + "\r\n\r\n",
+            get + "A: x\r\n".repeat(60) + "\r\n");
+    Stream<String> lengths =
+        Stream.of(
+                "Content-Length: 1, 1",
+                "Content-Length: 1\r\nContent-Length: 1",
+                "Content-Length: +1",
+                "Content-Length: ",
+                "Content-Length: 0x1",
+                "Content-Length: 1\r\nTransfer-Encoding: chunked",
+                "Transfer-Encoding: gzip, chunked",
+                "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked")
+            .map(fields -> POST + fields + "\r\n\r\n");
+    Stream<String> chunks =
+        Stream.of("x\r\n", "-1\r\n", "1\r\nab\r\n", "10000000000000000\r\n", "1\na\r\n")
+            .map(body -> POST + "Transfer-Encoding: chunked\r\n\r\n" + body);
+    return Stream.of(targets, heads, lengths, chunks).flatMap(requests -> requests);
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("malformedRequests")
+  void rejectsAMalformedOrAmbiguousRequestWithProblemDetails(String request) throws IOException {
+    assertThat(all(client("127.0.0.1", request)))
+        .as(Call.brief(request))
+        .containsPattern("^HTTP/1.1 (400|501) ")
+        .contains("application/problem+json", "malformed-request", "nosniff")
+        .doesNotContain("Jetty");
+  }
+
+  @Test
+  void closingFinishesARequestInProgress() throws IOException {
+    Socket idle = client("127.0.0.1", "");
+    Socket busy = client("127.0.0.1", "GET /never HTTP/1.1\r\nHost: x\r\n\r\n");
+    await().atMost(PATIENCE).until(() -> never.getNumberOfDependents() > 0);
+
+    CompletableFuture<Void> closed =
+        CompletableFuture.runAsync(server::close, Thread::startVirtualThread);
+    await().atMost(PATIENCE).until(() -> !canWrite(idle));
+    never.complete(done("late").join());
+
+    assertThat(all(busy)).endsWith("late");
+    assertThat(closed).succeedsWithin(PATIENCE);
+  }
+
+  /** Asserts only a lower bound on the time, so a slow machine cannot fail it. */
   @Tag("slow")
   @ParameterizedTest
   @CsvSource({"2500, 0", "1, 1500000"})
@@ -245,14 +331,15 @@ class HttpServerTest {
             + "\r\n\r\n"
             + "x".repeat(bytes);
     Duration endless = Duration.ofMinutes(5);
-    var deadlines = new HttpConnection.Deadlines(endless, endless, endless, endless, 1);
+    var deadlines = new Deadlines(endless, endless, endless, endless, 1);
     try (HttpServer patient =
-        HttpServer.bind("127.0.0.1", 0, gateway, new ConnectionEviction(8, 8), deadlines)) {
+        HttpServer.listen("127.0.0.1", 0, gateway, new ConnectionEviction(8, 8), deadlines)
+            .serve()) {
       long begin = System.nanoTime();
 
       all(client(patient, "127.0.1.1", request.repeat(requests) + "GET /none HTTP/1.0\r\n\r\n"));
 
-      long turns = requests + bytes / DeadlineInput.TURN_BYTES;
+      long turns = requests + bytes / ClientConnection.BYTES_PER_CHARGE;
       assertThat(System.nanoTime() - begin)
           .isGreaterThan(
               turns * ClientTimeShare.LEAST_NANOS * HttpGateway.READING_PART
@@ -311,7 +398,7 @@ class HttpServerTest {
     return new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
   }
 
-  /** One answer of a connection that stays open, as far as its last word. */
+  /** Reads one response to /small from a connection that stays open. */
   private static String answer(Socket client) throws IOException {
     StringBuilder text = new StringBuilder();
     while (!text.toString().endsWith("small")) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which status the stable codes get. */
+/** Tests the HTTP status of each rejection code. */
 class RefusalsTest {
   @ParameterizedTest
   @ValueSource(

@@ -1,0 +1,229 @@
+package org.alphadelta.api.http;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.actor.peer.AddressRange;
+import org.alphadelta.api.http.ConnectionEviction.Activity;
+import org.alphadelta.api.http.ConnectionEviction.Slot;
+import org.alphadelta.core.MonotonicClock;
+import org.eclipse.jetty.io.CyclicTimeout;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.thread.Scheduler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's socket as Jetty sees it. It adds two limits that Jetty lacks: a deadline for the
+ * request head, and a fair share of the bytes that are read.
+ *
+ * <pre>
+ * IDLE     -> HEAD      the first byte of a request arrives
+ * IDLE     -> HANDLING  a pipelined request was already buffered
+ * HEAD     -> HANDLING  the head is complete or malformed
+ * HEAD     -> LATE      the deadline for the head passes
+ * LATE     -> HANDLING  the 408 response is sent
+ * HANDLING -> IDLE      the response was sent
+ * HANDLING -> CLOSING   the last response of the connection was sent
+ * </pre>
+ *
+ * <p>A timeout in IDLE, LATE or CLOSING closes the socket. {@link Exchange} enforces the deadlines
+ * during HANDLING.
+ */
+final class ClientConnection extends SocketChannelEndPoint {
+  /** Reading this many bytes costs as much of the reading share as one request. */
+  static final int BYTES_PER_CHARGE = 1024;
+
+  /** How long a connection that is about to end stays open so that the client gets the response. */
+  private static final Duration LINGER = Duration.ofSeconds(1);
+
+  private static final MonotonicClock CLOCK = MonotonicClock.system();
+
+  private enum Phase {
+    IDLE,
+    HEAD,
+    LATE,
+    HANDLING,
+    CLOSING
+  }
+
+  /** Work that may block on behalf of this connection. */
+  interface Work {
+    void run() throws IOException;
+  }
+
+  private final InetAddress client;
+  private final HttpGateway gateway;
+  private final Deadlines deadlines;
+  private final CyclicTimeout timeout;
+  private final Object lock = new Object();
+  private volatile Phase phase = Phase.IDLE;
+  private volatile Slot slot;
+  private @Nullable Thread worker;
+  private int unchargedBytes;
+
+  ClientConnection(
+      SocketChannel channel,
+      ManagedSelector selector,
+      SelectionKey key,
+      Scheduler scheduler,
+      HttpGateway gateway,
+      Deadlines deadlines) {
+    super(channel, selector, key, scheduler);
+    this.client = channel.socket().getInetAddress();
+    this.gateway = gateway;
+    this.deadlines = deadlines;
+    this.slot = new Slot(AddressRange.of(client), false, Activity.AWAITING_CLIENT, CLOCK.nanos());
+    this.timeout =
+        new CyclicTimeout(scheduler) {
+          @Override
+          public void onTimeoutExpired() {
+            expire();
+          }
+        };
+  }
+
+  InetAddress client() {
+    return client;
+  }
+
+  Deadlines deadlines() {
+    return deadlines;
+  }
+
+  Slot slot() {
+    return slot;
+  }
+
+  /** Records that the client is authorized, so that this connection is evicted last. */
+  void trust() {
+    slot = slot.trusted();
+  }
+
+  void now(Activity activity) {
+    slot = slot.now(activity, CLOCK.nanos());
+  }
+
+  boolean missedHeadDeadline() {
+    return phase == Phase.LATE;
+  }
+
+  @Override
+  public void onOpen() {
+    super.onOpen();
+    enter(Phase.IDLE);
+  }
+
+  /** Handles a request whose head has been read, then starts the wait for the next request. */
+  void handle(Work request) throws IOException {
+    enter(Phase.HANDLING);
+    interruptibly(
+        () -> {
+          gateway.awaitReading(client);
+          request.run();
+        });
+    now(Activity.AWAITING_CLIENT);
+    enter(isOutputShutdown() ? Phase.CLOSING : Phase.IDLE);
+  }
+
+  /** Reads from the socket within the client's share. Blocking is cheap on a virtual thread. */
+  @Override
+  public int fill(ByteBuffer buffer) throws IOException {
+    for (; unchargedBytes >= BYTES_PER_CHARGE; unchargedBytes -= BYTES_PER_CHARGE) {
+      interruptibly(() -> gateway.awaitReading(client));
+    }
+    if (missedHeadDeadline()) {
+      // Jetty cannot be asked to respond to an incomplete head. NUL is illegal anywhere in a head,
+      // so this makes the parser fail and call our error handler, which sends the 408.
+      BufferUtil.append(buffer, (byte) 0);
+      return 1;
+    }
+    int read = super.fill(buffer);
+    if (read > 0) {
+      unchargedBytes += Math.max(read, BYTES_PER_CHARGE / 2); // a tiny read costs a system call too
+      if (phase == Phase.IDLE) {
+        enter(Phase.HEAD);
+      }
+    }
+    return read;
+  }
+
+  /** Resets the connection and drops any data that has not been sent. */
+  void abort() {
+    try {
+      getChannel().setOption(StandardSocketOptions.SO_LINGER, 0);
+    } catch (IOException e) {
+      // The socket is already closed.
+    }
+    close();
+  }
+
+  @Override
+  public void onClose(@Nullable Throwable cause) {
+    super.onClose(cause);
+    synchronized (lock) {
+      timeout.destroy();
+      if (worker != null && !worker.equals(Thread.currentThread())) {
+        worker.interrupt();
+      }
+    }
+  }
+
+  private void enter(Phase next) {
+    synchronized (lock) {
+      phase = next;
+      switch (next) {
+        case IDLE -> expireAfter(deadlines.idle());
+        case HEAD -> expireAfter(deadlines.head());
+        case LATE, CLOSING -> expireAfter(LINGER);
+        case HANDLING -> timeout.cancel();
+      }
+    }
+  }
+
+  private void expireAfter(Duration time) {
+    if (isOpen()) {
+      timeout.schedule(time.toNanos(), TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void expire() {
+    synchronized (lock) {
+      if (phase == Phase.HEAD) {
+        enter(Phase.LATE);
+        Thread.startVirtualThread(getFillInterest()::fillable);
+      } else if (phase != Phase.HANDLING) {
+        Thread.startVirtualThread(this::close);
+      }
+    }
+  }
+
+  /** Runs work that is interrupted if the connection closes, so that it leaves every queue. */
+  private void interruptibly(Work work) throws IOException {
+    Thread outer;
+    synchronized (lock) {
+      if (!isOpen()) {
+        throw new EOFException("the connection was closed");
+      }
+      outer = worker;
+      worker = Thread.currentThread();
+    }
+    try {
+      work.run();
+    } finally {
+      synchronized (lock) {
+        worker = outer;
+      }
+      if (outer == null) {
+        Thread.interrupted(); // the thread returns to Jetty
+      }
+    }
+  }
+}

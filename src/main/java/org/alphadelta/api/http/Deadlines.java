@@ -1,0 +1,27 @@
+package org.alphadelta.api.http;
+
+import java.time.Duration;
+
+/**
+ * The time that a client has for each step of a request. Unlike an idle timeout, a deadline is not
+ * extended when bytes arrive, so a client cannot hold a connection by sending slowly.
+ *
+ * @param idle the time until the first byte of the next request
+ * @param head the time for the request line and the headers
+ * @param body the time for the whole request body
+ * @param write the time to read a response, plus one second for every {@code bytesPerSecond} bytes
+ */
+record Deadlines(Duration idle, Duration head, Duration body, Duration write, int bytesPerSecond) {
+  /** The idle time is long because common clients reuse a connection after 30 s or more. */
+  static final Deadlines STANDARD =
+      new Deadlines(
+          Duration.ofSeconds(60),
+          Duration.ofSeconds(5),
+          Duration.ofSeconds(5),
+          Duration.ofSeconds(10),
+          64 * 1024);
+
+  Duration toWrite(int bytes) {
+    return write.plusMillis(1_000L * bytes / bytesPerSecond);
+  }
+}

@@ -1,0 +1,260 @@
+package org.alphadelta.api.http;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.alphadelta.api.http.ConnectionEviction.Activity;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.MonotonicClock;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.Fields;
+
+/** One Jetty request and its response, read and written by blocking calls with deadlines. */
+final class Exchange {
+  /** An unwanted body is discarded up to this size. A longer body ends the connection. */
+  private static final long MAX_DISCARDED_BYTES = 4 << 20;
+
+  /** The JDK copies each write to native memory, so a large response is written in slices. */
+  private static final int SLICE_BYTES = 64 * 1024;
+
+  private static final MonotonicClock CLOCK = MonotonicClock.system();
+
+  private enum BodyState {
+    UNREAD,
+    PARTLY_READ,
+    READ,
+    FAILED
+  }
+
+  private final Request request;
+  private final Response response;
+  private final ClientConnection connection;
+  private BodyState body = BodyState.UNREAD;
+
+  Exchange(Request request, Response response) {
+    this.request = request;
+    this.response = response;
+    this.connection =
+        (ClientConnection) request.getConnectionMetaData().getConnection().getEndPoint();
+  }
+
+  ClientConnection connection() {
+    return connection;
+  }
+
+  boolean isHead() {
+    return HttpMethod.HEAD.is(request.getMethod());
+  }
+
+  /**
+   * Returns the value of a request header. The values of a repeated header are joined by commas.
+   */
+  Optional<String> header(String name) {
+    return request.getHeaders().getValuesList(name).stream().reduce((a, b) -> a + ", " + b);
+  }
+
+  /**
+   * Returns the request without its body.
+   *
+   * @throws ProblemException if the method, transfer encoding or URL is not acceptable
+   */
+  Call call(Optional<String> lastEventId) {
+    if (HttpMethod.fromString(request.getMethod()) == null) {
+      throw malformed(Status.NOT_IMPLEMENTED, "The HTTP method is unknown. Use GET or POST.");
+    }
+    boolean isHttp11 = request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_1;
+    if (header("Transfer-Encoding")
+        .filter(e -> !isHttp11 || !e.equalsIgnoreCase("chunked"))
+        .isPresent()) {
+      body = BodyState.FAILED;
+      throw malformed(
+          Status.NOT_IMPLEMENTED, "The only supported Transfer-Encoding is chunked, in HTTP/1.1.");
+    }
+    String contentType =
+        header("Content-Type")
+            .map(type -> type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT))
+            .orElse("none");
+    return new Call(
+        request.getMethod(), segments(), Map.of(), query(), contentType, Bytes.EMPTY, lastEventId);
+  }
+
+  private List<String> segments() {
+    try {
+      return Stream.of(request.getHttpURI().getPath().split("/", -1))
+          .skip(1)
+          .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8))
+          .toList();
+    } catch (IllegalArgumentException e) {
+      throw malformed(Status.BAD_REQUEST, "The path has an invalid percent-encoding.");
+    }
+  }
+
+  private Map<String, String> query() {
+    Map<String, String> query = new TreeMap<>();
+    for (Fields.Field field : Request.extractQueryParameters(request)) {
+      if (field.hasMultipleValues()) {
+        throw malformed(Status.BAD_REQUEST, "A query parameter is repeated. Give each only once.");
+      }
+      query.put(field.getName(), field.getValue());
+    }
+    return query;
+  }
+
+  /**
+   * Reads the whole request body.
+   *
+   * @throws ProblemException if the body is malformed, late or longer than {@code maxBytes}
+   */
+  Bytes body(int maxBytes) throws IOException {
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    if (request.getLength() <= maxBytes) {
+      read(content, maxBytes);
+    }
+    if (body != BodyState.READ) {
+      throw Problem.of(
+              Status.TOO_LARGE, "body-too-large", "a longer body", "at most " + maxBytes + " bytes")
+          .exception();
+    }
+    return Bytes.of(content.toByteArray());
+  }
+
+  /** Copies the body to {@code target} until it ends or exceeds {@code maxBytes}. */
+  private void read(OutputStream target, long maxBytes) throws IOException {
+    long deadline = CLOCK.nanos() + connection.deadlines().body().toNanos();
+    long left = maxBytes;
+    body = BodyState.PARTLY_READ;
+    while (body == BodyState.PARTLY_READ && left >= 0) {
+      Content.Chunk chunk = nextChunk(deadline);
+      left -= chunk.remaining();
+      BufferUtil.writeTo(chunk.getByteBuffer(), target);
+      if (chunk.isLast() && left >= 0) {
+        body = BodyState.READ;
+      }
+      chunk.release();
+    }
+  }
+
+  private Content.Chunk nextChunk(long deadline) throws IOException {
+    while (deadline - CLOCK.nanos() > 0) {
+      Content.Chunk chunk = request.read();
+      if (Content.Chunk.isFailure(chunk)) {
+        body = BodyState.FAILED;
+        throw malformed(Status.BAD_REQUEST, "The request body is incomplete or badly chunked.");
+      }
+      if (chunk != null) {
+        return chunk;
+      }
+      Semaphore readable = new Semaphore(0);
+      request.demand(readable::release);
+      try {
+        if (!readable.tryAcquire(deadline - CLOCK.nanos(), TimeUnit.NANOSECONDS)) {
+          break;
+        }
+      } catch (InterruptedException e) {
+        throw new InterruptedIOException("the connection was closed");
+      }
+    }
+    body = BodyState.FAILED;
+    throw tooSlow("body-too-slow", "body", connection.deadlines().body()).exception();
+  }
+
+  /** Discards unread content. A client that is still sending might otherwise miss the response. */
+  private void discardBody() throws IOException {
+    if (body == BodyState.PARTLY_READ || (body == BodyState.UNREAD && header("Expect").isEmpty())) {
+      try {
+        read(OutputStream.nullOutputStream(), MAX_DISCARDED_BYTES);
+      } catch (ProblemException e) {
+        // The response is sent anyway, and the connection ends after it.
+      }
+    }
+  }
+
+  /** Responds to a request that Jetty rejected with {@code status}, and ends the connection. */
+  void reject(int status, String reason, boolean isLate) throws IOException {
+    body = BodyState.FAILED;
+    Problem problem;
+    if (isLate) {
+      problem = tooSlow("malformed-request", "headers", connection.deadlines().head());
+    } else if (status == Status.UNEXPECTED.code()) {
+      problem =
+          Problem.of(Status.UNEXPECTED, "unexpected", "The node failed to handle the request.");
+    } else {
+      String detail = "The request is not valid HTTP/1.1: " + Call.brief(reason);
+      problem = malformed(Status.BAD_REQUEST, detail).problem();
+    }
+    send(problem.answer());
+  }
+
+  /** Sends a response. If it starts an event stream, {@link #write} sends the further parts. */
+  void send(Answer answer) throws IOException {
+    discardBody();
+    boolean isStream = answer.sequel().isPresent();
+    response.setStatus(answer.status().code());
+    HttpFields.Mutable headers = response.getHeaders();
+    if (isStream || body != BodyState.READ) {
+      headers.put(HttpFields.CONNECTION_CLOSE);
+    }
+    boolean hasBody = answer.status() != Status.NOT_MODIFIED;
+    if (hasBody) {
+      headers.put(HttpHeader.CONTENT_TYPE, answer.contentType());
+    }
+    if (hasBody && !isStream) {
+      headers.put(HttpHeader.CONTENT_LENGTH, answer.body().length());
+    }
+    answer.allHeaders().forEach(headers::put);
+    HttpGateway.SECURITY_HEADERS.forEach(headers::put);
+    // Without the last flag, Jetty adds no Content-Length of its own to a stream or a 304.
+    write(answer.body(), hasBody && !isStream);
+  }
+
+  /** Writes content, and resets the connection if the client does not read it in time. */
+  void write(Bytes content, boolean isLast) throws IOException {
+    connection.now(Activity.AWAITING_CLIENT);
+    long deadline = CLOCK.nanos() + connection.deadlines().toWrite(content.length()).toNanos();
+    byte[] bytes = content.toArray();
+    int from = 0;
+    try {
+      do {
+        ByteBuffer slice = ByteBuffer.wrap(bytes, from, Math.min(SLICE_BYTES, bytes.length - from));
+        from += slice.remaining();
+        Callback.Completable written = new Callback.Completable();
+        response.write(isLast && from == bytes.length, slice, written);
+        written.get(deadline - CLOCK.nanos(), TimeUnit.NANOSECONDS);
+      } while (from < bytes.length);
+    } catch (InterruptedException | ExecutionException | TimeoutException e) {
+      throw new IOException("the client did not read the response", e);
+    }
+  }
+
+  private static Problem tooSlow(String code, String part, Duration limit) {
+    String detail = "The request " + part + " did not arrive within " + limit.toMillis() + " ms.";
+    return Problem.of(Status.REQUEST_TIMEOUT, code, detail);
+  }
+
+  private static ProblemException malformed(Status status, String detail) {
+    return Problem.of(status, "malformed-request", detail).exception();
+  }
+}

@@ -1,0 +1,125 @@
+package org.alphadelta.api.http;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.actor.RateLimitedLog;
+import org.alphadelta.api.http.ConnectionEviction.Slot;
+import org.alphadelta.core.MonotonicClock;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Accepts every new connection, and evicts an existing one when the slots are full. Jetty's own
+ * connection limit stops accepting instead, which would let one client lock out all others.
+ */
+final class SlotConnector extends ServerConnector {
+  private static final Logger LOGGER = LoggerFactory.getLogger(SlotConnector.class);
+  private static final int BACKLOG = 128;
+
+  /** The delay before the next accept after the system refused a file descriptor. */
+  private static final Duration BACKOFF = Duration.ofMillis(100);
+
+  /** When descriptors run out, a client that has been silent this long loses its connection. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  private final HttpGateway gateway;
+  private final ConnectionEviction eviction;
+  private final Deadlines deadlines;
+  private final MonotonicClock clock = MonotonicClock.system();
+  private final RateLimitedLog acceptFailures = new RateLimitedLog(clock);
+  private final Semaphore admitted = new Semaphore(0);
+
+  SlotConnector(Server jetty, HttpGateway gateway, ConnectionEviction slots, Deadlines deadlines) {
+    super(jetty, 1, 1, new StrictHttp());
+    this.gateway = gateway;
+    this.eviction = slots.among(maxDescriptors());
+    this.deadlines = deadlines;
+    setAcceptQueueSize(BACKLOG);
+    setShutdownIdleTimeout(HttpServer.DRAIN.toMillis());
+  }
+
+  private static long maxDescriptors() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+        ? unix.getMaxFileDescriptorCount()
+        : Long.MAX_VALUE;
+  }
+
+  /** Returns a snapshot of the open connections. */
+  Map<ClientConnection, Slot> slots() {
+    Map<ClientConnection, Slot> slots = new HashMap<>();
+    for (EndPoint endPoint : getConnectedEndPoints()) {
+      if (endPoint instanceof ClientConnection connection && connection.isOpen()) {
+        slots.put(connection, connection.slot());
+      }
+    }
+    return slots;
+  }
+
+  /**
+   * Accepts one connection and waits until it has a slot. Jetty opens connections on other threads,
+   * so a flood could otherwise use up descriptors faster than eviction frees them.
+   */
+  @Override
+  public void accept(int acceptorId) throws IOException {
+    admitted.drainPermits();
+    super.accept(acceptorId);
+    try {
+      boolean unused = admitted.tryAcquire(BACKOFF.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  protected SocketChannelEndPoint newEndPoint(
+      SocketChannel channel, ManagedSelector selector, SelectionKey key) {
+    return new ClientConnection(channel, selector, key, getScheduler(), gateway, deadlines);
+  }
+
+  @Override
+  protected synchronized void onEndPointOpened(EndPoint endPoint) {
+    ClientConnection opened = (ClientConnection) endPoint;
+    eviction.victim(slots(), opened.slot().from()).ifPresent(ClientConnection::abort);
+    super.onEndPointOpened(opened);
+    admitted.release();
+    if (isShutdown()) {
+      opened.abort();
+    }
+  }
+
+  /** Frees the descriptor of a silent client, so that a new client waits only about a second. */
+  @Override
+  protected boolean handleAcceptFailure(Throwable failure) {
+    if (!isOpen()) {
+      return false;
+    }
+    ConnectionEviction.waitingSince(slots(), clock.nanos() - GRACE.toNanos())
+        .ifPresent(ClientConnection::abort);
+    if (acceptFailures.isDue()) {
+      LOGGER.warn(
+          "HTTP port {} cannot accept connections: {}. Check the open file limit (ulimit -n)."
+              + " This is logged at most once a minute.",
+          getLocalPort(),
+          failure.getMessage());
+    }
+    try {
+      Thread.sleep(BACKOFF);
+      return true;
+    } catch (InterruptedException e) {
+      return false;
+    }
+  }
+}
