@@ -1,11 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Logs go to stderr: stdout belongs to data. ADN_LOG sets our own level; Akka speaks only when something is wrong.
+  Logs go to stderr, because stdout is reserved for command output. ADN_LOG sets the log level (default: INFO).
 -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
 
-  <!-- Message and exception, escaped: peers choose some of the texts. -->
+  <!-- Escapes control characters in messages and exceptions, because they may contain text from peers. -->
   <conversionRule conversionWord="line" class="org.alphadelta.app.LogLine"/>
 
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
@@ -16,13 +16,13 @@
   </appender>
 
   <logger name="akka" level="WARN"/>
-  <!-- Without file descriptors it writes thousands of lines a second; the node says that itself, once a minute. -->
+  <!-- It logs thousands of lines a second when file descriptors run out. The node logs that once a minute instead. -->
   <logger name="akka.io.TcpListener" level="OFF"/>
-  <!-- The pool of a clustered validator's journal: what matters there ends the epoch, and the node says so. -->
+  <!-- The database connection pool. The node itself logs the failures that make it lose the seat. -->
   <logger name="com.zaxxer.hikari" level="ERROR"/>
-  <!-- A line every few seconds for each machine that is away; 'adn cluster status' says which. -->
+  <!-- It logs every few seconds for each unreachable machine. Use 'adn cluster status' to see those machines. -->
   <logger name="akka.management.cluster.bootstrap.internal.HttpContactPointBootstrap" level="OFF"/>
-  <!-- 'adn cluster schema' says what came of it. -->
+  <!-- 'adn cluster schema' reports the result of a migration itself. -->
   <logger name="org.flywaydb" level="OFF"/>
   <!-- Any HTTP client can make Jetty log a warning. The node logs the HTTP failures that matter. -->
   <logger name="org.eclipse.jetty" level="ERROR"/>

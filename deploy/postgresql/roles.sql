@@ -1,13 +1,13 @@
--- The roles and the database of one validator. Once, by a superuser:
+-- Creates the roles and the database of one validator. Run it once as a superuser:
 --
 --   psql -v ON_ERROR_STOP=1 -f roles.sql -c '\password adn_owner' -c '\password adn'
 --
--- Then 'adn cluster schema' makes the tables.
+-- Then run 'adn cluster schema' to create the tables.
 
--- Changes the schema. Its password is on none of the validator's machines.
+-- This role owns the schema. Do not store its password on the validator's machines.
 CREATE ROLE adn_owner LOGIN;
 
--- The nodes. They own nothing, so they can neither drop nor truncate a table, nor switch a trigger off.
+-- The nodes log in with this role. It owns nothing, so it cannot drop or truncate tables or disable triggers.
 CREATE ROLE adn LOGIN;
 
 CREATE DATABASE adn OWNER adn_owner;

@@ -13,7 +13,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodec;
 
-/** This build follows the chain it runs and has nothing to offer here. */
+/** The mainnet build's version of this class. That build has no upgrade code to connect. */
 public final class Upgrades {
   private Upgrades() {}
 
@@ -21,32 +21,26 @@ public final class Upgrades {
     return false;
   }
 
-  /** Further configuration keys. */
   public static List<Setting<?>> settings() {
     return List.of();
   }
 
-  /** Codecs of further events. */
   public static List<EventCodec<?>> codecs() {
     return List.of();
   }
 
-  /** Further rules about what events mean. */
   public static List<Supplier<SemanticCheck>> rules() {
     return List.of();
   }
 
-  /** Additional event-sourced actors before their first event. */
   public static List<Journaled<?, ?>> actors() {
     return List.of();
   }
 
-  /** Further commands. */
   public static List<Object> commands(CliContext context) {
     return List.of();
   }
 
-  /** The actor behind the port. */
   public static UpgradeProtocol.Upgrades succession(
       Journaling journaling, Predicate<NetworkId> runs) {
     return (node, machine) -> Optional.empty();

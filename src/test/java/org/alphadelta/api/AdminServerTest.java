@@ -31,7 +31,7 @@ class AdminServerTest {
         "Bearer " + LoopbackServers.TOKEN + "0",
         LoopbackServers.TOKEN
       })
-  void opensToNobodyWithoutTheToken(String authorization) {
+  void rejectsRequestsWithoutTheToken(String authorization) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(servers.admin.resolve("/v1/admin/votes"))
             .header("Content-Type", "application/json")
@@ -63,7 +63,7 @@ class AdminServerTest {
   }
 
   @Test
-  void hasABlockedUpgradeTriedAgain() {
+  void retriesABlockedUpgrade() {
     assertThat(servers.wish("/v1/admin/upgrades/retry", "").statusCode()).isEqualTo(202);
     assertThat(servers.node.wishes).containsExactly("retry");
   }
@@ -116,7 +116,7 @@ class AdminServerTest {
         "/v1/admin/transfers | {\"chain\":\"alpha\",\"to\":\"me\",\"amount\":1.5} |"
             + " malformed-amount"
       })
-  void refusesAWishItCannotRead(String target, String json, String code) {
+  void rejectsAMalformedRequest(String target, String json, String code) {
     HttpResponse<String> answer =
         servers.wish(target, json.replace("PROPOSAL", servers.node.world.proposal.id().hex()));
     assertThat(answer.statusCode()).isEqualTo(400);
@@ -126,7 +126,7 @@ class AdminServerTest {
 
   @ParameterizedTest
   @CsvSource({"yes-is-final, 409", "voting-over, 409", "not-a-member, 422"})
-  void handsOnTheNodesRefusal(String code, int status) {
+  void forwardsTheNodesRejection(String code, int status) {
     servers.node.refusal =
         Optional.of(new CommandResult.Refused(code, "what is", "what should be"));
     HttpResponse<String> answer = servers.wish("/v1/admin/votes", vote("yes"));

@@ -29,7 +29,7 @@ class FewDescriptorsTest {
   @TempDir private Path directory;
 
   @Test
-  void aPortWithoutDescriptorsServesOneAfterAnotherAndSaysSoOnce() throws IOException {
+  void keepsServingWithoutFreeDescriptorsAndLogsOnce() throws IOException {
     Path log = directory.resolve("log");
     List<Socket> silent = new ArrayList<>();
     Process process = FewDescriptorsProcess.start(FewDescriptors.class, log);

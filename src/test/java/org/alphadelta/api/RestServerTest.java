@@ -78,7 +78,7 @@ class RestServerTest {
     "/v1/journal/streams/governor/events?limit=1001, 400, malformed-limit",
     "/readyz?verbose=maybe, 400, malformed-verbose"
   })
-  void saysWhatIsWrongAsAProblem(String target, int status, String code) {
+  void reportsErrorsAsProblemDetails(String target, int status, String code) {
     HttpResponse<String> answer = servers.get(target);
     JsonNode problem = LoopbackServers.json(answer);
     assertThat(answer.statusCode()).isEqualTo(status);
@@ -91,7 +91,7 @@ class RestServerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/network/governors", "/network/genesis/certificate"})
-  void whatBothChainsShareMayBeAskedForOne(String target) {
+  void sharedResourcesAcceptAChainParameter(String target) {
     assertThat(servers.get(target).statusCode()).isEqualTo(200);
     assertThat(servers.get(target + "?chain=delta").body()).isEqualTo(servers.get(target).body());
   }
@@ -105,7 +105,7 @@ class RestServerTest {
   }
 
   @Test
-  void answersWhatIsNoRequestWithAProblemToo() {
+  void rejectsAnUnknownMethodWithProblemDetails() {
     HttpResponse<String> answer = servers.method("BREW", "/livez");
     assertThat(answer.statusCode()).isEqualTo(501);
     assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo("malformed-request");
@@ -121,7 +121,7 @@ class RestServerTest {
   }
 
   @Test
-  void sendsWhatNeverChangesOnlyOnce() {
+  void respondsWith304ForAKnownImmutableResource() {
     HttpResponse<String> first = servers.get("/network/alpha/block/1");
     String tag = first.headers().firstValue("ETag").orElseThrow();
     HttpResponse<String> again =
@@ -226,7 +226,7 @@ class RestServerTest {
   }
 
   @Test
-  void saysNoneWhereNothingIsTolerated() {
+  void reportsNoneWhenNoFaultIsTolerated() {
     String id = servers.node.world.proposal.id().hex();
     JsonNode tally = LoopbackServers.json(servers.get("/v1/proposals/" + id + "/tally"));
     assertThat(tally.path("needed").asInt()).isEqualTo(3);
@@ -238,7 +238,7 @@ class RestServerTest {
   }
 
   @Test
-  void saysHowFarTheGenesisIsWhileThereIsNone() {
+  void reportsAttestationProgressBeforeTheGenesis() {
     servers.node.genesisAccepted = false;
     for (String target :
         List.of("/network/genesis", "/network/genesis/hash", "/network/governors")) {
@@ -252,7 +252,7 @@ class RestServerTest {
   }
 
   @Test
-  void saysThatASilentNodeIsSilent() {
+  void respondsWith503WhenTheNodeTimesOut() {
     servers.node.silent = true;
     HttpResponse<String> answer = servers.get("/v1/node/status");
     assertThat(answer.statusCode()).isEqualTo(503);
@@ -279,7 +279,7 @@ class RestServerTest {
   }
 
   @Test
-  void refusesWhatIsNoTransactionAndAsksTheNodeNothing() {
+  void rejectsAMalformedTransactionBeforeItReachesTheNode() {
     byte[] bytes = servers.node.world.transfer.canonical().toArray();
     byte[] more = Arrays.copyOf(bytes, bytes.length + 1);
     String target = "/network/transaction/broadcast";
@@ -295,7 +295,7 @@ class RestServerTest {
   }
 
   @Test
-  void stopsReadingABodyThatSaysNoLength() {
+  void limitsABodyWithoutContentLength() {
     HttpResponse<String> answer =
         servers.send(
             HttpRequest.newBuilder(servers.open.resolve("/network/transaction/broadcast"))
@@ -309,7 +309,7 @@ class RestServerTest {
 
   @ParameterizedTest
   @CsvSource({"wrong-sequence, 409", "bad-signature, 422"})
-  void handsOnTheNodesRefusal(String code, int status) {
+  void forwardsTheNodesRejection(String code, int status) {
     servers.node.refusal = Optional.of(new CommandResult.Refused(code, "sequence 4", "sequence 5"));
     HttpResponse<String> answer =
         servers.post(
@@ -371,7 +371,7 @@ class RestServerTest {
   }
 
   @Test
-  void aPortThatNeverAnsweredClosesToo() {
+  void closesAPortThatNeverServed() {
     HttpServer waiting = new RestServer(servers.node, NodeEvents.codecs()).listen("127.0.0.1", 0);
     assertThatCode(waiting::close).doesNotThrowAnyException();
   }

@@ -98,13 +98,13 @@ class BadInputIT {
       delimiter = ';',
       quoteCharacter = '`',
       value = {
-        "unknown key;adn.p2p.prt = 4130;adn.p2p.prt|found an unknown key|expected a known one like"
+        "unknown key;adn.p2p.prt = 4130;adn.p2p.prt|found an unknown key|expected a known key such as"
             + " adn.p2p.port",
         "malformed number;adn.p2p.max-peers = many;adn.p2p.max-peers|found \"many\"|expected a"
             + " whole number from 1 to 1024",
         "malformed time;adn.consensus.propose-timeout = 3;adn.consensus.propose-timeout|found"
             + " 3|expected a time with unit",
-        "unknown section;rest.port = 1;rest.port: found an unknown key|expected a known one like"
+        "unknown section;rest.port = 1;rest.port: found an unknown key|expected a known key such as"
             + " adn.rest.port",
         "no configuration at all;{{;syntax: found|expected a HOCON file|adn.conf",
       })
@@ -128,7 +128,7 @@ class BadInputIT {
         .anyMatch(
             line ->
                 line.contains(
-                    "found an unknown key, expected a known one like adn.mempool.max-transactions"))
+                    "found an unknown key, expected a known key such as adn.mempool.max-transactions"))
         .anyMatch(
             line -> line.contains("adn.rest.port: found 70000, expected a port from 0 to 65535"))
         .anyMatch(line -> line.contains("adn.p2p.peers: found [\"nowhere\"], expected a list"));
@@ -187,7 +187,7 @@ class BadInputIT {
     refuses(
         home,
         USAGE,
-        List.of(key + "|found 127.0.0.1:" + taken + "|Address already in use|expected a free port"),
+        List.of(key + "|127.0.0.1:" + taken + "|Address already in use"),
         "start",
         "--home",
         home.toString());

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConsensusWarmUpTest {
   @Test
-  void decidesEveryHeightAndLeavesNothingNotEvenOfOneThatWasKilled(@TempDir Path directory)
-      throws IOException {
+  void decidesEveryHeightAndDeletesAllItsFiles(@TempDir Path directory) throws IOException {
     Path folder = Files.createDirectory(directory.resolve("rehearsal"));
     Files.writeString(folder.resolve("left"), "by a kill");
 

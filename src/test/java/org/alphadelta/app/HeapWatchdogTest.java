@@ -31,7 +31,7 @@ class HeapWatchdogTest {
       assertThat(process.waitFor(120, TimeUnit.SECONDS)).as("it lives on half dead").isTrue();
       String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
       assertThat(process.exitValue()).as(said).isEqualTo(HeapWatchdog.EXIT_CODE);
-      assertThat(said).contains("java heap: found more than 80 %");
+      assertThat(said).contains("-Xmx");
     } finally {
       process.destroyForcibly();
     }

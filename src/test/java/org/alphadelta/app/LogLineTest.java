@@ -18,7 +18,7 @@ class LogLineTest {
           + "12:00:00.000 ERROR forged\u009b2J\u0085\u202eb\u2066\u200f\u2028c\u007f";
 
   @Test
-  void aStrangersTextStaysOnItsLine() throws IOException {
+  void escapesLineBreaksInTextFromAPeer() throws IOException {
     Process process =
         new ProcessBuilder(
                 List.of(

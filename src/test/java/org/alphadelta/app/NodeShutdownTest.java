@@ -48,13 +48,14 @@ class NodeShutdownTest {
     Consumer<ActorSystem<?>> bySignal =
         system -> CoordinatedShutdown.get(system).run(CoordinatedShutdown.jvmExitReason());
     return Stream.of(
-        Arguments.of(Named.of("by itself", byItself), 1, "the actor system ended by itself"),
+        Arguments.of(
+            Named.of("by itself", byItself), 1, "the actor system terminated unexpectedly"),
         Arguments.of(Named.of("by a signal", bySignal), 0, "told to stop"));
   }
 
   @ParameterizedTest
   @MethodSource("ends")
-  void theProcessEndsWithItAndTheJournalSaysWhy(
+  void exitsWithTheActorSystemAndJournalsTheReason(
       Consumer<ActorSystem<?>> end, int exitCode, String why) throws Exception {
     Home home = new Home(SoleValidator.found(directory).home());
 
@@ -67,7 +68,7 @@ class NodeShutdownTest {
 
   /** A leftover watchdog could halt the test JVM during another test's garbage collection. */
   @AfterEach
-  void theWatchOverTheHeapEndsWithTheNode() {
+  void theHeapWatchdogStopsWithTheNode() {
     await()
         .atMost(SoleValidator.PATIENCE)
         .untilAsserted(

@@ -31,7 +31,7 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void defaultsHoldWhenNobodySaysAnything() throws Exception {
+  void usesDefaultsForUnsetKeys() throws Exception {
     NodeConfig config = load("adn.network = testnet");
 
     assertThat(config.network()).isEqualTo(NetworkId.TESTNET);
@@ -96,10 +96,10 @@ class ConfigLoaderTest {
       quoteCharacter = '`',
       textBlock =
           """
-          adn.rest.prot = 1             | adn.rest.prot: found an unknown key, expected a known one like adn.rest.port
-          rest.port = 1                 | rest.port: found an unknown key, expected a known one like adn.rest.port
-          adn.mempol { max-transactions = 1 } | adn.mempol.max-transactions: found an unknown key, expected a known one like adn.mempool.max-transactions
-          adn.netwrok = testnet         | adn.netwrok: found an unknown key, expected a known one like adn.network
+          adn.rest.prot = 1             | adn.rest.prot: found an unknown key, expected a known key such as adn.rest.port
+          rest.port = 1                 | rest.port: found an unknown key, expected a known key such as adn.rest.port
+          adn.mempol { max-transactions = 1 } | adn.mempol.max-transactions: found an unknown key, expected a known key such as adn.mempool.max-transactions
+          adn.netwrok = testnet         | adn.netwrok: found an unknown key, expected a known key such as adn.network
           adn.rest.port.x = 1           | adn.rest.port: found {"x":1}, expected a port from 0 to 65535
           adn.rest = 5                  | adn.rest: found 5, expected a section with adn.rest.host, adn.rest.port
           adn.rest.port = abc           | adn.rest.port: found "abc", expected a port from 0 to 65535
@@ -119,9 +119,9 @@ class ConfigLoaderTest {
           adn.consensus.prevote-timeout = "1x" | adn.consensus.prevote-timeout: found "1x", expected a time with unit
           adn.consensus.prevote-timeout = 0ms  | adn.consensus.prevote-timeout: found "0ms", expected a time with unit
           adn.keys.passphrase-file = "" | adn.keys.passphrase-file: found "", expected the name of a file
-          adn.rest.port = 4130          | adn.rest.port: found 4130, expected another port than that of adn.p2p.port
+          adn.rest.port = 4130          | adn.rest.port: found 4130, expected a different port from adn.p2p.port
           """)
-  void aMistakeIsNamedWithKeyFoundExpectedAndLine(String line, String begins) throws Exception {
+  void anErrorNamesTheKeyTheValuesAndTheLine(String line, String begins) throws Exception {
     List<String> lines = mistakes("adn.network = testnet\n" + line, Map.of(), Map.of());
 
     assertThat(lines).hasSize(1);
@@ -193,7 +193,7 @@ class ConfigLoaderTest {
         .anyMatch(
             l ->
                 l.startsWith(
-                    "ADN_REST_PROT: found an unknown variable, expected a known one like"
+                    "ADN_REST_PROT: found an unknown variable, expected a known variable such as"
                         + " ADN_REST_PORT"));
   }
 
@@ -201,12 +201,12 @@ class ConfigLoaderTest {
   void anUnknownOptionIsAMistake() throws Exception {
     assertThat(mistakes("adn.network = testnet", Map.of("adn.rest.prt", "1"), Map.of()))
         .containsExactly(
-            "adn.rest.prt: found an unknown key, expected a known one like adn.rest.port (command"
+            "adn.rest.prt: found an unknown key, expected a known key such as adn.rest.port (command"
                 + " line)");
   }
 
   @Test
-  void theLaunchersVariablesAreNoKeys() throws Exception {
+  void ignoresTheLaunchersVariables() throws Exception {
     write("adn.network = testnet");
 
     NodeConfig config =

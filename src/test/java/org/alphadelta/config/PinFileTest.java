@@ -52,10 +52,10 @@ class PinFileTest {
           {"network":"testnet","generation":0,"governors":["ONE","ONE"]} | governors[1]: found the address of an earlier entry
           {"network":"testnet","generation":0,"governors":["axtest1qqq"]} | governors[0]: found 'axtest1qqq', expected a testnet address
           {"network":"devnet","generation":0,"governors":["ONE"]}  | governors[0]: found 'axtest1
-          {"network":"testnet","generation":0,"governors":["BAD"]} | governors[0]: found an address whose key is no Ed25519 key
-          {"network":"testnet","generation":0,"governors":["ONE"],"governer":1} | governer: found an unknown field, expected a known one like governors
+          {"network":"testnet","generation":0,"governors":["BAD"]} | governors[0]: found an address that is not a valid Ed25519 key
+          {"network":"testnet","generation":0,"governors":["ONE"],"governer":1} | governer: found an unknown field, expected a known field such as governors
           """)
-  void aDoubtfulFileIsRefused(String text, String begins) throws Exception {
+  void rejectsAnInvalidPinFile(String text, String begins) throws Exception {
     Path file =
         file(
             text.replace("ONE", new Address(NetworkId.TESTNET, ONE).toString())

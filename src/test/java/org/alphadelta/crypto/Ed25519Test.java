@@ -81,7 +81,7 @@ class Ed25519Test {
   }
 
   @Test
-  void secretsDoNotShowThemselves() {
+  void toStringHidesSecrets() {
     assertThat(PAIR.toString()).doesNotContain("4242").contains(PAIR.publicKey().hex());
     assertThat(Passphrase.of("hunter2").toString()).doesNotContain("hunter2");
   }

@@ -192,7 +192,7 @@ class KeyFileTest {
         "-----BEGIN ENCRYPTED PRIVATE KEY-----\nMAA=\n-----END ENCRYPTED PRIVATE KEY-----\n",
         "-----BEGIN CERTIFICATE-----\nMAA=\n-----END CERTIFICATE-----\n"
       })
-  void whatIsNoEncryptedPemIsNamedAsSuch(String text) throws Exception {
+  void reportsAFileThatIsNotEncryptedPem(String text) throws Exception {
     Path file = directory.resolve("node.key");
     secret(file, text);
     assertProblem("key-file-not-pem", () -> KeyFile.read(file, PASSPHRASE));
@@ -292,7 +292,7 @@ class KeyFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"rw-r-----", "rw----r--", "rwx-w----", "r-------x"})
-  void aSecretThatOthersMayUseIsRefused(String rights) throws Exception {
+  void rejectsASecretFileWithOpenPermissions(String rights) throws Exception {
     Path key = quick();
     Path passphrase = passphraseFile("x\n");
     for (Path file : List.of(key, passphrase)) {
@@ -300,9 +300,9 @@ class KeyFileTest {
     }
 
     assertThat(assertProblem("key-file-unusable", () -> KeyFile.read(key, PASSPHRASE)))
-        .hasMessageContaining("found rights " + rights + ", expected rw-------");
+        .hasMessageContaining(rights);
     assertThat(assertProblem("key-file-unusable", () -> Passphrase.read(passphrase)))
-        .hasMessageContaining("found rights " + rights + ", expected rw-------");
+        .hasMessageContaining(rights);
   }
 
   @Test

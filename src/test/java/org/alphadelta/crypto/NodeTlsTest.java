@@ -99,7 +99,7 @@ class NodeTlsTest {
 
   /** A control for the rejection tests: the same test peer is accepted with a valid certificate. */
   @Test
-  void aStrangerWithAHonestCertificateIsLetIn() throws Exception {
+  void acceptsAnUnknownPeerWithAValidCertificate() throws Exception {
     SSLEngine stranger = Stranger.honest(CLIENT).engine("TLSv1.3", true);
     Both asClient = connect(NodeTls.of(SERVER).serverEngine(), stranger, new byte[1], new byte[1]);
     assertThat(asClient.server().get(20, TimeUnit.SECONDS).key()).isEqualTo(CLIENT.publicKey());
@@ -135,7 +135,7 @@ class NodeTlsTest {
   }
 
   @Test
-  void nobodySpeaksTls12() throws Exception {
+  void rejectsTls12() throws Exception {
     Both asClient =
         connect(
             NodeTls.of(SERVER).serverEngine(),
@@ -190,7 +190,7 @@ class NodeTlsTest {
   }
 
   @Test
-  void whoShowsAnothersCertificateCannotProveItsKey() throws Exception {
+  void aCopiedCertificateFailsTheHandshake() throws Exception {
     Stranger thief =
         new Stranger(
             "another's certificate",

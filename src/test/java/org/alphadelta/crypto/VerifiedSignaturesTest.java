@@ -100,7 +100,7 @@ class VerifiedSignaturesTest {
   }
 
   @Test
-  void anInvalidSignatureTakesNoRoom() {
+  void doesNotCacheAnInvalidSignature() {
     verify(1);
     for (int i = 0; i < 10 * MOST; i++) {
       verifier.verify(PAIR.publicKey(), message(i), pair(2).sign(message(i)));

@@ -109,7 +109,7 @@ public abstract class MessageCodecContract {
   }
 
   @Test
-  void everyMessageOfTheFamiliesHasACodecAndNothingElseHas() {
+  void codecsMatchTheMessageTypesExactly() {
     assertThat(codecs.stream().map(MessageCodec::type).<Class<?>>map(t -> t))
         .containsExactlyInAnyOrderElementsOf(types().toList());
     assertThat(codecs.stream().map(MessageCodec::manifest))
@@ -129,7 +129,7 @@ public abstract class MessageCodecContract {
   /** An older machine must ignore fields that a newer machine adds at any depth. */
   @ParameterizedTest
   @MethodSource("types")
-  void unknownFieldsArePassedOver(Class<?> type) {
+  void ignoresUnknownFields(Class<?> type) {
     Field number = Field.newBuilder().addVarint(7).build();
     Field content = Field.newBuilder().addLengthDelimited(ByteString.copyFromUtf8("new")).build();
     for (long seed = 0; seed < SEEDS; seed++) {
@@ -191,7 +191,7 @@ public abstract class MessageCodecContract {
   /** Hashes and keys have another length, canonical forms an unknown field or an end too early. */
   @ParameterizedTest
   @MethodSource("types")
-  void bytesOfNoValueAreRefused(Class<?> type) {
+  void rejectsBytesThatEncodeNoValidValue(Class<?> type) {
     ByteString more = ByteString.copyFrom(new byte[] {(byte) 0xf8, 0x07, 0x01});
     refusesAll(
         type,

@@ -21,7 +21,7 @@ final class HandoverStep {
 
   /** Printed by {@code deploy/adn-run} after exit code 20. */
   private static final String HANDED_OVER =
-      "adn-run: network-upgrades has handed over, mainnet goes on";
+      "adn-run: network-upgrades has handed over; starting the mainnet build";
 
   private final RunContext run;
   private final BootstrappedNetwork network;

@@ -11,9 +11,11 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 
 /**
- * An HTTP answer as a value. It has an entity tag when the resource never changes; a caller that
- * has it already is answered 304 without a body. One with a {@code sequel} is a part of an event
- * stream.
+ * An HTTP response. If the resource never changes, the response has an ETag, and a client that
+ * presents that tag gets a 304.
+ *
+ * @param sequel present if this response is a batch of an event stream; it says where the stream
+ *     continues
  */
 public record Answer(
     Status status,
@@ -37,12 +39,14 @@ public record Answer(
     return of(Status.OK, JSON, Json.write(json));
   }
 
-  /** An answer that never changes: its entity tag covers all of it. */
+  /**
+   * Returns a JSON response for a resource that never changes, with a hash of the body as its ETag.
+   */
   public static Answer immutable(Object json) {
     return immutable(JSON, Json.write(json));
   }
 
-  /** Like the other, of any type. */
+  /** Returns a response for a resource that never changes, with a hash of the body as its ETag. */
   public static Answer immutable(String contentType, Bytes body) {
     String tag = "\"" + Sha256.plain(body).hex().substring(0, 32) + "\"";
     return of(Status.OK, contentType, body).with(ETAG, tag);
@@ -59,7 +63,8 @@ public record Answer(
   }
 
   /**
-   * This answer to a caller that sent {@code If-None-Match} (RFC 9110, 13.1.2: weak comparison).
+   * Returns a 304 if {@code If-None-Match} matches the ETag, and otherwise this response (RFC 9110,
+   * 13.1.2).
    */
   Answer unless(Optional<String> ifNoneMatch) {
     boolean known =
@@ -76,8 +81,8 @@ public record Answer(
 
   Map<String, String> allHeaders() {
     SequencedMap<String, String> all = new LinkedHashMap<>(headers);
-    // After an upgrade a path may name another chain's block: caches may store, but must
-    // revalidate.
+    // Caches must revalidate, because after an upgrade the same path can name another chain's
+    // block.
     all.put("Cache-Control", headers.containsKey(ETAG) ? "no-cache" : "no-store");
     return all;
   }

@@ -19,12 +19,12 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * A request as a value, with parsers for its parts: a malformed part ends in a {@link
- * ProblemException}.
+ * An HTTP request, with methods that parse its parts. They throw a {@link ProblemException} for a
+ * malformed part.
  *
- * @param lastEventId where a reader of an event stream goes on (HTML, 9.2.4)
- * @param segments the decoded path, without slashes
- * @param path the path parameters of the route's template, by name; empty before a route is found
+ * @param segments the decoded path, split at slashes
+ * @param path the path parameters by name; empty until a route has matched
+ * @param lastEventId the {@code Last-Event-ID} header, with which a client resumes an event stream
  */
 public record Call(
     String method,
@@ -40,20 +40,21 @@ public record Call(
     query = Map.copyOf(query);
   }
 
-  Call at(Map<String, String> places) {
-    return new Call(method, segments, new TreeMap<>(places), query, contentType, body, lastEventId);
+  Call at(Map<String, String> parameters) {
+    return new Call(
+        method, segments, new TreeMap<>(parameters), query, contentType, body, lastEventId);
   }
 
   Call withBody(Bytes content) {
     return new Call(method, segments, path, query, contentType, content, lastEventId);
   }
 
-  /** A path parameter of the template. */
+  /** Returns a path parameter. The route's template must declare it. */
   public String pathParam(String name) {
     String value = path.get(name);
     if (value == null) {
       throw new IllegalStateException(
-          "the route has no place '" + name + "', only " + path.keySet());
+          "the route has no path parameter '" + name + "', only " + path.keySet());
     }
     return value;
   }
@@ -67,12 +68,12 @@ public record Call(
         .orElseThrow(() -> unknownChain(Status.NOT_FOUND, pathParam("chain")).exception());
   }
 
-  /** The network in the path, or that of {@code ?network=}; empty when there is neither. */
+  /** Returns the network named in the path or by {@code ?network=}, if any. */
   public Optional<String> network() {
     return Optional.ofNullable(path.get("network")).or(() -> text("network"));
   }
 
-  /** The chain of {@code ?chain=}; empty when absent. */
+  /** Returns the chain named by {@code ?chain=}, if any. */
   public Optional<ChainKind> chainQuery() {
     return text("chain")
         .map(
@@ -82,7 +83,8 @@ public record Call(
   }
 
   /**
-   * True for {@code ?name} and {@code ?name=true}; false for {@code ?name=false} and when absent.
+   * Returns true for {@code ?name} and {@code ?name=true}, and false for {@code ?name=false} or no
+   * such parameter.
    */
   public boolean flag(String name) {
     return switch (text(name).orElse("false")) {
@@ -143,7 +145,7 @@ public record Call(
     }
   }
 
-  /** The beginning of a caller's input, for error messages. */
+  /** Truncates a client's input to 100 characters, for use in an error message. */
   public static String brief(String found) {
     return found.length() <= 100 ? found : found.substring(0, 100) + "...";
   }

@@ -122,8 +122,9 @@ public final class HttpGateway {
         case RouteTable.Found.NotFound() -> RouteTable.notFound(call);
         case RouteTable.Found.WrongMethod(String allowed) ->
             RouteTable.wrongMethod(call.method(), allowed);
-        case RouteTable.Found.Route(Operation operation, Map<String, String> places) ->
-            handle(operation, call.at(places), exchange).unless(exchange.header("If-None-Match"));
+        case RouteTable.Found.Route(Operation operation, Map<String, String> parameters) ->
+            handle(operation, call.at(parameters), exchange)
+                .unless(exchange.header("If-None-Match"));
       };
     } catch (ProblemException e) {
       return e.problem().answer();

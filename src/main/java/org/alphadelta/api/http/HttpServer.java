@@ -85,8 +85,10 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /** Starts accepting connections, and returns this server. */
-  public HttpServer serve() {
-    LifeCycle.start(jetty);
+  public synchronized HttpServer serve() {
+    if (connector.isOpen()) { // a shutdown may have closed the port already
+      LifeCycle.start(jetty);
+    }
     return this;
   }
 
@@ -121,7 +123,7 @@ public final class HttpServer implements AutoCloseable {
 
   /** Stops accepting, waits up to three seconds for requests in progress, and frees the port. */
   @Override
-  public void close() {
+  public synchronized void close() {
     var drained = connector.shutdown();
     connector
         .slots()

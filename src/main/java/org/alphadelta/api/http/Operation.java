@@ -13,8 +13,8 @@ import java.util.concurrent.CompletionStage;
  *
  * @param template a path with its parameters in braces: {@code /{network}/{chain}/height/latest}
  * @param queries the allowed query parameters, each with its meaning
- * @param body what a request may carry
- * @param isVital whether it tells if the node lives, so that it must never wait in line
+ * @param body the request body that the route accepts
+ * @param isVital whether the route is a health check, which bypasses the request queue
  */
 public record Operation(
     Method method,
@@ -26,7 +26,7 @@ public record Operation(
     Handler handler,
     Contract contract) {
 
-  /** Methods in use; HEAD is answered wherever GET is. */
+  /** The HTTP methods of the routes. Every GET route also serves HEAD. */
   public enum Method {
     GET,
     POST
@@ -34,7 +34,10 @@ public record Operation(
 
   public record Query(String name, String meaning) {}
 
-  /** The allowed body of a request: media types and most bytes; 0 bytes for none. */
+  /**
+   * The media types and maximum size of a request body. A size of 0 means that the route takes no
+   * body.
+   */
   public record Body(List<String> contentTypes, int maxBytes) {
     public static final Body NONE = new Body(List.of(), 0);
 
@@ -102,19 +105,25 @@ public record Operation(
     return new Operation(method, template, summary, all, body, isVital, handler, contract);
   }
 
-  /** The same, also for an earlier pair of the network in its path. */
+  /**
+   * Adds the query parameter {@code generation}, which selects an earlier chain pair of the network
+   * in the path.
+   */
   public Operation ofGeneration() {
     return with(
         "generation", "An earlier generation that this node still stores. Default: the latest.");
   }
 
-  /** The same, also for an earlier pair. */
+  /**
+   * Adds the query parameters {@code generation} and {@code network}, which select an earlier chain
+   * pair.
+   */
   public Operation ofPair() {
     return ofGeneration()
         .with("network", "A network that this node ran earlier. Default: the current network.");
   }
 
-  /** The same, answered at once even while all others have to wait. */
+  /** Marks this route as a health check, which bypasses the request queue. */
   public Operation vital() {
     return new Operation(method, template, summary, queries, body, true, handler, contract);
   }
@@ -130,7 +139,7 @@ public record Operation(
         .toList();
   }
 
-  /** The path parameters when the path fits the segments of a template, else empty. */
+  /** Returns the path parameters if the path matches the template, and empty otherwise. */
   public static Optional<Map<String, String>> match(List<String> wanted, List<String> segments) {
     if (wanted.size() != segments.size()) {
       return Optional.empty();

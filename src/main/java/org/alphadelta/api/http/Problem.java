@@ -7,10 +7,10 @@ import org.alphadelta.api.json.RequestApi.ProblemJson;
 import org.alphadelta.core.Rejection;
 
 /**
- * Problem details of a request (RFC 9457), with the additional members {@code code}, {@code
- * actual}, {@code expected} and {@code hint}.
+ * The problem details (RFC 9457) of a failed request, with the extension members {@code code},
+ * {@code actual}, {@code expected} and {@code hint}.
  *
- * @param code stable, lower case with hyphens; part of the public interface
+ * @param code a stable identifier in lower case with hyphens, on which clients may rely
  */
 public record Problem(
     Status status,
@@ -34,7 +34,7 @@ public record Problem(
         Optional.empty());
   }
 
-  /** Input that does not have the required form. */
+  /** Returns a 400 problem for malformed input, with the code {@code malformed-NAME}. */
   public static Problem malformed(String name, String found, String expected) {
     return of(Status.BAD_REQUEST, "malformed-" + name, found, expected)
         .withDetail("Invalid " + name + ": " + Rejection.describe(found, expected));

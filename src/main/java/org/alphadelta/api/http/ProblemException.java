@@ -1,8 +1,8 @@
 package org.alphadelta.api.http;
 
 /**
- * Carries a problem from the parsing of a request to {@link RouteTable}, which answers it. It has
- * no stack trace, because the mistake is the caller's.
+ * Aborts the handling of a request with a {@link Problem} for the client. It has no stack trace,
+ * because it does not indicate a bug.
  */
 public final class ProblemException extends RuntimeException {
   private static final long serialVersionUID = 1L;

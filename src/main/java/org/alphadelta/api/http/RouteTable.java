@@ -16,12 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The routes of one port, first match wins: finds the endpoint, and turns failures into problems.
+ * The routes of one HTTP port. It finds the first operation that matches a request, and turns
+ * failures into problem details.
  */
 public final class RouteTable {
   private static final Logger LOG = LoggerFactory.getLogger(RouteTable.class);
 
-  /** A node that has not answered after this time is reported as silent. */
+  /** A request that takes longer than this fails with the code {@code node-silent}. */
   private static final long ANSWER_SECONDS = 10;
 
   private final List<Operation> operations;
@@ -35,7 +36,7 @@ public final class RouteTable {
 
   /** Result of looking up a request's path. */
   sealed interface Found {
-    record Route(Operation operation, Map<String, String> places) implements Found {}
+    record Route(Operation operation, Map<String, String> parameters) implements Found {}
 
     record WrongMethod(String allowed) implements Found {}
 
@@ -50,11 +51,11 @@ public final class RouteTable {
     TreeSet<String> allowed = new TreeSet<>();
     for (int i = 0; i < operations.size(); i++) {
       Operation operation = operations.get(i);
-      Optional<Map<String, String>> places = Operation.match(templates.get(i), segments);
-      if (places.isPresent() && operation.method().name().equals(method)) {
-        return new Found.Route(operation, places.get());
+      Optional<Map<String, String>> parameters = Operation.match(templates.get(i), segments);
+      if (parameters.isPresent() && operation.method().name().equals(method)) {
+        return new Found.Route(operation, parameters.get());
       }
-      places.ifPresent(p -> allowed.add(operation.method().name()));
+      parameters.ifPresent(p -> allowed.add(operation.method().name()));
     }
     if (allowed.contains("GET")) {
       allowed.add("HEAD");
@@ -75,12 +76,12 @@ public final class RouteTable {
             Status.NOT_FOUND,
             "no-such-route",
             Call.brief("/" + String.join("/", call.segments())),
-            "a route of this interface")
+            "a route that this port serves")
         .withHint("GET /openapi.json lists the public routes")
         .answer();
   }
 
-  /** The endpoint's answer to a call whose path parameters are set. Never fails. */
+  /** Runs an operation. The returned stage never fails, because failures become error responses. */
   CompletionStage<Answer> answer(Operation operation, Call call) {
     try {
       checkQueries(operation, call);
@@ -100,7 +101,7 @@ public final class RouteTable {
     List<String> known = operation.queries().stream().map(Operation.Query::name).toList();
     for (String name : new TreeSet<>(call.query().keySet())) {
       if (!known.contains(name)) {
-        String expected = known.isEmpty() ? "no query" : String.join(", ", known);
+        String expected = known.isEmpty() ? "no query parameters" : String.join(", ", known);
         throw Problem.of(Status.BAD_REQUEST, "unknown-query", Call.brief(name), expected)
             .exception();
       }
@@ -117,16 +118,22 @@ public final class RouteTable {
     }
     if (failed.isDue()) {
       LOG.warn(
-          "{} /{} failed (said once a minute)",
+          "Request {} /{} failed. Such failures are logged at most once a minute.",
           call.method(),
           String.join("/", call.segments()),
           cause);
     }
     return cause instanceof TimeoutException
-        ? Problem.of(Status.UNAVAILABLE, "node-silent", "the node did not answer in time")
+        ? Problem.of(
+                Status.UNAVAILABLE,
+                "node-silent",
+                "The node did not respond in time. Try again in a few seconds.")
             .answer()
             .with("Retry-After", "1")
-        : Problem.of(Status.UNEXPECTED, "unexpected", "the node could not answer; its log says why")
+        : Problem.of(
+                Status.UNEXPECTED,
+                "unexpected",
+                "The node failed to handle the request. See its log for the cause.")
             .answer();
   }
 }

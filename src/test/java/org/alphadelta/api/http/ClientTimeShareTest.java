@@ -42,7 +42,7 @@ class ClientTimeShareTest {
   }
 
   @Test
-  void manyAddressesOfOneNetworkDelayAnotherByOneTurn() throws Exception {
+  void manyAddressesOfOneNetworkDelayAnotherByOneRequest() throws Exception {
     ClientTimeShare.Permit first = take("10.0.0.1");
     waiting("10.0.0.2");
     Thread last = waiting("10.0.0.3");
@@ -55,7 +55,7 @@ class ClientTimeShareTest {
   }
 
   @Test
-  void aDismissedClientKeepsNobodyWaiting() throws Exception {
+  void anEvictedClientLeavesTheQueue() throws Exception {
     ClientTimeShare.Permit first = take("10.0.0.1");
     Thread dismissed = waiting("10.0.0.2");
     Thread next = waiting("10.0.0.3");
@@ -69,7 +69,7 @@ class ClientTimeShareTest {
   }
 
   @Test
-  void aLongTurnIsFollowedByARestForAllButTheOwnHost() throws Exception {
+  void aLongRequestDelaysAllClientsExceptLoopback() throws Exception {
     try (ClientTimeShare.Permit first = take("10.0.0.1")) {
       nanos.addAndGet(ClientTimeShare.BURST_NANOS / 3);
     }
@@ -83,7 +83,7 @@ class ClientTimeShareTest {
   }
 
   @Test
-  void aTurnThatNeverEndsIsNotWaitedForLong() throws Exception {
+  void aStalledRequestBlocksOthersOnlyBriefly() throws Exception {
     take("10.0.0.1");
     nanos.addAndGet(ClientTimeShare.LONGEST_NANOS);
 

@@ -19,7 +19,7 @@ class ConnectionEvictionTest {
   private final Map<String, Slot> taken = new LinkedHashMap<>();
 
   @Test
-  void nobodyLeavesWhileThereIsRoom() {
+  void evictsNothingWhileASlotIsFree() {
     take("a1", A, Activity.AWAITING_CLIENT, 1);
     take("a2", A, Activity.AWAITING_CLIENT, 2);
     take("b1", B, Activity.AWAITING_CLIENT, 3);
@@ -28,7 +28,7 @@ class ConnectionEvictionTest {
   }
 
   @Test
-  void anAddressWithAllItsPlacesReplacesItsOwn() {
+  void anAddressAtItsLimitLosesItsOwnConnection() {
     take("b1", B, Activity.AWAITING_CLIENT, 0);
     take("a1", A, Activity.AWAITING_CLIENT, 2);
     take("a2", A, Activity.AWAITING_CLIENT, 1);
@@ -38,7 +38,7 @@ class ConnectionEvictionTest {
   }
 
   @Test
-  void aFullPortTakesFromTheAddressWithMost() {
+  void aFullPortEvictsFromTheBusiestAddress() {
     take("b1", B, Activity.AWAITING_CLIENT, 0);
     take("c1", C, Activity.AWAITING_CLIENT, 0);
     take("a1", A, Activity.SERVED, 1);
@@ -48,7 +48,7 @@ class ConnectionEvictionTest {
   }
 
   @Test
-  void whoWaitsLongestInLineGoesLast() {
+  void evictsTheOldestQueuedRequestLast() {
     take("a1", A, Activity.QUEUED, Long.MAX_VALUE);
     take("a2", A, Activity.QUEUED, Long.MIN_VALUE + 5); // later: the clock has passed its end
     take("a3", A, Activity.SERVED, 0);
@@ -57,7 +57,7 @@ class ConnectionEvictionTest {
   }
 
   @Test
-  void whoHasTheTokenGoesAfterAllOthers() {
+  void evictsAuthorizedClientsLast() {
     take("known", A, Activity.AWAITING_CLIENT, 0);
     taken.replaceAll((name, slot) -> slot.trusted());
     take("a2", A, Activity.SERVED, 1);
@@ -67,7 +67,7 @@ class ConnectionEvictionTest {
   }
 
   @Test
-  void takesAPartOfTheDescriptorsOnly() {
+  void usesOnlyAFractionOfTheFileDescriptors() {
     ConnectionEviction standard = new ConnectionEviction(256, 64);
 
     assertThat(standard.among(65536)).isEqualTo(standard);

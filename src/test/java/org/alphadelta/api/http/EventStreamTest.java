@@ -50,7 +50,7 @@ class EventStreamTest {
   }
 
   @Test
-  void oneConnectionReceivesEventsAsTheyComeAndSignsOfLifeBetweenThem() throws IOException {
+  void streamsNewEventsWithKeepAlivesBetweenThem() throws IOException {
     EventClient reader = reader("governor=1,genesis=2");
     assertThat(reader.next("Content-Type: ")).isEqualTo("text/event-stream");
     assertThat(reader.next("event: ")).isEqualTo("journal");
@@ -68,13 +68,13 @@ class EventStreamTest {
   }
 
   @Test
-  void aReaderBeginsAtTheEndUnlessItAsksForEverything() throws IOException {
+  void startsAtTheEndUnlessAskedForAllEvents() throws IOException {
     assertThat(reader("").next("id: ")).isEqualTo("governor=2");
     assertThat(reader("0").next("id: ")).isEqualTo("genesis=1");
   }
 
   @Test
-  void waitingReadersAreBoundedAndShutNobodyOut() throws IOException {
+  void idleStreamsAreLimitedAndDoNotLockOutNewClients() throws IOException {
     for (int i = 0; i < 3 * SLOTS; i++) {
       assertThat(reader("genesis=2,governor=2").next("retry: ")).isEqualTo("1000");
     }

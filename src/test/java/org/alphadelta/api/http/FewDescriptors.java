@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process with an HTTP port. It uses up all remaining file descriptors when it reads a byte from stdin.
+ * A process with an HTTP port. It uses up all remaining file descriptors when it reads a byte from
+ * stdin.
  */
 public final class FewDescriptors {
   private FewDescriptors() {}
@@ -28,8 +29,7 @@ public final class FewDescriptors {
                             Operation.get(
                                 "/livez",
                                 "",
-                                call ->
-                                    CompletableFuture.completedFuture(Answer.ok(Map.of()))))),
+                                call -> CompletableFuture.completedFuture(Answer.ok(Map.of()))))),
                     authorization -> Optional.empty()),
                 new ConnectionEviction(20, 20))
             .serve();

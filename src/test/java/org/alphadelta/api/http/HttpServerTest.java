@@ -79,7 +79,7 @@ class HttpServerTest {
         "POST /body HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\nTransfer-Encoding:"
             + " chunked\r\n\r\n50\r\n"
       })
-  void aByteNowAndThenMovesNoDeadline(String beginning) throws IOException {
+  void tricklingBytesDoesNotExtendADeadline(String beginning) throws IOException {
     Socket client = client("127.0.0.1", beginning);
 
     // Writing fails once the server has closed the connection.
@@ -91,7 +91,7 @@ class HttpServerTest {
   }
 
   @Test
-  void saysWhatWasTooSlow() throws IOException {
+  void respondsWith408ToALateHeadOrBody() throws IOException {
     Socket head = client("127.0.0.1", "GET /small HTTP/1.1\r\n");
     Socket body =
         client(
@@ -117,7 +117,7 @@ class HttpServerTest {
   }
 
   @Test
-  void slowReadersOfLargeAnswersLeaveThemToOthers() throws IOException {
+  void slowReadersCannotMonopolizeLargeResponses() throws IOException {
     long begin = System.nanoTime();
     int refused = 0;
     for (int i = 0; i < 12; i++) {
@@ -157,7 +157,7 @@ class HttpServerTest {
   }
 
   @Test
-  void anAddressThatSubmitsMoreThanIsAnsweredIsToldAtOnce() throws IOException {
+  void respondsWith429WhenAnAddressHasTooManyPendingRequests() throws IOException {
     String post =
         "POST /never HTTP/1.1\r\n"
             + "Host: x\r\n"
@@ -200,7 +200,7 @@ class HttpServerTest {
   }
 
   @Test
-  void saysThatItLivesWhileNothingElseIsAnswered() throws IOException {
+  void livezRespondsWhileAllOtherRequestsAreStalled() throws IOException {
     for (int i = 0; i < 60; i++) {
       client(
           i % 3 == 0 ? "127.0.0.1" : "127.0.1." + i % 3, "GET /never HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -212,7 +212,7 @@ class HttpServerTest {
   }
 
   @Test
-  void whoHasTheTokenKeepsItsConnection() throws IOException {
+  void anAuthorizedClientKeepsItsConnection() throws IOException {
     String request = "GET /small HTTP/1.1\r\nHost: x\r\nAuthorization: " + TOKEN + "\r\n\r\n";
     Socket known = client("127.0.0.1", request);
     assertThat(answer(known)).endsWith("small");
@@ -324,7 +324,7 @@ class HttpServerTest {
   @Tag("slow")
   @ParameterizedTest
   @CsvSource({"2500, 0", "1, 1500000"})
-  void anotherHostIsReadAtThePaceOfItsShare(int requests, int bytes) throws IOException {
+  void readsFromARemoteClientAreRateLimited(int requests, int bytes) throws IOException {
     String request =
         "HEAD /none HTTP/1.1\r\nHost: x\r\nContent-Length: "
             + bytes

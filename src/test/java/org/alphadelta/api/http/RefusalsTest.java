@@ -31,12 +31,12 @@ class RefusalsTest {
         "sequence-exhausted",
         "sequence-taken"
       })
-  void whatThePresentStateForbidsIsAConflict(String code) {
+  void aRejectionDueToCurrentStateIs409(String code) {
     assertThat(Refusals.status(code)).isEqualTo(Status.CONFLICT);
   }
 
   @Test
-  void aTransactionWithoutPlaceMayComeAgain() {
+  void aFullMempoolIs429() {
     assertThat(Refusals.status("mempool-full")).isEqualTo(Status.TOO_MANY_REQUESTS);
   }
 
@@ -58,7 +58,7 @@ class RefusalsTest {
         "transaction-too-large",
         "balance-overflow"
       })
-  void whatCanNeverBeTakenIsUnprocessable(String code) {
+  void aPermanentRejectionIs422(String code) {
     assertThat(Refusals.status(code)).isEqualTo(Status.UNPROCESSABLE);
   }
 }

@@ -35,7 +35,7 @@ class RouteTableTest {
         + " /{network}/program/{program}/mapping/{name}/{key}",
     "/v1/proposals/x/tally, /v1/proposals/{proposal}/tally"
   })
-  void findsTheRouteOfAnAddress(String path, String template) {
+  void findsTheRouteOfAPath(String path, String template) {
     String method = template.endsWith("broadcast") ? "POST" : "GET";
     assertThat(routes.find(method, List.of(path.substring(1).split("/"))))
         .isInstanceOfSatisfying(
@@ -44,12 +44,12 @@ class RouteTableTest {
   }
 
   @Test
-  void namesWhatStandsInThePlacesOfATemplate() {
+  void extractsPathParameters() {
     assertThat(routes.find("GET", List.of("network", "delta", "block", "7")))
         .isInstanceOfSatisfying(
             RouteTable.Found.Route.class,
             route ->
-                assertThat(route.places())
+                assertThat(route.parameters())
                     .isEqualTo(Map.of("network", "network", "chain", "delta", "block", "7")));
   }
 
@@ -79,7 +79,7 @@ class RouteTableTest {
     ActorTestKit kit = ActorTestKit.create("log");
     try {
       Answer last =
-          LoggingTestKit.warn("said once a minute")
+          LoggingTestKit.warn("once a minute")
               .withOccurrences(1)
               .expect(
                   kit.system(),
@@ -95,7 +95,7 @@ class RouteTableTest {
   }
 
   @Test
-  void aRareLineIsDueAgainAfterAMinute() {
+  void aRateLimitedLogLineIsDueAgainAfterAMinute() {
     AtomicLong nanos = new AtomicLong(7);
     RateLimitedLog line = new RateLimitedLog(nanos::get);
     assertThat(line.isDue()).isTrue();
