@@ -149,7 +149,13 @@ class SecondVerifierIT {
     Files.write(export, lines);
     assertThat(SecondVerifier.first(export).verdict()).isEqualTo("ok");
     assertThat(SecondVerifier.second(export)).isEqualTo(SecondVerifier.first(export));
-    int one = lines.size() / 2;
+    // An export has no anchor, so only a record with a successor in its stream can be missed.
+    int one =
+        lines.indexOf(
+            lines.stream()
+                .filter(line -> line.contains("\"stream\":\"governor\""))
+                .toList()
+                .get(1));
     for (String field : List.of("sequence", "previous", "payload", "time_millis", "link")) {
       List<String> changed = new ArrayList<>(lines);
       changed.set(one, withAnotherLastDigit(lines.get(one), field));
