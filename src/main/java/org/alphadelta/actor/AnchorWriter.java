@@ -16,7 +16,7 @@ import org.alphadelta.store.signing.AnchorFile;
  * arrive during a write are batched into the next write.
  */
 public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
-  private static final long PATIENCE_SECONDS = 10;
+  private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
   private final AnchorFile file;
   private final Consumer<RuntimeException> failed;
@@ -75,7 +75,7 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   public void close() {
     thread.shutdown();
     try {
-      if (thread.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         file.close();
       }
     } catch (InterruptedException e) {

@@ -10,17 +10,17 @@ import java.util.Optional;
  * an actor can afford to forget.
  */
 public final class BoundedMap<K, V> {
-  private final int most;
+  private final int capacity;
   private final Map<K, V> entries = new LinkedHashMap<>();
 
-  public BoundedMap(int most) {
-    this.most = most;
+  public BoundedMap(int capacity) {
+    this.capacity = capacity;
   }
 
   /** Adds an entry as the newest, even if the key was already present. */
   public void put(K key, V value) {
     entries.remove(key);
-    if (entries.size() == most) {
+    if (entries.size() == capacity) {
       entries.remove(entries.keySet().iterator().next());
     }
     entries.put(key, value);

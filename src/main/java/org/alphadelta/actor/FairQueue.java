@@ -29,17 +29,17 @@ public final class FairQueue<T> {
   /** A piece of work that was removed from the queue. Report its cost with {@link #spent}. */
   public record Turn<T>(PeerClass from, String peer, T work) {}
 
-  private static final class Line<T> {
+  private static final class ClassQueue<T> {
     private final Map<String, Deque<T>> peers = new LinkedHashMap<>();
     private final TimeDebt debt;
 
-    Line(long nowNanos) {
+    ClassQueue(long nowNanos) {
       this.debt = new TimeDebt(BURST_NANOS, nowNanos);
     }
   }
 
   private final int percent;
-  private final Map<PeerClass, Line<T>> lines = new EnumMap<>(PeerClass.class);
+  private final Map<PeerClass, ClassQueue<T>> queues = new EnumMap<>(PeerClass.class);
 
   /**
    * Creates an empty queue.
@@ -50,20 +50,20 @@ public final class FairQueue<T> {
   public FairQueue(int percent, long nowNanos) {
     this.percent = percent;
     for (PeerClass each : PeerClass.values()) {
-      lines.put(each, new Line<>(nowNanos));
+      queues.put(each, new ClassQueue<>(nowNanos));
     }
   }
 
   /** Adds work to the end of its peer's queue. */
   public void add(PeerClass from, String peer, T work) {
-    line(from).peers.computeIfAbsent(peer, key -> new ArrayDeque<>()).addLast(work);
+    queue(from).peers.computeIfAbsent(peer, key -> new ArrayDeque<>()).addLast(work);
   }
 
   /**
    * Puts unfinished work back at the front of its peer's queue. The other peers are served first.
    */
   public void again(Turn<T> turn) {
-    line(turn.from())
+    queue(turn.from())
         .peers
         .computeIfAbsent(turn.peer(), key -> new ArrayDeque<>())
         .addFirst(turn.work());
@@ -71,40 +71,40 @@ public final class FairQueue<T> {
 
   /** Drops all work of a peer. */
   public void forget(String peer) {
-    lines.values().forEach(line -> line.peers.remove(peer));
+    queues.values().forEach(queue -> queue.peers.remove(peer));
   }
 
   /** Removes the next piece of work from the first class that is within its budget. */
   public Optional<Turn<T>> next(long nowNanos) {
     for (PeerClass from : ORDER) {
-      Line<T> line = line(from);
-      if (!line.peers.isEmpty() && line.debt.owedNanos(nowNanos) <= 0) {
-        return Optional.of(take(from, line));
+      ClassQueue<T> queue = queue(from);
+      if (!queue.peers.isEmpty() && queue.debt.owedNanos(nowNanos) <= 0) {
+        return Optional.of(take(from, queue));
       }
     }
     return Optional.empty();
   }
 
-  private static <T> Turn<T> take(PeerClass from, Line<T> line) {
-    String peer = line.peers.keySet().iterator().next();
-    Deque<T> waiting = line.peers.remove(peer);
+  private static <T> Turn<T> take(PeerClass from, ClassQueue<T> queue) {
+    String peer = queue.peers.keySet().iterator().next();
+    Deque<T> waiting = queue.peers.remove(peer);
     T work = waiting.removeFirst();
     if (!waiting.isEmpty()) {
-      line.peers.put(peer, waiting); // move the peer to the end
+      queue.peers.put(peer, waiting); // move the peer to the end
     }
     return new Turn<>(from, peer, work);
   }
 
   /** Charges a class for {@code nanos} of CPU time. */
   public void spent(PeerClass from, long nanos, long nowNanos) {
-    line(from).debt.charge(nanos * 100 / percent(from), nowNanos);
+    queue(from).debt.charge(nanos * 100 / percent(from), nowNanos);
   }
 
   /** Returns the time until {@link #next} will return work, or empty if nothing is queued. */
   public Optional<Long> pauseNanos(long nowNanos) {
-    return lines.values().stream()
-        .filter(line -> !line.peers.isEmpty())
-        .map(line -> Math.max(0, line.debt.owedNanos(nowNanos)))
+    return queues.values().stream()
+        .filter(queue -> !queue.peers.isEmpty())
+        .map(queue -> Math.max(0, queue.debt.owedNanos(nowNanos)))
         .min(Long::compare);
   }
 
@@ -112,7 +112,7 @@ public final class FairQueue<T> {
     return from == PeerClass.MEMBER ? percent : percent / 2;
   }
 
-  private Line<T> line(PeerClass from) {
-    return Objects.requireNonNull(lines.get(from));
+  private ClassQueue<T> queue(PeerClass from) {
+    return Objects.requireNonNull(queues.get(from));
   }
 }

@@ -20,11 +20,11 @@ import org.alphadelta.journal.StreamPruned;
  * its events produced.
  */
 public record Journaled<E extends Canonical, B>(
-    LinkChain chain, B state, BiFunction<B, E, B> turn) {
+    LinkChain chain, B state, BiFunction<B, E, B> transition) {
   /** Returns the state before the first event of a stream. */
   public static <E extends Canonical, B> Journaled<E, B> start(
-      String stream, B empty, BiFunction<B, E, B> turn) {
-    return new Journaled<>(LinkChain.start(stream), empty, turn);
+      String stream, B empty, BiFunction<B, E, B> transition) {
+    return new Journaled<>(LinkChain.start(stream), empty, transition);
   }
 
   /**
@@ -71,7 +71,7 @@ public record Journaled<E extends Canonical, B>(
     Canonical event = linked.event();
     return new Journaled<>(
         chain.after(linked),
-        event instanceof StreamPruned ? state : turn.apply(state, linked.event()),
-        turn);
+        event instanceof StreamPruned ? state : transition.apply(state, linked.event()),
+        transition);
   }
 }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class BoundedMapTest {
   @Test
-  void oneMoreTakesThePlaceOfTheOnePutLongestAgo() {
+  void evictsTheOldestEntry() {
     BoundedMap<String, Integer> map = new BoundedMap<>(2);
     map.put("a", 1);
     map.put("b", 2);
@@ -19,7 +19,7 @@ class BoundedMapTest {
   }
 
   @Test
-  void neverHoldsMoreThanItMay() {
+  void neverExceedsItsCapacity() {
     BoundedMap<Integer, Integer> map = new BoundedMap<>(16);
     for (int i = 0; i < 10_000; i++) {
       map.put(i, i);

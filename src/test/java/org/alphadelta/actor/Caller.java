@@ -22,7 +22,7 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
 
-/** Another operator's node, in the hands of the test. */
+/** A fake peer that the test controls. */
 public final class Caller {
   public final PeerConnection connection;
   private final TestProbe<Peer.Command> heard;
@@ -62,7 +62,7 @@ public final class Caller {
     return this;
   }
 
-  /** Like {@link #hears}, and the message has left for the socket. */
+  /** Like {@link #hears}, and also reports the message as written to the socket. */
   public <T extends PeerMessage> T reads(Class<T> type) {
     while (true) {
       Peer.Command command = heard.receiveMessage(Life.PATIENCE);
@@ -75,7 +75,7 @@ public final class Caller {
     }
   }
 
-  /** This node closes the connection. */
+  /** Asserts that the node closes the connection. */
   public void isClosed(GoodbyeReason reason) {
     while (true) {
       if (heard.receiveMessage(Life.PATIENCE) instanceof Peer.Close close) {
@@ -85,7 +85,10 @@ public final class Caller {
     }
   }
 
-  /** The next message of this kind; others before it are passed over, but not a farewell. */
+  /**
+   * Returns the next message of this type. Other messages are skipped, but a goodbye fails the
+   * test.
+   */
   public <T extends PeerMessage> T hears(Class<T> type) {
     while (true) {
       Peer.Command command = heard.receiveMessage(Life.PATIENCE);
@@ -96,7 +99,7 @@ public final class Caller {
     }
   }
 
-  /** Hears the next message of this kind, and has taken it from the wire when the result runs. */
+  /** Receives the next message of this type. Running the result reports it as written. */
   public Runnable takesLater(Class<? extends PeerMessage> type) {
     while (true) {
       Peer.Command command = heard.receiveMessage(Life.PATIENCE);
@@ -107,7 +110,10 @@ public final class Caller {
     }
   }
 
-  /** So many of its messages are handled in all, and it hears nothing. */
+  /**
+   * Asserts that this many of its messages were acknowledged in total and that nothing was sent to
+   * it.
+   */
   public void isHandled(int messages) {
     for (; handled < messages; handled++) {
       assertThat(heard.receiveMessage(Life.PATIENCE)).isInstanceOf(Peer.Handled.class);
@@ -116,7 +122,7 @@ public final class Caller {
     assertThat(handled).isEqualTo(messages);
   }
 
-  /** That its messages were handled is nothing that it hears. */
+  /** Asserts that no message was sent to this peer. Acknowledgements do not count. */
   public void hearsNothing() {
     List<Peer.Command> said = new ArrayList<>();
     assertThatThrownBy(

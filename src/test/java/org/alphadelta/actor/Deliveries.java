@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The ways in which messages may reach an actor. */
+/** Delivery orders for testing reordered, duplicated and lost messages. */
 public final class Deliveries {
-  /** For a method source: the scripts of three messages, by their places in a list. */
+  /** The JUnit method source for delivery orders of three messages, given as list indexes. */
   public static final String OF_THREE = "org.alphadelta.actor.Deliveries#ofThree";
 
   private Deliveries() {}
 
-  /** Every order with each message twice, and every order with one of them lost. */
+  /** Returns every order with each message duplicated, and every order with one message lost. */
   public static Stream<List<Integer>> ofThree() {
     return orders(List.of(0, 1, 2)).stream()
         .flatMap(

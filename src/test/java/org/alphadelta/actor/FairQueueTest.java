@@ -19,7 +19,7 @@ class FairQueueTest {
     return queue.next(now).map(FairQueue.Turn::work);
   }
 
-  /** Works for a second, each piece taking a millisecond; returns what was worked on. */
+  /** Processes 1 ms pieces for a second, and returns the class of each piece. */
   private List<PeerClass> work() {
     List<PeerClass> done = new ArrayList<>();
     long end = now + TimeUnit.SECONDS.toNanos(1);
@@ -37,7 +37,7 @@ class FairQueueTest {
   }
 
   @Test
-  void peersTakeTurnsHoweverMuchOneSends() {
+  void servesPeersRoundRobin() {
     for (int i = 0; i < 1000; i++) {
       queue.add(PeerClass.STRANGER, "flood", "f" + i);
     }
@@ -73,14 +73,14 @@ class FairQueueTest {
     queue.add(PeerClass.MEMBER, "member", "m");
     assertThat(queue.next(now).map(FairQueue.Turn::from)).contains(PeerClass.MEMBER);
     queue.add(PeerClass.MEMBER, "member", "m");
-    work(); // uses up what was saved
+    work(); // uses up the initial credit
     List<PeerClass> second = work();
     assertThat(second.stream().filter(PeerClass.STRANGER::equals).count()).isBetween(190L, 210L);
     assertThat(second.stream().filter(PeerClass.MEMBER::equals).count()).isBetween(380L, 420L);
   }
 
   @Test
-  void whatAGonePeerWantedIsForgotten() {
+  void dropsTheWorkOfADisconnectedPeer() {
     queue.add(PeerClass.STRANGER, "gone", "g");
     queue.forget("gone");
     assertThat(next()).isEmpty();

@@ -25,10 +25,7 @@ import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.disk.FileDisk;
 
-/**
- * One life of a node's actor system: the node's own settings and a real journal in its home; the
- * test moves the timers.
- */
+/** One run of a node's actor system, with production settings, a real journal and manual timers. */
 public final class Life implements AutoCloseable {
   public static final EventCodecs CODECS = NodeEvents.codecs();
   public static final Journaling JOURNALING =
@@ -36,7 +33,7 @@ public final class Life implements AutoCloseable {
   public static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /**
-   * How long a test waits for what must not come, once everything that could cause it has been
+   * How long a test waits to confirm that a message does not arrive, after all possible causes are
    * handled.
    */
   public static final Duration SILENCE = Duration.ofMillis(50);
@@ -49,7 +46,7 @@ public final class Life implements AutoCloseable {
     time = ManualTime.get(kit.system());
   }
 
-  /** A node's actor system in real time, for tests with sockets. */
+  /** Returns an actor system with real timers, for tests with sockets. */
   public static ActorTestKit inRealTime(Path home) {
     return system(home, ConfigFactory.empty());
   }
@@ -82,7 +79,7 @@ public final class Life implements AutoCloseable {
     return kit.createTestProbe();
   }
 
-  /** The events of a stream as they lie in the journal. */
+  /** Returns the journaled events of a stream. */
   public List<Object> journal(String stream) {
     LeveldbReadJournal journal =
         PersistenceQuery.get(kit.system())

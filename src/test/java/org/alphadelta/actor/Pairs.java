@@ -47,15 +47,12 @@ import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
-/**
- * Genesis pairs of test validators, governors' words on them, homes, and what governance sees of a
- * chain.
- */
+/** Test fixtures for genesis pairs, attestations, homes and governance snapshots. */
 public final class Pairs {
   /** Voting 5, notice 20, freeze 2, horizon 100, pause 3, fee 1. */
   private static final ChainParameters NUMBERS = new ChainParameters(400, 5, 20, 2, 100, 3, 1);
 
-  /** Accounts that nobody uses, with which each genesis has several chunks. */
+  /** Unused accounts that make each genesis span several chunks. */
   private static final List<GenesisAccount> OTHERS =
       IntStream.range(0, 7_000)
           .mapToObj(i -> Sha256.plain(Bytes.utf8("account " + i)))
@@ -68,7 +65,7 @@ public final class Pairs {
     return pair(0, committee, balance, Optional.empty());
   }
 
-  /** The first pair of any network. */
+  /** Returns the generation 0 pair of a network. */
   public static GenesisPair first(NetworkId network, Committee committee) {
     return GenesisGenerator.pair(
         parameters(network, 0, ChainKind.ALPHA, committee, 1000, List.of()),
@@ -76,7 +73,7 @@ public final class Pairs {
         Optional.empty());
   }
 
-  /** A pair of two chunks each, for tests in which a genesis is sent or stored. */
+  /** Returns a pair with two chunks per genesis, for tests that send or store a genesis. */
   public static GenesisPair ofChunks(Committee committee, long balance) {
     return GenesisGenerator.pair(
         parameters(NetworkId.TESTNET, 0, ChainKind.ALPHA, committee, balance, OTHERS),
@@ -118,7 +115,7 @@ public final class Pairs {
     return new SignedAttestation(attestation, governor.sign(attestation.signingBytes()));
   }
 
-  /** The words of validators {@code first} to {@code last} on one pair. */
+  /** Returns the attestations of validators {@code first} to {@code last}. */
   public static List<SignedAttestation> attestations(GenesisPair pair, int first, int last) {
     List<SignedAttestation> attestations = new ArrayList<>();
     for (int i = first; i <= last; i++) {
@@ -132,7 +129,7 @@ public final class Pairs {
         new FileDisk(), new HomeLayout(home), TestChains.VERIFIER, validator, pins);
   }
 
-  /** Settings of a chain on this machine's clocks. */
+  /** Returns chain settings that use the system clocks. */
   public static ChainSettings settings(PublicKey nodeKey) {
     return new ChainSettings(
         Timeouts.STANDARD,
@@ -149,7 +146,9 @@ public final class Pairs {
     return terms(source, target, activation, target.alpha().header(), target.delta().header());
   }
 
-  /** Terms that promise these headers, whatever the target's parameters lead to. */
+  /**
+   * Returns proposal terms that promise these headers, even if the parameters yield other headers.
+   */
   public static ProposalTerms terms(
       GenesisPair source,
       GenesisPair target,
@@ -182,7 +181,7 @@ public final class Pairs {
     return chains;
   }
 
-  /** The certificate of an upgrade that these validators voted YES on, by all governors. */
+  /** Returns the certificate of an upgrade on which these validators voted Yes. */
   public static UpgradeCertificate certificate(
       GenesisPair source, GenesisPair target, int activation, List<Integer> yes) {
     TestChains chains = chains(source);

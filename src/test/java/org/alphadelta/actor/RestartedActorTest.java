@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A journaled actor in a home, where a test ends its actor system and begins the next one. */
+/** The base class for tests that restart a journaled actor on the same home. */
 public abstract class RestartedActorTest {
   @TempDir protected Path home;
   protected Life life;
 
-  /** Begins a life with the actor in it. */
+  /** Starts an actor system with the actor under test. */
   protected abstract void live();
 
   protected final void restart() {

@@ -22,7 +22,7 @@ import org.alphadelta.wire.PeerClass;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** On the real thread, with real signatures. */
+/** Uses the real thread and real signatures. */
 @Isolated("measures shares of real time")
 class SignatureChecksTest {
   private final TestChains chains = new TestChains(Actors.committee(4, 0), 1000);
@@ -56,7 +56,7 @@ class SignatureChecksTest {
   }
 
   @Test
-  void whatIsValidIsToldAndNeedsNoOtherCheck() throws InterruptedException {
+  void reportsAndCachesValidSignatures() throws InterruptedException {
     assertThat(check(pay(0), pay(1)))
         .isEqualTo(new SignatureChecks.Checked<>(List.of(pay(0), pay(1)), Optional.empty()));
     assertThat(pay(0).verify(verifier)).isTrue();
@@ -75,9 +75,9 @@ class SignatureChecksTest {
     assertThat(check()).isEqualTo(new SignatureChecks.Checked<>(List.of(), Optional.empty()));
   }
 
-  /** Each check seems to take 10 ms, of which strangers have a fifth of a processor. */
+  /** Each check appears to take 10 ms, and untrusted peers get a fifth of a core. */
   @Test
-  void strangersHaveAShareOfTimeWhateverTheirSignaturesCost() throws InterruptedException {
+  void untrustedPeersStayWithinTheirCpuBudget() throws InterruptedException {
     AtomicLong worked = new AtomicLong();
     SignatureChecks slow = new SignatureChecks(verifier, () -> System.nanoTime() + worked.get());
     BiPredicate<Integer, SignatureVerifier> costly =
@@ -91,7 +91,7 @@ class SignatureChecksTest {
   }
 
   @Test
-  void aBugInOneCheckLeavesNobodyElseWithoutAnAnswer() throws InterruptedException {
+  void exceptionInOneCheckDoesNotBlockOtherChecks() throws InterruptedException {
     CountDownLatch waiting = new CountDownLatch(1);
     checks.check(
         PeerClass.STRANGER,

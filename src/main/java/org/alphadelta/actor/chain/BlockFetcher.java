@@ -49,7 +49,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   private record Due() implements Command {}
 
-  private static final Duration LOOK_EVERY = Duration.ofMillis(150);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(150);
 
   /**
    * The interval at which an idle chain repeats its height. A peer that opened the chain after
@@ -72,7 +72,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private boolean unannounced;
 
   /** Whether the ledger is applying a block from this actor. */
-  private boolean taking;
+  private boolean applying;
 
   static Behavior<Command> create(
       ChainEnvironment environment,
@@ -83,7 +83,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         context ->
             Behaviors.withTimers(
                 timers -> {
-                  timers.startTimerWithFixedDelay(new Due(), LOOK_EVERY);
+                  timers.startTimerWithFixedDelay(new Due(), POLL_INTERVAL);
                   return new BlockFetcher(context, environment, head, ledger, evidence);
                 }));
   }
@@ -117,7 +117,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       case Event event -> onEvent(event.event());
       case Advanced advanced -> advanced(advanced.head());
       case Keep keep -> sync.keep(keep.decided());
-      case AlphaAdvanced alpha -> give();
+      case AlphaAdvanced alpha -> applyNext();
       case Taken(ChainLedger.Taken result) -> taken(result.head());
       case Due due -> {
         if (clock.millis() - announcedMillis >= REPEAT_MILLIS) {
@@ -125,7 +125,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         } else if (unannounced) {
           announce(sync.peers().stream().filter(BlockFetcher::isMember).toList());
         }
-        give();
+        applyNext();
         ask();
       }
     }
@@ -141,7 +141,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       }
       case PeerConnection.Closed closed -> sync.left(connection);
       case PeerConnection.Received received -> {
-        heard(connection, received.message());
+        received(connection, received.message());
         received.done();
       }
     }
@@ -162,7 +162,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    * announcement per poll interval. On a fast chain this saves a third of their frames.
    */
   private void announceNew() {
-    if (clock.millis() - announcedMillis >= LOOK_EVERY.toMillis()) {
+    if (clock.millis() - announcedMillis >= POLL_INTERVAL.toMillis()) {
       announce();
     } else {
       unannounced = true;
@@ -179,7 +179,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     return new PeerMessage.ChainStatus(head.kind(), head.height(), head.hash());
   }
 
-  private void heard(PeerConnection connection, PeerMessage message) {
+  private void received(PeerConnection connection, PeerMessage message) {
     if (message instanceof PeerMessage.ChainStatus status) {
       sync.claimed(connection, status.height());
       connection
@@ -201,10 +201,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       }
       case Decoded.Ok<List<CertifiedBlock>> ok -> {
         if (ok.value().isEmpty()) {
-          lacks(connection);
+          warnMissingBlock(connection);
         }
         sync.answered(connection, ok.value(), head, clock.millis());
-        give();
+        applyNext();
       }
     }
     ask();
@@ -214,7 +214,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    * Warns that a peer that is ahead could not send a block. It has pruned the block or started from
    * a later snapshot.
    */
-  private void lacks(PeerConnection peer) {
+  private void warnMissingBlock(PeerConnection peer) {
     if (peer.peerClass() != PeerClass.STRANGER && lacking.isDue()) {
       getContext()
           .getLog()
@@ -248,25 +248,25 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    * Handles the ledger's reply. The next block follows immediately only if this block was applied.
    */
   private void taken(ChainHead newest) {
-    taking = false;
+    applying = false;
     boolean applied = newest.height() > head.height();
     advanced(newest);
     if (applied) {
-      give();
+      applyNext();
       ask();
     }
   }
 
   /** Passes the next block to the ledger if its commit certificate is valid. */
-  private void give() {
-    Optional<CertifiedBlock> next = taking ? Optional.empty() : sync.next(head);
+  private void applyNext() {
+    Optional<CertifiedBlock> next = applying ? Optional.empty() : sync.next(head);
     next.ifPresent(
         block ->
             SyncRule.check(head, block, verifier)
                 .ifPresentOrElse(
                     why -> refused(block, why),
                     () -> {
-                      taking = true;
+                      applying = true;
                       ledger.tell(new ChainLedger.Take(block, taken));
                     }));
   }

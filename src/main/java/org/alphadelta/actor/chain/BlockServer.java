@@ -39,7 +39,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   /** A response has been written to the socket. */
   private record Sent(PeerConnection to) implements Command {}
 
-  private record TurnDue() implements Command {}
+  private record ServeDue() implements Command {}
 
   private static final int PERCENT = 4;
 
@@ -59,7 +59,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   /** The queued requests of each open connection. The first request is being served. */
   private final Map<PeerConnection, Deque<PeerConnection.Received>> requests = new HashMap<>();
 
-  private final FairQueue<PeerConnection.Received> turns;
+  private final FairQueue<PeerConnection.Received> queue;
   private boolean working;
 
   static Behavior<Command> create(ChainKind kind, BlockStore store, MonotonicClock clock) {
@@ -79,7 +79,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     this.store = store;
     this.clock = clock;
     this.timers = timers;
-    this.turns = new FairQueue<>(PERCENT, clock.nanos());
+    this.queue = new FairQueue<>(PERCENT, clock.nanos());
   }
 
   @Override
@@ -87,10 +87,10 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     switch (command) {
       case Event event -> onEvent(event.event());
       case Sent sent -> sent(sent.to());
-      case TurnDue due -> {
+      case ServeDue due -> {
         working = false;
-        turns.next(clock.nanos()).ifPresent(this::serve);
-        goOn();
+        queue.next(clock.nanos()).ifPresent(this::serve);
+        scheduleNext();
       }
     }
     return this;
@@ -105,14 +105,14 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
         if (dropped != null) {
           dropped.forEach(PeerConnection.Received::done);
         }
-        turns.forget(connection.name());
+        queue.forget(connection.name());
       }
-      case PeerConnection.Received received -> asked(received);
+      case PeerConnection.Received received -> onRequest(received);
     }
   }
 
   /** Queues a request. Requests from a connection that has already closed are dropped. */
-  private void asked(PeerConnection.Received request) {
+  private void onRequest(PeerConnection.Received request) {
     Deque<PeerConnection.Received> own = requests.get(request.connection());
     if (own == null) {
       request.done();
@@ -120,14 +120,14 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     }
     own.add(request);
     if (own.size() == 1) {
-      lineUp(request);
+      enqueue(request);
     }
   }
 
-  private void lineUp(PeerConnection.Received request) {
+  private void enqueue(PeerConnection.Received request) {
     PeerConnection connection = request.connection();
-    turns.add(connection.peerClass(), connection.name(), request);
-    goOn();
+    queue.add(connection.peerClass(), connection.name(), request);
+    scheduleNext();
   }
 
   private void sent(PeerConnection to) {
@@ -135,20 +135,20 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     if (own != null) {
       own.remove().done();
       if (!own.isEmpty()) {
-        lineUp(own.getFirst());
+        enqueue(own.getFirst());
       }
     }
   }
 
   /** Schedules the next response as a message to self, so that new requests are seen in between. */
-  private void goOn() {
-    Optional<Long> pause = turns.pauseNanos(clock.nanos());
+  private void scheduleNext() {
+    Optional<Long> pause = queue.pauseNanos(clock.nanos());
     if (!working && pause.isPresent()) {
       working = true;
       if (pause.get() == 0) {
-        getContext().getSelf().tell(new TurnDue());
+        getContext().getSelf().tell(new ServeDue());
       } else {
-        timers.startSingleTimer(new TurnDue(), Duration.ofNanos(pause.get()));
+        timers.startSingleTimer(new ServeDue(), Duration.ofNanos(pause.get()));
       }
     }
   }
@@ -164,7 +164,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
             : List.of();
     long besides = ANSWER_NANOS + BYTE_NANOS * blocks.stream().mapToLong(Bytes::length).sum();
     long now = clock.nanos();
-    turns.spent(turn.from(), now - begun + besides, now);
+    queue.spent(turn.from(), now - begun + besides, now);
     PeerConnection connection = turn.work().connection();
     connection.send(new BlocksResponse(kind, blocks), getContext().getSelf(), new Sent(connection));
   }

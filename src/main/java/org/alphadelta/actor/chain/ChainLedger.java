@@ -46,10 +46,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * Validates a candidate for the next block. The reply is {@link Judged}. For a Delta block it is
-   * delayed until the Alpha block that it references has been executed.
+   * Validates a candidate for the next block. The reply is {@link Validated}. For a Delta block it
+   * is delayed until the Alpha block that it references has been executed.
    */
-  record Judge(BlockExecutor.Candidate candidate, ActorRef<Answer> replyTo) implements Command {}
+  record Validate(BlockExecutor.Candidate candidate, ActorRef<Answer> replyTo) implements Command {}
 
   /** Builds the next block from candidate transactions. The reply is {@link Built}. */
   record Build(long height, int round, List<SignedTransaction> candidates, ActorRef<Answer> replyTo)
@@ -59,7 +59,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   sealed interface Answer extends LocalMessage {}
 
   /** The result of validating a block. {@code refusal} is empty if the block is valid. */
-  record Judged(long height, Hash id, Optional<Rejection> refusal) implements Answer {}
+  record Validated(long height, Hash id, Optional<Rejection> refusal) implements Answer {}
 
   record Built(long height, int round, Hash id, Bytes body) implements Answer {}
 
@@ -127,7 +127,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private final OwnSignatures own;
 
   /** The consensus actor, which receives the results of validation. */
-  private Optional<ActorRef<Answer>> agreement = Optional.empty();
+  private Optional<ActorRef<Answer>> consensus = Optional.empty();
 
   private ChainHead head;
   private long signedHeight;
@@ -168,8 +168,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Judge judge -> {
-        agreement = Optional.of(judge.replyTo());
+      case Validate judge -> {
+        consensus = Optional.of(judge.replyTo());
         check(new ProposedBlock(judge.candidate()));
       }
       case CheckDue(ProposedBlock block) -> check(block);
@@ -179,8 +179,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
         take(block);
         replyTo.tell(new Taken(head));
       }
-      case AlphaAdvanced advanced -> judgeHeld();
-      case RetryDue due -> judgeHeld();
+      case AlphaAdvanced advanced -> validateHeld();
+      case RetryDue due -> validateHeld();
     }
     return this;
   }
@@ -197,7 +197,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
   }
 
-  private void judgeHeld() {
+  private void validateHeld() {
     executor.held().forEach(candidate -> judge(new ProposedBlock(candidate)));
   }
 
@@ -207,15 +207,15 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       return;
     }
     switch (block.judge(executor, head, clock.millis())) {
-      case BlockExecutor.Verdict.Valid valid -> judged(candidate, Optional.empty());
+      case BlockExecutor.Verdict.Valid valid -> validated(candidate, Optional.empty());
       case BlockExecutor.Verdict.Invalid invalid ->
-          judged(candidate, Optional.of(invalid.reason()));
+          validated(candidate, Optional.of(invalid.reason()));
       case BlockExecutor.Verdict.Later later -> {}
     }
   }
 
-  private void judged(BlockExecutor.Candidate candidate, Optional<Rejection> refusal) {
-    agreement.ifPresent(to -> to.tell(new Judged(candidate.height(), candidate.id(), refusal)));
+  private void validated(BlockExecutor.Candidate candidate, Optional<Rejection> refusal) {
+    consensus.ifPresent(to -> to.tell(new Validated(candidate.height(), candidate.id(), refusal)));
   }
 
   private void build(Build build) {

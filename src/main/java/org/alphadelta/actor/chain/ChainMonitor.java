@@ -28,7 +28,7 @@ final class ChainMonitor {
    * @param committee the committee of the next height; empty if no block is expected
    * @param heard the validators that have sent a message since the previous sample
    */
-  record Look(long millis, long height, Committee committee, int round, Set<PublicKey> heard) {}
+  record Sample(long millis, long height, Committee committee, int round, Set<PublicKey> heard) {}
 
   private static final int ABSENT_AFTER = 2;
   private static final int LATE_AFTER = 3;
@@ -47,33 +47,33 @@ final class ChainMonitor {
     this.timeouts = timeouts;
   }
 
-  Liveness take(Look look) {
-    if (look.committee().isEmpty()) {
+  Liveness take(Sample sample) {
+    if (sample.committee().isEmpty()) {
       watching = false;
       heard.clear();
       return Liveness.IDLE;
     }
     if (!watching) {
       watching = true;
-      began = look.millis();
+      began = sample.millis();
     }
-    if (began == look.millis() || look.height() != height) {
-      height = look.height();
-      advanced = look.millis();
+    if (began == sample.millis() || sample.height() != height) {
+      height = sample.height();
+      advanced = sample.millis();
     }
     List<Liveness.Missing> missing = new ArrayList<>();
-    for (PublicKey member : look.committee().keys()) {
-      if (look.heard().contains(member)) {
-        heard.put(member, look.millis());
+    for (PublicKey member : sample.committee().keys()) {
+      if (sample.heard().contains(member)) {
+        heard.put(member, sample.millis());
       }
       Optional<Long> last = Optional.ofNullable(heard.get(member));
       int patience = last.isPresent() ? ABSENT_AFTER : LATE_AFTER;
-      if (look.millis() - last.orElse(began) > patience * longest(look.round())) {
-        missing.add(new Liveness.Missing(member, last.map(at -> look.millis() - at)));
+      if (sample.millis() - last.orElse(began) > patience * longest(sample.round())) {
+        missing.add(new Liveness.Missing(member, last.map(at -> sample.millis() - at)));
       }
     }
-    long idle = look.millis() - advanced;
-    return new Liveness(idle, idle > LATE_AFTER * longest(0), look.committee().size(), missing);
+    long idle = sample.millis() - advanced;
+    return new Liveness(idle, idle > LATE_AFTER * longest(0), sample.committee().size(), missing);
   }
 
   private long longest(int round) {

@@ -58,7 +58,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   public record Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
       implements Command {}
 
-  public record Look(ChainKind kind, ActorRef<Optional<LedgerView>> replyTo) implements Command {}
+  public record AskView(ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
+      implements Command {}
 
   /** Assembles the certificate of an approved upgrade from the Alpha chain. */
   public record Certify(
@@ -70,13 +71,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /** Opening Delta's store has succeeded or failed. */
   private record DeltaLoaded() implements Command {}
 
-  private record Ledgers(ChainLedger.Notification notification) implements Command {}
+  private record FromLedger(ChainLedger.Notification notification) implements Command {}
 
-  private record Agreement(Consensus.Notification notification) implements Command {}
+  private record FromConsensus(Consensus.Notification notification) implements Command {}
 
-  private record LookDue() implements Command {}
+  private record PollDue() implements Command {}
 
-  private record Looked(ChainKind kind, Optional<Consensus.Standing> standing) implements Command {}
+  private record Polled(ChainKind kind, Optional<Consensus.Progress> standing) implements Command {}
 
   /** Notifications from the chain pair to the node. */
   public sealed interface Notification extends LocalMessage {
@@ -104,7 +105,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   public record Unsafe(GenesisPairId pair, String reason) implements Notification {}
 
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final GenesisPair pair;
   private final ChainEnvironment environment;
@@ -113,7 +114,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final Map<ChainKind, OpenChain> chains = new EnumMap<>(ChainKind.class);
   private final Set<ChainKind> marked = EnumSet.noneOf(ChainKind.class);
   private final ChainViews views = new ChainViews();
-  private final PairMonitor watch;
+  private final PairMonitor monitor;
   private final PairReports reports;
   private final ActorRef<SnapshotWriter.Command> snapshots;
   private Optional<LoadingChain> delta = Optional.empty();
@@ -137,7 +138,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.pair = pair;
     this.environment = environment;
     this.links = links;
-    this.watch = new PairMonitor(pair.id(), environment, context.getLog());
+    this.monitor = new PairMonitor(pair.id(), environment, context.getLog());
     this.reports =
         new PairReports(
             pair.id(),
@@ -149,8 +150,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             context,
             pair,
             environment,
-            context.messageAdapter(Consensus.Notification.class, Agreement::new),
-            context.messageAdapter(ChainLedger.Notification.class, Ledgers::new));
+            context.messageAdapter(Consensus.Notification.class, FromConsensus::new),
+            context.messageAdapter(ChainLedger.Notification.class, FromLedger::new));
     this.snapshots =
         context.spawn(
             SnapshotWriter.create(pair.id(), environment),
@@ -158,7 +159,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             DispatcherSelector.blocking());
     chains.put(ChainKind.ALPHA, opener.alpha());
     links.serve(pair, chains, closed);
-    timers.startTimerWithFixedDelay(new LookDue(), LOOK_EVERY);
+    timers.startTimerWithFixedDelay(new PollDue(), POLL_INTERVAL);
   }
 
   @Override
@@ -191,7 +192,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
               .ifPresentOrElse(
                   chain -> chain.broadcast(transaction, replyTo),
                   () -> replyTo.tell(notOpen(transaction.transaction().chain().kind())));
-      case Look look -> views.answer(look, chains.containsKey(look.kind()));
+      case AskView poll -> views.answer(poll, chains.containsKey(poll.kind()));
       case Certify(Hash proposal, List<SignedAttestation> attestations, var replyTo) ->
           replyTo.tell(
               views
@@ -200,16 +201,16 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                       alpha ->
                           UpgradeCertificates.ofChain(
                               alpha.head(), alpha.store(), proposal, attestations)));
-      case Ledgers ledgers -> onLedger(ledgers.notification());
-      case Agreement agreement -> onAgreement(agreement.notification());
-      case LookDue due -> look();
-      case Looked looked -> {
-        watch.looked(
-            looked.standing(), views.get(looked.kind()), lifecycle().awaited(looked.kind()));
-        if (looked.kind() == ChainKind.ALPHA) {
-          views.get(ChainKind.ALPHA).ifPresent(reports::alphaStands);
+      case FromLedger ledgers -> onLedger(ledgers.notification());
+      case FromConsensus from -> onConsensus(from.notification());
+      case PollDue due -> poll();
+      case Polled polled -> {
+        monitor.polled(
+            polled.standing(), views.get(polled.kind()), lifecycle().awaited(polled.kind()));
+        if (polled.kind() == ChainKind.ALPHA) {
+          views.get(ChainKind.ALPHA).ifPresent(reports::alphaPolled);
         }
-        progress(looked.kind());
+        progress(polled.kind());
       }
     }
     return this;
@@ -248,7 +249,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
   }
 
-  private void onAgreement(Consensus.Notification notification) {
+  private void onConsensus(Consensus.Notification notification) {
     switch (notification) {
       case Consensus.EvidenceFound found ->
           links.keep(pair.id().chain(found.kind()), found.evidence());
@@ -267,21 +268,22 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     views.update(advanced.kind(), advanced.view(), getContext().getSelf());
     chain(advanced.kind()).advanced(advanced);
     snapshots.tell(new SnapshotWriter.Advanced(advanced.kind(), advanced.view()));
-    agree(advanced.kind());
+    driveConsensus(advanced.kind());
     if (advanced.kind() == ChainKind.ALPHA) {
       reports.alphaAdvanced(advanced.view());
       to(ChainKind.DELTA).ifPresent(OpenChain::alphaAdvanced);
-      agree(ChainKind.DELTA);
+      driveConsensus(ChainKind.DELTA);
     }
-    watch.advanced(advanced.kind());
+    monitor.advanced(advanced.kind());
     progress(advanced.kind());
     closeIfOver();
   }
 
-  private void agree(ChainKind kind) {
+  private void driveConsensus(ChainKind kind) {
     PairLifecycle now = lifecycle();
     if (kind == ChainKind.DELTA) {
-      now.restOfDelta().ifPresent(rest -> chain(kind).mempool().tell(new Mempool.Rest(rest)));
+      now.deltaEmptyBlockInterval()
+          .ifPresent(rest -> chain(kind).mempool().tell(new Mempool.SetEmptyBlockInterval(rest)));
     }
     now.next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
   }
@@ -304,16 +306,16 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
   }
 
-  private void look() {
+  private void poll() {
     chains.forEach(
         (kind, chain) ->
             getContext()
                 .ask(
-                    Consensus.Standing.class,
+                    Consensus.Progress.class,
                     chain.consensus(),
-                    LOOK_EVERY,
-                    Consensus.Where::new,
-                    (standing, late) -> new Looked(kind, Optional.ofNullable(standing))));
+                    POLL_INTERVAL,
+                    Consensus.AskProgress::new,
+                    (standing, late) -> new Polled(kind, Optional.ofNullable(standing))));
   }
 
   private void progress(ChainKind kind) {
@@ -328,9 +330,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                           pair.id(),
                           kind,
                           view,
-                          watch.round(kind),
+                          monitor.round(kind),
                           lifecycle().activity(kind),
-                          watch.liveness(kind)));
+                          monitor.liveness(kind)));
               reports.progress(kind, view, closed);
             });
   }

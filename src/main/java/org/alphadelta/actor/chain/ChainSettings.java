@@ -31,14 +31,17 @@ public record ChainSettings(
    * The minimum interval between empty Delta blocks. They cost as much as Alpha blocks, and nothing
    * depends on them.
    */
-  static final Duration LEAST_REST_OF_DELTA = Duration.ofSeconds(1);
+  static final Duration MIN_DELTA_EMPTY_BLOCK_INTERVAL = Duration.ofSeconds(1);
 
   /** Returns how long a proposer waits for a transaction before it builds an empty block. */
-  static Duration rest(ChainKind kind, ChainParameters parameters) {
+  static Duration emptyBlockInterval(ChainKind kind, ChainParameters parameters) {
     Duration interval = Duration.ofMillis(parameters.blockIntervalMillis());
     return switch (kind) {
       case ALPHA -> interval;
-      case DELTA -> interval.compareTo(LEAST_REST_OF_DELTA) < 0 ? LEAST_REST_OF_DELTA : interval;
+      case DELTA ->
+          interval.compareTo(MIN_DELTA_EMPTY_BLOCK_INTERVAL) < 0
+              ? MIN_DELTA_EMPTY_BLOCK_INTERVAL
+              : interval;
     };
   }
 
@@ -48,7 +51,7 @@ public record ChainSettings(
    */
   Timeouts timeouts(ChainKind kind, ChainParameters parameters) {
     return new Timeouts(
-        timeouts.proposeMillis() + rest(kind, parameters).toMillis(),
+        timeouts.proposeMillis() + emptyBlockInterval(kind, parameters).toMillis(),
         timeouts.prevoteMillis(),
         timeouts.precommitMillis(),
         timeouts.repairMillis(),

@@ -6,20 +6,20 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.actor.chain.ChainPair.Look;
+import org.alphadelta.actor.chain.ChainPair.AskView;
 import org.alphadelta.core.chain.ChainKind;
 
 /** Holds the newest view of each chain of a pair, and answers requests for these views. */
 final class ChainViews {
-  private static final int MOST_EARLY_LOOKS = 64;
+  private static final int MAX_WAITING_REQUESTS = 64;
   private final Map<ChainKind, ChainLedger.View> views = new EnumMap<>(ChainKind.class);
-  private final List<Look> earlyLooks = new ArrayList<>();
+  private final List<AskView> waitingRequests = new ArrayList<>();
 
   /** Stores a chain's new view, and sends the waiting requests back to the pair. */
   void update(ChainKind kind, ChainLedger.View view, ActorRef<ChainPair.Command> pair) {
     views.put(kind, view);
-    earlyLooks.forEach(pair::tell);
-    earlyLooks.clear();
+    waitingRequests.forEach(pair::tell);
+    waitingRequests.clear();
   }
 
   Optional<ChainLedger.View> get(ChainKind kind) {
@@ -30,11 +30,11 @@ final class ChainViews {
    * Replies with a chain's view. If the ledger has started but not reported yet, the request waits,
    * because an empty reply would mean that the chain is not open.
    */
-  void answer(Look look, boolean started) {
-    if (started && get(look.kind()).isEmpty() && earlyLooks.size() < MOST_EARLY_LOOKS) {
-      earlyLooks.add(look);
+  void answer(AskView request, boolean started) {
+    if (started && get(request.kind()).isEmpty() && waitingRequests.size() < MAX_WAITING_REQUESTS) {
+      waitingRequests.add(request);
     } else {
-      look.replyTo().tell(get(look.kind()).map(view -> view));
+      request.replyTo().tell(get(request.kind()).map(view -> view));
     }
   }
 }

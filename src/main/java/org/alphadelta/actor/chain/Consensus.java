@@ -70,7 +70,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   record Event(PeerConnection.Event event) implements Command {}
 
   /** Asks for the progress of consensus, for the node's status. */
-  record Where(ActorRef<Standing> replyTo) implements Command {}
+  record AskProgress(ActorRef<Progress> replyTo) implements Command {}
 
   /**
    * The progress of consensus.
@@ -78,8 +78,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    * @param round the current round; 0 when idle and -1 before the first round starts
    * @param heard the validators that have sent a message since the previous request
    */
-  record Standing(int round, Set<PublicKey> heard) {
-    static final Standing UNKNOWN = new Standing(0, Set.of());
+  record Progress(int round, Set<PublicKey> heard) {
+    static final Progress UNKNOWN = new Progress(0, Set.of());
   }
 
   private record Elapsed(Timeout timeout) implements Command {}
@@ -106,7 +106,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    * The maximum number of untrusted peers that receive votes, in order of arrival. The limit is
    * needed because listening is free for them.
    */
-  static final int MOST_OBSERVERS = 8;
+  static final int MAX_OBSERVERS = 8;
 
   private final ChainKind kind;
   private final Engine engine;
@@ -159,19 +159,19 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       case CommitteeSplit split ->
           run(new EngineInput.CommitteeSplit(split.height(), split.departed()));
       case Event event -> onEvent(event.event());
-      case Where where -> where.replyTo().tell(standing());
+      case AskProgress ask -> ask.replyTo().tell(progress());
       case Elapsed elapsed -> run(new EngineInput.Elapse(elapsed.timeout()));
     }
     return this;
   }
 
-  private Standing standing() {
+  private Progress progress() {
     Set<PublicKey> validators = new LinkedHashSet<>();
     connections.values().stream()
         .filter(connection -> heard.contains(connection.name()))
         .forEach(connection -> connection.validator().ifPresent(validators::add));
     heard.clear();
-    return new Standing(engine.view().map(v -> v.round().orElse(-1)).orElse(0), validators);
+    return new Progress(engine.view().map(v -> v.round().orElse(-1)).orElse(0), validators);
   }
 
   private void start(Start start) {
@@ -185,12 +185,12 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     switch (answer) {
       case ChainLedger.Built built ->
           run(new EngineInput.ValueBuilt(built.height(), built.round(), built.id(), built.body()));
-      case ChainLedger.Judged judged -> judged(judged);
+      case ChainLedger.Validated validated -> validated(validated);
     }
   }
 
-  private void judged(ChainLedger.Judged judged) {
-    judged
+  private void validated(ChainLedger.Validated validated) {
+    validated
         .refusal()
         .ifPresent(
             reason ->
@@ -199,10 +199,10 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
                     .warn(
                         "{} at height {}: rejected the proposed block {}: {}",
                         kind,
-                        judged.height(),
-                        judged.id().brief(),
+                        validated.height(),
+                        validated.id().brief(),
                         reason.sentence()));
-    run(new EngineInput.ValueValidated(judged.height(), judged.id(), judged.refusal()));
+    run(new EngineInput.ValueValidated(validated.height(), validated.id(), validated.refusal()));
   }
 
   private void settled(long height) {
@@ -268,7 +268,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
           blocks
               .ledger()
               .tell(
-                  new ChainLedger.Judge(
+                  new ChainLedger.Validate(
                       new BlockExecutor.Candidate(
                           judge.height(), judge.value(), judge.body(), judge.fresh()),
                       answers));
@@ -297,7 +297,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private void broadcast(ConsensusMessage message) {
     send(of(PeerClass.MEMBER).toList(), message);
     send(
-        Stream.concat(of(PeerClass.PINNED), of(PeerClass.STRANGER).limit(MOST_OBSERVERS)).toList(),
+        Stream.concat(of(PeerClass.PINNED), of(PeerClass.STRANGER).limit(MAX_OBSERVERS)).toList(),
         message instanceof ConsensusMessage.ProposalMessage whole
             ? new ConsensusMessage.ProposalMessage(whole.proposal(), Optional.empty())
             : message);

@@ -23,17 +23,17 @@ public final class MemberHeights {
   /** Peers announce their height at least once a second, so a longer silence means lost contact. */
   private static final Duration SILENCE = Duration.ofSeconds(3);
 
-  private record Told(long height, long atMillis) {}
+  private record Announced(long height, long atMillis) {}
 
-  private static final class Heard {
+  private static final class ChainHeights {
     private Committee committee = Committee.EMPTY;
     private long stored;
     private long lastSigned = Long.MAX_VALUE;
-    private final Map<PublicKey, Told> told = new HashMap<>();
+    private final Map<PublicKey, Announced> announced = new HashMap<>();
   }
 
   private final MonotonicClock clock;
-  private final Map<ChainId, Heard> chains = new LinkedHashMap<>();
+  private final Map<ChainId, ChainHeights> chains = new LinkedHashMap<>();
   private long blockMillis;
   private long gapMillis;
   private CompletableFuture<Boolean> lull = new CompletableFuture<>();
@@ -47,7 +47,7 @@ public final class MemberHeights {
    * following height.
    */
   public synchronized void stored(ChainId id, Committee next, long height) {
-    Heard chain = chains.computeIfAbsent(id, unknown -> new Heard());
+    ChainHeights chain = chains.computeIfAbsent(id, unknown -> new ChainHeights());
     chain.committee = next;
     chain.stored = height;
     bound(chain);
@@ -62,9 +62,9 @@ public final class MemberHeights {
 
   /** Records the height that a validator has announced. */
   public synchronized void heard(ChainId id, PublicKey member, long height) {
-    Heard chain = chains.get(id);
+    ChainHeights chain = chains.get(id);
     if (chain != null && chain.committee.contains(member)) {
-      chain.told.put(member, new Told(height, clock.millis()));
+      chain.announced.put(member, new Announced(height, clock.millis()));
       bound(chain);
     }
   }
@@ -77,14 +77,14 @@ public final class MemberHeights {
    * signature. The signature is therefore at most one above the highest height that they are
    * working on. Announcements of blocks that this node does not have are ignored.
    */
-  private static void bound(Heard chain) {
+  private static void bound(ChainHeights chain) {
     if (chain.lastSigned != Long.MAX_VALUE || chain.committee.isEmpty()) {
       return;
     }
     List<Long> shown =
-        chain.told.entrySet().stream()
-            .filter(told -> chain.committee.contains(told.getKey()))
-            .map(told -> told.getValue().height())
+        chain.announced.entrySet().stream()
+            .filter(announced -> chain.committee.contains(announced.getKey()))
+            .map(announced -> announced.getValue().height())
             .filter(height -> height <= chain.stored)
             .toList();
     if (Quorum.agreement(shown.size(), chain.committee.size())) {
@@ -132,12 +132,15 @@ public final class MemberHeights {
    */
   public synchronized Optional<Integer> hears(PublicKey validator) {
     long since = clock.millis() - SILENCE.toMillis();
-    List<Heard> own =
+    List<ChainHeights> own =
         chains.values().stream().filter(chain -> chain.committee.contains(validator)).toList();
     long heard =
         own.stream()
-            .flatMap(chain -> chain.told.entrySet().stream())
-            .filter(told -> told.getValue().atMillis() >= since && !told.getKey().equals(validator))
+            .flatMap(chain -> chain.announced.entrySet().stream())
+            .filter(
+                announced ->
+                    announced.getValue().atMillis() >= since
+                        && !announced.getKey().equals(validator))
             .map(Map.Entry::getKey)
             .distinct()
             .count();

@@ -86,7 +86,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       implements LocalMessage {}
 
   /** Sets how long the proposer waits after a block before it builds an empty block. */
-  record Rest(Duration duration) implements Command {}
+  record SetEmptyBlockInterval(Duration duration) implements Command {}
 
   private record GatherDue() implements Command {}
 
@@ -105,10 +105,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /**
    * The maximum time that a proposer lingers. It normally lingers for half of the last block time.
    */
-  static final Duration MOST_LINGER = Duration.ofMillis(100);
+  static final Duration MAX_LINGER = Duration.ofMillis(100);
 
   /** The maximum by which the wait for the first empty block is shortened after a restart. */
-  private static final Duration MOST_SKIPPED = Duration.ofMinutes(1);
+  private static final Duration MAX_SKIPPED = Duration.ofMinutes(1);
 
   private final SignatureVerifier verifier;
   private final Optional<Signer> self;
@@ -119,7 +119,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private Optional<TransactionPool> pool = Optional.empty();
   private Optional<BlockContext> next = Optional.empty();
   private Optional<Gather> gathering = Optional.empty();
-  private Duration rest;
+  private Duration emptyBlockInterval;
   private long advancedAtMillis;
   private long lingerMillis;
 
@@ -137,22 +137,27 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    */
   private int expected;
 
-  /** Creates the actor. {@code rest} is the time between a block and the next empty block. */
-  static Behavior<Command> create(ChainEnvironment environment, Duration rest) {
+  /**
+   * Creates the actor. {@code emptyBlockInterval} is the time between a block and the next empty
+   * block.
+   */
+  static Behavior<Command> create(ChainEnvironment environment, Duration emptyBlockInterval) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new Mempool(context, timers, environment, rest)));
+        context ->
+            Behaviors.withTimers(
+                timers -> new Mempool(context, timers, environment, emptyBlockInterval)));
   }
 
   private Mempool(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       ChainEnvironment environment,
-      Duration rest) {
+      Duration emptyBlockInterval) {
     super(context);
     this.verifier = environment.node().verifier();
     this.self = environment.node().validator();
     this.clock = environment.monotonic();
-    this.rest = rest;
+    this.emptyBlockInterval = emptyBlockInterval;
     this.maxTransactions = environment.settings().mempoolMaxTransactions();
     this.timers = timers;
     this.advancedAtMillis = clock.millis();
@@ -169,8 +174,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case Gather gather -> gather(gather);
       case Advanced advanced -> advanced(advanced);
       case Listen listen -> listener = Optional.of(listen.listener());
-      case Rest(Duration duration) -> {
-        rest = duration;
+      case SetEmptyBlockInterval(Duration duration) -> {
+        emptyBlockInterval = duration;
         gathering.ifPresent(this::gather);
       }
       case GatherDue due -> deliver();
@@ -257,7 +262,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private void gather(Gather gather) {
     gathering = Optional.of(gather);
     int waiting = pool.map(TransactionPool::size).orElse(0);
-    long most = waiting == 0 ? rest.toMillis() : Math.min(rest.toMillis(), lingerMillis);
+    long most =
+        waiting == 0
+            ? emptyBlockInterval.toMillis()
+            : Math.min(emptyBlockInterval.toMillis(), lingerMillis);
     long pause = advancedAtMillis + most - clock.millis();
     if (waiting >= Math.max(1, expected) || pause <= 0 || gather.round() > 0) {
       deliver();
@@ -286,10 +294,11 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     // After a restart, skip the wait: the other validators' propose timers are already running.
     boolean resumed = next.isEmpty() && advanced.next().height() > 1;
     next = Optional.of(advanced.next());
-    lingerMillis = Math.min(MOST_LINGER.toMillis(), (clock.millis() - advancedAtMillis) / 2);
+    lingerMillis = Math.min(MAX_LINGER.toMillis(), (clock.millis() - advancedAtMillis) / 2);
     waitingSinceMillis = clock.millis();
     advancedAtMillis =
-        waitingSinceMillis - (resumed ? Math.min(rest.toMillis(), MOST_SKIPPED.toMillis()) : 0);
+        waitingSinceMillis
+            - (resumed ? Math.min(emptyBlockInterval.toMillis(), MAX_SKIPPED.toMillis()) : 0);
     gathering = gathering.filter(g -> g.height() >= advanced.next().height());
     pool.ifPresentOrElse(
         held -> held.advance(advanced.state(), advanced.next(), advanced.included()),

@@ -79,7 +79,7 @@ record OpenChain(
       ActorContext<?> parent,
       GenesisPair pair,
       ChainEnvironment environment,
-      ActorRef<Consensus.Notification> agreement,
+      ActorRef<Consensus.Notification> consensusListener,
       ActorRef<ChainLedger.Notification> ledgers) {
 
     OpenChain alpha() {
@@ -154,7 +154,7 @@ record OpenChain(
           loaded.store(),
           head.origin(),
           spawn(
-              Consensus.create(engine(head.kind(), genesis), blocks, agreement),
+              Consensus.create(engine(head.kind(), genesis), blocks, consensusListener),
               "consensus",
               head.kind(),
               "adn-agreement-dispatcher"),
@@ -164,21 +164,26 @@ record OpenChain(
 
     private Consensus.Blocks blocks(StoredChain chain) {
       ChainKind kind = chain.head().kind();
-      Duration rest = ChainSettings.rest(kind, chain.head().parameters());
+      Duration emptyBlockInterval =
+          ChainSettings.emptyBlockInterval(kind, chain.head().parameters());
       return new Consensus.Blocks(
           spawn(
               ChainLedger.create(environment, chain, ledgers),
               "ledger",
               kind,
               "adn-agreement-dispatcher"),
-          spawn(Mempool.create(environment, rest), "mempool", kind, "adn-agreement-dispatcher"));
+          spawn(
+              Mempool.create(environment, emptyBlockInterval),
+              "mempool",
+              kind,
+              "adn-agreement-dispatcher"));
     }
 
     private PeerSide peerSide(ChainHead head, LevelBlockStore store, Consensus.Blocks blocks) {
       ChainKind kind = head.kind();
       return new PeerSide(
           spawn(
-              BlockFetcher.create(environment, head, blocks.ledger(), agreement.narrow()),
+              BlockFetcher.create(environment, head, blocks.ledger(), consensusListener.narrow()),
               "fetcher",
               kind,
               "adn-serving-dispatcher"),

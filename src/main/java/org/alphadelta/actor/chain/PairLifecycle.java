@@ -73,13 +73,13 @@ record PairLifecycle(
    * Returns how long Delta's proposer waits for a transaction. It does not wait before Delta's
    * first block or closing block, because an upgrade depends on both.
    */
-  Optional<Duration> restOfDelta() {
+  Optional<Duration> deltaEmptyBlockInterval() {
     boolean split = alpha.filter(a -> a.split().isPresent()).isPresent();
     return delta.map(
         head ->
             head.height() == 0 || (split && head.split().isEmpty())
                 ? Duration.ZERO
-                : ChainSettings.rest(ChainKind.DELTA, head.parameters()));
+                : ChainSettings.emptyBlockInterval(ChainKind.DELTA, head.parameters()));
   }
 
   /** Returns whether this validator has left both chains. */

@@ -20,7 +20,7 @@ final class PairMonitor {
   private final GenesisPairId pair;
   private final ChainEnvironment environment;
   private final Logger log;
-  private final Map<ChainKind, ChainMonitor> watches = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Liveness> liveness = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Integer> rounds = new EnumMap<>(ChainKind.class);
 
@@ -49,25 +49,25 @@ final class PairMonitor {
    * @param answer its reply; empty if it timed out
    * @param awaited the committee from which the next block is expected; empty if none is expected
    */
-  void looked(
-      Optional<Consensus.Standing> answer, Optional<ChainLedger.View> chain, Committee awaited) {
-    chain.ifPresent(view -> looked(answer.orElse(Consensus.Standing.UNKNOWN), view, awaited));
+  void polled(
+      Optional<Consensus.Progress> answer, Optional<ChainLedger.View> chain, Committee awaited) {
+    chain.ifPresent(view -> polled(answer.orElse(Consensus.Progress.UNKNOWN), view, awaited));
   }
 
-  private void looked(Consensus.Standing standing, ChainLedger.View view, Committee awaited) {
+  private void polled(Consensus.Progress progress, ChainLedger.View view, Committee awaited) {
     ChainKind kind = view.head().chain().kind();
-    rounds.put(kind, standing.round());
-    Set<PublicKey> heard = new LinkedHashSet<>(standing.heard());
+    rounds.put(kind, progress.round());
+    Set<PublicKey> heard = new LinkedHashSet<>(progress.heard());
     environment.self().ifPresent(heard::add);
     Liveness now =
-        watches
-            .computeIfAbsent(kind, key -> watch(view))
+        monitors
+            .computeIfAbsent(kind, key -> monitor(view))
             .take(
-                new ChainMonitor.Look(
+                new ChainMonitor.Sample(
                     environment.monotonic().millis(),
                     view.height(),
                     awaited,
-                    Math.max(0, standing.round()),
+                    Math.max(0, progress.round()),
                     heard));
     Liveness before = liveness(kind);
     liveness.put(kind, now);
@@ -79,7 +79,7 @@ final class PairMonitor {
     }
   }
 
-  private ChainMonitor watch(ChainLedger.View view) {
+  private ChainMonitor monitor(ChainLedger.View view) {
     ChainHead head = view.head();
     return new ChainMonitor(environment.settings().timeouts(head.kind(), head.parameters()));
   }

@@ -12,12 +12,12 @@ import org.alphadelta.ledger.GovernanceSnapshots;
  */
 final class PairReports {
   /** The number of polls after which the state of an idle chain is sent to governance again. */
-  static final int REPEAT_LOOKS = 5;
+  static final int REPEAT_POLLS = 5;
 
   private final GenesisPairId pair;
   private final PairLinks links;
   private final ActorRef<Submission> submissions;
-  private int looks;
+  private int polls;
 
   /**
    * Creates the reporter. {@code submissions} receives the transactions that governance wants this
@@ -31,16 +31,16 @@ final class PairReports {
 
   /** Reports a newly executed Alpha block. */
   void alphaAdvanced(ChainLedger.View alpha) {
-    looks = 0;
+    polls = 0;
     links
         .governance()
         .accept(GovernanceSnapshots.of(pair, alpha.head(), alpha.store()), submissions);
   }
 
   /** Counts a poll, and repeats the last report if Alpha has been idle for several polls. */
-  void alphaStands(ChainLedger.View alpha) {
-    looks++;
-    if (looks >= REPEAT_LOOKS) {
+  void alphaPolled(ChainLedger.View alpha) {
+    polls++;
+    if (polls >= REPEAT_POLLS) {
       alphaAdvanced(alpha);
     }
   }

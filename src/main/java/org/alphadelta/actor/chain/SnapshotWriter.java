@@ -169,7 +169,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
           StatePartitioner.divide(
               tree.leaves(),
               (part, chunk) -> {
-                requireTimeAndRoom();
+                requireRunningAndFreeSpace();
                 trees.write(part, chunk);
               }));
     }
@@ -179,7 +179,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    * Aborts the snapshot if the disk is nearly full or the node is stopping. The stores cannot be
    * reopened until this actor has stopped.
    */
-  private void requireTimeAndRoom() {
+  private void requireRunningAndFreeSpace() {
     if (CoordinatedShutdown.get(getContext().getSystem()).getShutdownReason().isPresent()) {
       throw new IllegalArgumentException("the node is stopping");
     }

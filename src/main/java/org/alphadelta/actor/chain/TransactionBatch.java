@@ -19,7 +19,7 @@ sealed interface TransactionBatch {
   List<SignedTransaction> transactions();
 
   /** Returns the name of the batch's queue. Batches of the same queue are handled one at a time. */
-  String line();
+  String queue();
 
   Source source();
 
@@ -40,13 +40,13 @@ sealed interface TransactionBatch {
   record Gossiped(PeerConnection.Received message, List<SignedTransaction> transactions)
       implements TransactionBatch {
     @Override
-    public String line() {
+    public String queue() {
       return message.connection().name();
     }
 
     @Override
     public Source source() {
-      return new Source(line(), from() == PeerClass.MEMBER);
+      return new Source(queue(), from() == PeerClass.MEMBER);
     }
 
     @Override
@@ -78,7 +78,7 @@ sealed interface TransactionBatch {
     }
 
     @Override
-    public String line() {
+    public String queue() {
       return "port " + transaction.transaction().sender().hex();
     }
 

@@ -54,18 +54,18 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private record Screened(Mempool.Screened result) implements Command {}
 
   /** The mempool has received the valid transactions of this batch. */
-  private record Handled(TransactionBatch offer) implements Command {}
+  private record Handled(TransactionBatch batch) implements Command {}
 
   private record Fresh(Mempool.Fresh fresh) implements Command {}
 
-  private record PassDue() implements Command {}
+  private record GossipDue() implements Command {}
 
   /**
    * The interval over which new transactions are collected into one gossip message. The first
    * transaction after an idle period, or in an empty mempool, is sent immediately because a
    * proposer may be waiting for it.
    */
-  static final Duration PASS_AFTER = Duration.ofMillis(20);
+  static final Duration GOSSIP_INTERVAL = Duration.ofMillis(20);
 
   private final ChainId chain;
   private final ActorRef<Mempool.Command> mempool;
@@ -73,7 +73,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private final TimerScheduler<Command> timers;
   private final ActorRef<Mempool.Screened> screened;
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
-  private final Map<String, Deque<TransactionBatch>> lines = new LinkedHashMap<>();
+  private final Map<String, Deque<TransactionBatch>> queues = new LinkedHashMap<>();
 
   /** Batches that are ready to be screened. */
   private final Deque<TransactionBatch> due = new ArrayDeque<>();
@@ -117,9 +117,9 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
           take(new TransactionBatch.Submitted(transaction, replyTo));
       case Event event -> onEvent(event.event());
       case Screened(Mempool.Screened result) -> screened(result.checks());
-      case Handled(TransactionBatch offer) -> done(offer);
+      case Handled(TransactionBatch batch) -> done(batch);
       case Fresh(Mempool.Fresh news) -> collect(news);
-      case PassDue passDue -> pass();
+      case GossipDue passDue -> gossipFresh();
     }
     return this;
   }
@@ -129,13 +129,13 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     switch (event) {
       case PeerConnection.Opened opened -> {
         connections.put(connection.name(), connection);
-        if (isTold(connection)) {
+        if (receivesGossip(connection)) {
           TransactionGossip.batches(List.copyOf(recent)).forEach(connection::send);
         }
       }
       case PeerConnection.Closed closed -> {
         connections.remove(connection.name(), connection);
-        Optional.ofNullable(lines.get(connection.name())).ifPresent(TransactionRelay::keepFirst);
+        Optional.ofNullable(queues.get(connection.name())).ifPresent(TransactionRelay::keepFirst);
       }
       case PeerConnection.Received received -> {
         if (received.message() instanceof TransactionGossip gossip) {
@@ -151,22 +151,23 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /** Drops the queued batches of a disconnected peer, except the batch that is in progress. */
-  private static void keepFirst(Deque<TransactionBatch> line) {
-    while (line.size() > 1) {
-      line.removeLast().done();
+  private static void keepFirst(Deque<TransactionBatch> queue) {
+    while (queue.size() > 1) {
+      queue.removeLast().done();
     }
   }
 
-  private void take(TransactionBatch offer) {
-    Deque<TransactionBatch> line = lines.computeIfAbsent(offer.line(), key -> new ArrayDeque<>());
-    line.add(offer);
-    if (line.size() == 1) {
-      screen(offer);
+  private void take(TransactionBatch batch) {
+    Deque<TransactionBatch> queue =
+        queues.computeIfAbsent(batch.queue(), key -> new ArrayDeque<>());
+    queue.add(batch);
+    if (queue.size() == 1) {
+      screen(batch);
     }
   }
 
-  private void screen(TransactionBatch offer) {
-    due.add(offer);
+  private void screen(TransactionBatch batch) {
+    due.add(batch);
     ask();
   }
 
@@ -194,61 +195,61 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     ask();
   }
 
-  private void screened(TransactionBatch offer, List<Check> results) {
+  private void screened(TransactionBatch batch, List<Check> results) {
     List<SignedTransaction> applying =
         IntStream.range(0, results.size())
             .filter(i -> results.get(i) instanceof Check.Applies)
-            .mapToObj(offer.transactions()::get)
+            .mapToObj(batch.transactions()::get)
             .toList();
     if (applying.isEmpty()) {
-      offer.answer(results);
-      done(offer);
+      batch.answer(results);
+      done(batch);
       return;
     }
     ActorRef<Command> self = getContext().getSelf();
     checks.check(
-        offer.from(),
-        offer.line(),
+        batch.from(),
+        batch.queue(),
         applying,
         SignedTransaction::verify,
-        result -> checked(offer, result, mempool, self));
+        result -> checked(batch, result, mempool, self));
   }
 
   /**
    * Handles the verification result directly on the verifier's thread, which saves a thread switch.
    */
   private static void checked(
-      TransactionBatch offer,
+      TransactionBatch batch,
       Checked<SignedTransaction> result,
       ActorRef<Mempool.Command> mempool,
       ActorRef<Command> relay) {
     result
         .forged()
         .ifPresent(
-            forged -> offer.forged(LedgerRejections.badSignature(forged.transaction().sender())));
+            forged -> batch.forged(LedgerRejections.badSignature(forged.transaction().sender())));
     if (result.valid().isEmpty()) {
-      relay.tell(new Handled(offer));
+      relay.tell(new Handled(batch));
       return;
     }
     mempool.tell(
         new Mempool.Add(
-            new Mempool.Batch(result.valid(), offer.source()),
+            new Mempool.Batch(result.valid(), batch.source()),
             results -> {
-              relay.tell(new Handled(offer));
-              offer.answer(results);
+              relay.tell(new Handled(batch));
+              batch.answer(results);
             }));
   }
 
   /** Finishes a batch and starts the next batch from the same source. */
-  private void done(TransactionBatch offer) {
-    offer.done();
-    Deque<TransactionBatch> line = lines.get(offer.line());
-    if (line != null) {
-      line.remove();
-      if (line.isEmpty()) {
-        lines.remove(offer.line());
+  private void done(TransactionBatch batch) {
+    batch.done();
+    Deque<TransactionBatch> queue = queues.get(batch.queue());
+    if (queue != null) {
+      queue.remove();
+      if (queue.isEmpty()) {
+        queues.remove(batch.queue());
       } else {
-        screen(line.getFirst());
+        screen(queue.getFirst());
       }
     }
   }
@@ -261,12 +262,12 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     if (!listeners(news.source()).isEmpty()) {
       fresh.computeIfAbsent(news.source(), key -> new ArrayList<>()).addAll(news.transactions());
     }
-    if (news.alone() || !timers.isTimerActive(new PassDue())) {
-      pass();
+    if (news.alone() || !timers.isTimerActive(new GossipDue())) {
+      gossipFresh();
     }
   }
 
-  private void pass() {
+  private void gossipFresh() {
     if (fresh.isEmpty()) {
       return;
     }
@@ -277,14 +278,14 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
               .forEach(batch -> PeerConnection.broadcast(others, batch));
         });
     fresh.clear();
-    timers.startSingleTimer(new PassDue(), PASS_AFTER);
+    timers.startSingleTimer(new GossipDue(), GOSSIP_INTERVAL);
   }
 
   /**
    * Returns whether transactions are gossiped to this peer. Untrusted peers never propose, and they
    * would echo each transaction to all validators at the expense of joining nodes' CPU budget.
    */
-  private static boolean isTold(PeerConnection peer) {
+  private static boolean receivesGossip(PeerConnection peer) {
     return peer.peerClass() != PeerClass.STRANGER;
   }
 
@@ -295,7 +296,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private List<PeerConnection> listeners(Source source) {
     boolean ofOtherMember = source.member() && !source.equals(Mempool.OWN);
     return connections.values().stream()
-        .filter(peer -> isTold(peer) && !peer.name().equals(source.name()))
+        .filter(peer -> receivesGossip(peer) && !peer.name().equals(source.name()))
         .filter(peer -> !ofOtherMember || peer.peerClass() != PeerClass.MEMBER)
         .toList();
   }

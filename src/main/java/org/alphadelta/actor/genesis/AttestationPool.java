@@ -81,13 +81,13 @@ final class AttestationPool {
    * Returns whether an attestation is worth verifying. It must be unknown and come from a governor
    * of a served pair of the same network and generation.
    */
-  boolean isNews(SignedAttestation attestation) {
-    Attestation said = attestation.attestation();
-    return !contradictions.accuse(said)
+  boolean isNew(SignedAttestation attestation) {
+    Attestation attested = attestation.attestation();
+    return !contradictions.accuse(attested)
         && pairs.values().stream()
-            .filter(held -> DoubleAttestation.sameSlot(held.pair().id(), said.pair()))
-            .filter(held -> held.governs(said.governor()))
-            .anyMatch(held -> seen(held, said.governor()).noneMatch(attestation::equals));
+            .filter(held -> DoubleAttestation.sameSlot(held.pair().id(), attested.pair()))
+            .filter(held -> held.governs(attested.governor()))
+            .anyMatch(held -> seen(held, attested.governor()).noneMatch(attestation::equals));
   }
 
   /** Stores an attestation. Returns false if it is invalid, irrelevant or already known. */
@@ -123,22 +123,23 @@ final class AttestationPool {
    * governor. Returns empty if there is already evidence against that governor.
    */
   Optional<DoubleAttestation> contradiction(SignedAttestation attestation) {
-    Attestation said = attestation.attestation();
-    if (contradictions.accuse(said)) {
+    Attestation attested = attestation.attestation();
+    if (contradictions.accuse(attested)) {
       return Optional.empty();
     }
     for (Held held : pairs.values()) {
       GenesisPairId id = held.pair().id();
-      if (DoubleAttestation.sameSlot(id, said.pair()) && held.governs(said.governor())) {
-        for (SignedAttestation before : seen(held, said.governor()).toList()) {
-          if (!before.attestation().equals(said) && attestation.verify(environment.verifier())) {
+      if (DoubleAttestation.sameSlot(id, attested.pair()) && held.governs(attested.governor())) {
+        for (SignedAttestation before : seen(held, attested.governor()).toList()) {
+          if (!before.attestation().equals(attested)
+              && attestation.verify(environment.verifier())) {
             return Optional.of(new DoubleAttestation(before, attestation));
           }
         }
-        if (!said.pair().equals(id)
-            && !elsewhere(id).containsKey(said.governor())
+        if (!attested.pair().equals(id)
+            && !elsewhere(id).containsKey(attested.governor())
             && attestation.verify(environment.verifier())) {
-          elsewhere(id).put(said.governor(), attestation);
+          elsewhere(id).put(attested.governor(), attestation);
         }
       }
     }

@@ -37,15 +37,16 @@ final class GenesisAttester {
   }
 
   /**
-   * Prepares the disk. {@code believed} says whether the journal shows that this generation was
-   * accepted before.
+   * Prepares the disk. {@code acceptedBefore} says whether the journal shows that this generation
+   * was accepted before.
    */
-  Outcome prepare(GenesisPair pair, boolean believed) {
+  Outcome prepare(GenesisPair pair, boolean acceptedBefore) {
     Optional<Signer> validator = environment.validator();
     if (validator.isEmpty()) {
       return new Prepared(Optional.empty());
     }
-    Optional<String> unsafe = ensureSignStates(pair.id(), validator.get().publicKey(), believed);
+    Optional<String> unsafe =
+        ensureSignStates(pair.id(), validator.get().publicKey(), acceptedBefore);
     if (unsafe.isPresent()) {
       return new Refused(unsafe.get());
     }
@@ -58,9 +59,10 @@ final class GenesisAttester {
    * Creates missing signing states, or returns an error. If the pair was accepted or opened before,
    * a missing signing state means that the disk was restored from a backup.
    */
-  private Optional<String> ensureSignStates(GenesisPairId id, PublicKey key, boolean believed) {
+  private Optional<String> ensureSignStates(
+      GenesisPairId id, PublicKey key, boolean acceptedBefore) {
     boolean worked =
-        believed || new ChainDirectory(environment.disk(), environment.home(), id).exists();
+        acceptedBefore || new ChainDirectory(environment.disk(), environment.home(), id).exists();
     for (ChainKind kind : ChainKind.values()) {
       FileSignState sign =
           new FileSignState(environment.disk(), environment.home(), id.chain(kind), key);

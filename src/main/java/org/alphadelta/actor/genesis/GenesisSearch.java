@@ -78,17 +78,17 @@ final class GenesisSearch {
   private static final long LONGEST_PAUSE_TICKS = 4_000 / ChunkRequests.TICK_MILLIS;
 
   /** The maximum number of remembered peers that sent an invalid chunk. */
-  private static final int MAX_LIARS = 4_096;
+  private static final int MAX_BAD_PEERS = 4_096;
 
   private final ChunkFiles files;
   private final long heapBytes;
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
-  private final Map<PeerConnection, Question> asked = new HashMap<>();
+  private final Map<PeerConnection, LastRequest> asked = new HashMap<>();
   private final Map<PeerConnection, Set<GenesisPairId>> vouched = new LinkedHashMap<>();
-  private final BoundedMap<PublicKey, Rejection> liars = new BoundedMap<>(MAX_LIARS);
+  private final BoundedMap<PublicKey, Rejection> badPeers = new BoundedMap<>(MAX_BAD_PEERS);
 
   /** The time of the last request to a peer and the backoff until the next request, in ticks. */
-  private record Question(long at, long pause) {}
+  private record LastRequest(long at, long pause) {}
 
   /** The certificate chain up to the generation that is being searched for. */
   private Succession.Line line;
@@ -120,9 +120,9 @@ final class GenesisSearch {
   }
 
   void opened(PeerConnection connection) {
-    Optional<Rejection> lied = liars.get(connection.nodeKey());
+    Optional<Rejection> lied = badPeers.get(connection.nodeKey());
     if (lied.isPresent()) {
-      leave(connection, lied.get());
+      disconnect(connection, lied.get());
       return;
     }
     connections.add(connection);
@@ -143,7 +143,7 @@ final class GenesisSearch {
     askAttestations(connection);
   }
 
-  private static void leave(PeerConnection connection, Rejection why) {
+  private static void disconnect(PeerConnection connection, Rejection why) {
     connection.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
 
@@ -178,7 +178,7 @@ final class GenesisSearch {
   }
 
   private boolean isDue(PeerConnection connection) {
-    Question last = asked.get(connection);
+    LastRequest last = asked.get(connection);
     return last == null || ticks - last.at() >= last.pause();
   }
 
@@ -189,8 +189,8 @@ final class GenesisSearch {
   private void askAttestations(PeerConnection connection) {
     asked.merge(
         connection,
-        new Question(ticks, FIRST_PAUSE_TICKS),
-        (last, first) -> new Question(ticks, Math.min(2 * last.pause(), LONGEST_PAUSE_TICKS)));
+        new LastRequest(ticks, FIRST_PAUSE_TICKS),
+        (last, first) -> new LastRequest(ticks, Math.min(2 * last.pause(), LONGEST_PAUSE_TICKS)));
     Pins pins = line.pins();
     connection.send(new GenesisMessage.AttestationsRequest(pins.network(), pins.generation()));
   }
@@ -279,9 +279,9 @@ final class GenesisSearch {
         .take(from, new Download.Chunk(chunk.alpha(), piece, chunk.content()))) {
       case Download.Taken.Ignored ignored -> new Nothing();
       case Download.Taken.Wrong(Rejection why) -> {
-        liars.put(from.nodeKey(), why);
+        badPeers.put(from.nodeKey(), why);
         closed(from);
-        leave(from, why);
+        disconnect(from, why);
         ask(download.get().requests().request(List.copyOf(connections)));
         yield new WrongChunk(from, why);
       }

@@ -229,7 +229,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       }
       case PeerConnection.Received received -> {
         if (gossip.isOpen(connection)) {
-          heard(received);
+          received(received);
         } else {
           received.done(); // the connection is closed, but waits for this acknowledgement
         }
@@ -237,7 +237,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     }
   }
 
-  private void heard(PeerConnection.Received received) {
+  private void received(PeerConnection.Received received) {
     if (received.message() instanceof GenesisMessage about) {
       switch (about) {
         case GenesisMessage.Request request ->
@@ -245,7 +245,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         case GenesisMessage.Attestations attestations ->
             check(received, attestations.attestations());
         case GenesisMessage.ParametersResponse answer -> {
-          unlessRefused(() -> take(received.connection(), answer));
+          toleratingDiskFailure(() -> take(received.connection(), answer));
           received.done();
         }
         case GenesisMessage.Certificates found -> {
@@ -264,7 +264,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    * are skipped.
    */
   private void check(PeerConnection.Received received, List<SignedAttestation> attestations) {
-    List<SignedAttestation> news = attestations.stream().filter(pool::isNews).toList();
+    List<SignedAttestation> news = attestations.stream().filter(pool::isNew).toList();
     ActorRef<Command> self = getContext().getSelf();
     CheckedAttestations.check(checks, received, news, checked -> self.tell(new Checked(checked)));
   }
@@ -279,7 +279,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    * Runs a write and tolerates a full or read-only disk, which should not stop the running chains.
    * The write is retried later, and an upgrade that needs the file is blocked until then.
    */
-  private void unlessRefused(Runnable writing) {
+  private void toleratingDiskFailure(Runnable writing) {
     try {
       writing.run();
     } catch (DiskFailure failure) {
@@ -324,7 +324,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     if (certificates.mustWrite()) {
       writing.run();
     } else {
-      unlessRefused(writing);
+      toleratingDiskFailure(writing);
     }
   }
 

@@ -35,7 +35,7 @@ final class ParameterFetches {
   static final int FORGOTTEN_TICKS = 120;
 
   /** The maximum number of requesters per file. */
-  private static final int MAX_ASKERS = 8;
+  private static final int MAX_REQUESTERS = 8;
 
   private final ParameterStore files;
   private final KeptParameters kept;
@@ -68,7 +68,7 @@ final class ParameterFetches {
    * Notifies the requester immediately if the file is stored. Otherwise returns the requests to
    * send to peers.
    */
-  List<GenesisMessage.ParametersRequest> fetch(Cid cid, ActorRef<GenesisStore.Stored> asker) {
+  List<GenesisMessage.ParametersRequest> fetch(Cid cid, ActorRef<GenesisStore.Stored> requester) {
     boolean known = wanted.containsKey(cid);
     if (!known && wanted.size() >= MAX_WANTED) {
       asked.values().removeIf(last -> ticks - last >= FORGOTTEN_TICKS);
@@ -78,10 +78,10 @@ final class ParameterFetches {
       }
     }
     asked.put(cid, ticks);
-    Set<ActorRef<GenesisStore.Stored>> askers =
+    Set<ActorRef<GenesisStore.Stored>> requesters =
         wanted.computeIfAbsent(cid, key -> new LinkedHashSet<>());
-    if (askers.size() < MAX_ASKERS) {
-      askers.add(asker);
+    if (requesters.size() < MAX_REQUESTERS) {
+      requesters.add(requester);
     }
     return isStored(cid) || known ? List.of() : List.of(new GenesisMessage.ParametersRequest(cid));
   }
@@ -157,8 +157,9 @@ final class ParameterFetches {
       asked.remove(cid);
       Optional.ofNullable(wanted.remove(cid))
           .ifPresent(
-              askers ->
-                  askers.forEach(to -> to.tell(new GenesisStore.Stored(cid, content.length()))));
+              requesters ->
+                  requesters.forEach(
+                      to -> to.tell(new GenesisStore.Stored(cid, content.length()))));
     }
     return true;
   }

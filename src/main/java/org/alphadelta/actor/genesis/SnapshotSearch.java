@@ -33,7 +33,7 @@ final class SnapshotSearch {
   /** How long to wait for better offers after the first offer, in ticks. */
   private static final int CHOICE_TICKS = 10;
 
-  private static final int PATIENCE_TICKS = 50;
+  private static final int OFFER_TIMEOUT_TICKS = 50;
 
   /** A download that makes little progress for this many ticks is abandoned. */
   private static final int STALLED_TICKS = 2 * StateDownload.PERIOD_TICKS;
@@ -44,7 +44,7 @@ final class SnapshotSearch {
    */
   private static final int BEHIND_CHUNKS_TICKS = 1_200;
 
-  private static final int MOST_DOUBLINGS = 5;
+  private static final int MAX_DOUBLINGS = 5;
 
   private final NodeEnvironment environment;
   private final SnapshotFiles files;
@@ -106,7 +106,7 @@ final class SnapshotSearch {
         Offer offer = new Offer(snapshot, from.nodeKey());
         if (wrong.isEmpty() && best.filter(other -> !isBetter(offer, other)).isEmpty()) {
           best = Optional.of(offer);
-          ticks = Math.clamp(ticks, PATIENCE_TICKS - CHOICE_TICKS, PATIENCE_TICKS);
+          ticks = Math.clamp(ticks, OFFER_TIMEOUT_TICKS - CHOICE_TICKS, OFFER_TIMEOUT_TICKS);
         }
         yield wrong;
       }
@@ -131,14 +131,14 @@ final class SnapshotSearch {
     ticks++;
     if (!chosen) {
       boolean late = best.isEmpty() && !givenUp.isEmpty() && !unanswered.isEmpty();
-      return ticks >= (late ? BEHIND_CHUNKS_TICKS : PATIENCE_TICKS) && !isFound();
+      return ticks >= (late ? BEHIND_CHUNKS_TICKS : OFFER_TIMEOUT_TICKS) && !isFound();
     }
     downloads.forEach(download -> download.tick(peers));
     long now = arrived();
     if (now - arrived >= StateDownload.LITTLE_BYTES) {
       arrived = now;
       ticks = 0;
-    } else if (ticks >= patience(now > arrived) && !hasAll()) {
+    } else if (ticks >= stallTimeout(now > arrived) && !hasAll()) {
       earlier = downloads;
       best.ifPresent(offer -> givenUp.merge(offer.from(), 1, Integer::sum));
       best = Optional.empty();
@@ -154,9 +154,9 @@ final class SnapshotSearch {
    * Returns the stall timeout in ticks. It grows when the same peer is chosen again and still
    * delivers data, because the local link may be the bottleneck.
    */
-  private int patience(boolean moves) {
+  private int stallTimeout(boolean moves) {
     int before = best.map(offer -> givenUp.getOrDefault(offer.from(), 0)).orElse(0);
-    return moves ? STALLED_TICKS << Math.min(before, MOST_DOUBLINGS) : STALLED_TICKS;
+    return moves ? STALLED_TICKS << Math.min(before, MAX_DOUBLINGS) : STALLED_TICKS;
   }
 
   private boolean isFound() {

@@ -88,14 +88,14 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private static final class Work {
     final StateDownload download;
     final Fetch wanted;
-    final Set<ActorRef<Fetched>> askers = new LinkedHashSet<>();
+    final Set<ActorRef<Fetched>> requesters = new LinkedHashSet<>();
     AccountsCheck check;
     Optional<List<StatePart>> unchecked = Optional.empty();
 
     Work(StateDownload download, Fetch wanted) {
       this.download = download;
       this.wanted = wanted;
-      this.askers.add(wanted.replyTo());
+      this.requesters.add(wanted.replyTo());
       this.check = new AccountsCheck(wanted.network(), wanted.accounts());
     }
   }
@@ -105,7 +105,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private final TimerScheduler<Command> timers;
   private final Map<Hash, Work> works = new LinkedHashMap<>();
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
-  private final Set<PublicKey> liars = new LinkedHashSet<>();
+  private final Set<PublicKey> badPeers = new LinkedHashSet<>();
 
   /** Account trees that were downloaded and proved invalid for a genesis of their network. */
   private final Map<Named, Fetched> unusable = new LinkedHashMap<>();
@@ -133,7 +133,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       case Answered answered -> answered(answered.message(), answered.answer());
       case Search search -> search(search);
       case Opened(PeerConnection connection) -> {
-        if (!liars.contains(connection.nodeKey())) {
+        if (!badPeers.contains(connection.nodeKey())) {
           connections.add(connection);
           snapshot.ifPresent(search -> search.ask(List.of(connection)));
         }
@@ -153,7 +153,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     } else if (files.has(wanted.network(), wanted.accounts())) {
       wanted.replyTo().tell(new Fetched(tree, Optional.empty()));
     } else if (works.containsKey(tree)) {
-      works.get(tree).askers.add(wanted.replyTo());
+      works.get(tree).requesters.add(wanted.replyTo());
     } else if (works.size() < MAX_FETCHED) {
       StateDownload download = new StateDownload(files, tree);
       Work work = new Work(download, wanted);
@@ -178,11 +178,11 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     if (snapshot.filter(search -> search.tick(connections)).isPresent()) {
       snapshot = Optional.empty();
       searched.run();
-      rest();
+      stopTimerIfIdle();
     }
   }
 
-  private void rest() {
+  private void stopTimerIfIdle() {
     if (works.isEmpty() && snapshot.isEmpty()) {
       timers.cancel(new TickDue());
     }
@@ -202,7 +202,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       case StateMessage.SnapshotResponse offer ->
           snapshot
               .flatMap(search -> search.offered(from, offer.content()))
-              .ifPresent(why -> leave(from, why));
+              .ifPresent(why -> disconnect(from, why));
       case StateMessage request -> {}
     }
     message.done();
@@ -212,11 +212,11 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     Optional<Work> work = Optional.ofNullable(works.get(tree));
     work.flatMap(one -> one.download.take(from, answer, connections))
         .or(() -> snapshot.flatMap(search -> search.take(from, tree, answer, connections)))
-        .ifPresent(why -> leave(from, why));
+        .ifPresent(why -> disconnect(from, why));
     work.ifPresent(this::proceed);
   }
 
-  private void leave(PeerConnection from, Rejection why) {
+  private void disconnect(PeerConnection from, Rejection why) {
     getContext()
         .getLog()
         .warn(
@@ -224,7 +224,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
             from.address(),
             from.nodeKey().brief(),
             why.sentence());
-    liars.add(from.nodeKey());
+    badPeers.add(from.nodeKey());
     closed(from);
     from.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
@@ -268,12 +268,12 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private void finish(Hash tree, Optional<Rejection> wrong) {
     Work work = Objects.requireNonNull(works.remove(tree));
     Fetched fetched = new Fetched(tree, wrong);
-    rest();
+    stopTimerIfIdle();
     if (wrong.isEmpty()) {
       files.checked(work.wanted.network(), work.wanted.accounts());
     } else {
       unusable.put(Named.in(work.wanted), fetched);
     }
-    work.askers.forEach(to -> to.tell(fetched));
+    work.requesters.forEach(to -> to.tell(fetched));
   }
 }

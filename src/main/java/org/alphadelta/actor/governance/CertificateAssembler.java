@@ -66,7 +66,7 @@ public final class CertificateAssembler
   /** The number of failed attempts after which other validators are asked for their certificate. */
   static final int ATTEMPTS = 20;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
 
   private final ActorRef<GenesisStore.Command> genesisStore;
   private final Optional<ActorRef<UpgradeProtocol.Command>> upgrade;
@@ -177,7 +177,7 @@ public final class CertificateAssembler
             AskPattern.<GenesisStore.Command, Optional<ServedGenesis>>ask(
                 genesisStore,
                 to -> new GenesisStore.Served(source.get(), to),
-                PATIENCE,
+                ASK_TIMEOUT,
                 getContext().getSystem().scheduler()),
             (served, late) -> answer(proposal, served == null ? Optional.empty() : served));
   }
@@ -204,7 +204,7 @@ public final class CertificateAssembler
             AskPattern.<ChainPair.Command, Optional<UpgradeCertificate>>ask(
                 chains.get(),
                 to -> new ChainPair.Certify(are.proposal(), are.attestations(), to),
-                PATIENCE,
+                ASK_TIMEOUT,
                 getContext().getSystem().scheduler()),
             (certificate, late) ->
                 new CertificateIs(certificate == null ? Optional.empty() : certificate));

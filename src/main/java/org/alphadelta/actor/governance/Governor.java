@@ -102,7 +102,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
    * its files are journaled, even if they are already on disk. This must be shorter than the admin
    * port's timeout.
    */
-  static final Duration YES_WAITS = Duration.ofSeconds(3);
+  static final Duration YES_TIMEOUT = Duration.ofSeconds(3);
 
   public static Behavior<Command> create(
       NodeEnvironment environment, Journaling journaling, Links links) {
@@ -215,7 +215,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private void waitOrRefuse(Cast cast, Rejection refused) {
     if (refused.code().equals(GovernanceRejections.PARAMETERS_NOT_PINNED)) {
       early = Optional.of(new EarlyYes(cast, refused));
-      timers.startSingleTimer(new YesDue(), YES_WAITS);
+      timers.startSingleTimer(new YesDue(), YES_TIMEOUT);
     } else {
       refuse(cast, refused);
     }

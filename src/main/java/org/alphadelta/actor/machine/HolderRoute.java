@@ -20,7 +20,7 @@ import org.alphadelta.ledger.Payload;
  * sign). A command is delivered at most once. Thread-safe.
  */
 public final class HolderRoute implements ValidatorPort {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
   private static final CommandResult NO_HOLDER =
       CommandResult.notReady(
           "Cannot reach the machine that holds the seat and signs. Run 'adn cluster status'.");
@@ -78,7 +78,7 @@ public final class HolderRoute implements ValidatorPort {
         .map(
             to ->
                 AskPattern.<MachineAgent.Command, CommandResult>ask(
-                    to.agent(), command::apply, PATIENCE, to.scheduler()))
+                    to.agent(), command::apply, ASK_TIMEOUT, to.scheduler()))
         .orElseGet(() -> CompletableFuture.completedFuture(NO_HOLDER));
   }
 }

@@ -57,18 +57,17 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
 
   private final MachinePort machine;
   private final HolderRoute route;
-  private final MembershipHealth standing;
+  private final MembershipHealth health;
   private final ActorRef<SeatCoordinator.Report> coordinator;
   private String coordinating = "";
 
-  static Behavior<Command> create(
-      MachinePort machine, HolderRoute route, MembershipHealth standing) {
+  static Behavior<Command> create(MachinePort machine, HolderRoute route, MembershipHealth health) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   timers.startTimerWithFixedDelay(new ReportDue(), REPORT_EVERY);
-                  return new MachineAgent(context, machine, route, standing);
+                  return new MachineAgent(context, machine, route, health);
                 }));
   }
 
@@ -76,12 +75,12 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
       ActorContext<Command> context,
       MachinePort machine,
       HolderRoute route,
-      MembershipHealth standing) {
+      MembershipHealth health) {
     super(context);
     context.setLoggerName(MachineAgent.class);
     this.machine = machine;
     this.route = route;
-    this.standing = standing;
+    this.health = health;
     this.coordinator =
         ClusterSingleton.get(context.getSystem())
             .init(
@@ -119,7 +118,7 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
       coordinating = roster.coordinator();
       getContext().getLog().info("the machines are coordinated by {}", coordinating);
     }
-    standing.heard(roster.reports().stream().map(this::address).collect(Collectors.toSet()));
+    health.heard(roster.reports().stream().map(this::address).collect(Collectors.toSet()));
     machine.compare(roster.reports().stream().map(SeatCoordinator.Report::view).toList());
     route.leadTo(
         roster.reports().stream()

@@ -35,19 +35,19 @@ import org.alphadelta.wire.ListenAddress;
  */
 public final class Membership implements AutoCloseable {
   private static final String SYSTEM = "adn-machines";
-  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
   private static final Duration LEAVING = Duration.ofSeconds(3);
 
   private static final Duration ENDING = Duration.ofSeconds(10);
 
   /** The lease is tested about once a minute, so that a fault shows before a network partition. */
-  private static final int LOOKS_BETWEEN_TRIALS = 120;
+  private static final int POLLS_BETWEEN_TRIALS = 120;
 
   private final MembershipSettings settings;
   private final MachinePort machine;
   private final HolderRoute route;
-  private final Consumer<String> say;
+  private final Consumer<String> log;
   private final ActorSystemSetup setup;
   private final Thread thread;
   private List<ListenAddress> asked = List.of();
@@ -61,11 +61,11 @@ public final class Membership implements AutoCloseable {
       ActorSystemSetup setup,
       MachinePort machine,
       HolderRoute route,
-      Consumer<String> say) {
+      Consumer<String> log) {
     this.settings = settings;
     this.machine = machine;
     this.route = route;
-    this.say = say;
+    this.log = log;
     this.setup = setup.and(new DatabaseLease.Access(machine));
     this.thread = Thread.ofPlatform().daemon().name("membership").start(this::run);
   }
@@ -74,10 +74,10 @@ public final class Membership implements AutoCloseable {
     try {
       while (true) {
         try {
-          live();
-          say.accept("is out of the cluster of machines, and joins it again");
+          runActorSystem();
+          log.accept("is out of the cluster of machines, and joins it again");
         } catch (RuntimeException | ExecutionException e) {
-          say.accept("cannot join the other machines: " + e.getMessage());
+          log.accept("cannot join the other machines: " + e.getMessage());
           Thread.sleep(AFTER_FAILURE);
         }
       }
@@ -86,11 +86,11 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private void live() throws InterruptedException, ExecutionException {
-    MembershipHealth standing = new MembershipHealth();
+  private void runActorSystem() throws InterruptedException, ExecutionException {
+    MembershipHealth health = new MembershipHealth();
     ActorSystem<MachineAgent.Command> system =
         ActorSystem.create(
-            MachineAgent.create(machine, route, standing),
+            MachineAgent.create(machine, route, health),
             SYSTEM,
             setup.and(BootstrapSetup.create(settings.akka())));
     try {
@@ -98,7 +98,7 @@ public final class Membership implements AutoCloseable {
         AkkaManagement.get(system).start().toCompletableFuture().get();
       }
       settings.bootstrap().ifPresent(any -> ClusterBootstrap.get(system).start());
-      stay(system, standing);
+      monitor(system, health);
     } finally {
       machine.list(new MachinePort.Listed(address(system.address()), false));
       end(system, ENDING);
@@ -110,44 +110,44 @@ public final class Membership implements AutoCloseable {
    * Terminates an actor system, by force after a timeout. Otherwise Akka may wait forever for its
    * connections to close and keep the port bound.
    */
-  static void end(ActorSystem<?> system, Duration patience)
+  static void end(ActorSystem<?> system, Duration timeout)
       throws InterruptedException, ExecutionException {
     system.terminate();
-    if (!ends(system, patience)) {
+    if (!ends(system, timeout)) {
       ((ExtendedActorSystem) system.classicSystem()).systemGuardian().stop();
-      ends(system, patience);
+      ends(system, timeout);
     }
   }
 
-  private static boolean ends(ActorSystem<?> system, Duration patience)
+  private static boolean ends(ActorSystem<?> system, Duration timeout)
       throws InterruptedException, ExecutionException {
     try {
       system
           .getWhenTerminated()
           .toCompletableFuture()
-          .get(patience.toMillis(), TimeUnit.MILLISECONDS);
+          .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (TimeoutException stuck) {
       return false;
     }
   }
 
-  private void stay(ActorSystem<?> system, MembershipHealth standing)
+  private void monitor(ActorSystem<?> system, MembershipHealth health)
       throws InterruptedException, ExecutionException {
     Cluster cluster = Cluster.get(system);
     ListenAddress self = address(system.address());
     asked = List.of();
-    for (long look = 0; !cluster.isTerminated() && !standing.isLost(); look++) {
-      machine.list(new MachinePort.Listed(self, standing.isJoined()));
+    for (long poll = 0; !cluster.isTerminated() && !health.isLost(); poll++) {
+      machine.list(new MachinePort.Listed(self, health.isJoined()));
       JoinRule rule = new JoinRule(self, machine.listed());
       if (cluster.state().members().isEmpty() && settings.bootstrap().isEmpty()) {
         join(cluster, rule.seeds(settings.seeds()));
       }
-      standing.look(rule);
-      if (settings.needsLease() && look % LOOKS_BETWEEN_TRIALS == 0) {
+      health.poll(rule);
+      if (settings.needsLease() && poll % POLLS_BETWEEN_TRIALS == 0) {
         tryLease(system);
       }
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
     if (!cluster.isTerminated()) {
       // A graceful leave needs the consent of members that may have forgotten this machine.
@@ -178,7 +178,7 @@ public final class Membership implements AutoCloseable {
     String name = machine.view().name();
     Lease lease = LeaseProvider.get(system).getLease("trial of " + name, "adn-lease", name);
     if (!lease.acquire().toCompletableFuture().get()) {
-      say.accept(
+      log.accept(
           "the database does not grant a test lease; if the two machines lose contact, "
               + "both will leave the cluster");
     }

@@ -12,21 +12,21 @@ import org.alphadelta.wire.ListenAddress;
  */
 final class MembershipHealth {
   /** The number of polls for which a reply from the coordinator stays valid. */
-  static final int LOOKS_FRESH = 6;
+  static final int POLLS_FRESH = 6;
 
   /**
    * The number of polls after which machines missing from the roster must be in another cluster.
    */
-  static final int LOOKS_APART = 20;
+  static final int POLLS_APART = 20;
 
   /**
    * The number of polls without a reply before giving up. This is twice the time that the
    * split-brain resolver and a new coordinator need.
    */
-  static final int LOOKS_UNANSWERED = 60;
+  static final int POLLS_UNANSWERED = 60;
 
   private Set<ListenAddress> roster = Set.of();
-  private int age = LOOKS_FRESH;
+  private int age = POLLS_FRESH;
   private int apart;
   private int unanswered;
 
@@ -37,12 +37,12 @@ final class MembershipHealth {
   }
 
   synchronized boolean isJoined() {
-    return age < LOOKS_FRESH;
+    return age < POLLS_FRESH;
   }
 
   /** Counts a poll of the database's machine list. */
-  synchronized void look(JoinRule rule) {
-    age = Math.min(age + 1, LOOKS_FRESH);
+  synchronized void poll(JoinRule rule) {
+    age = Math.min(age + 1, POLLS_FRESH);
     boolean wasJoined = !roster.isEmpty();
     apart = wasJoined && rule.givesWay(isJoined() ? roster : Set.of()) ? apart + 1 : 0;
     unanswered = !isJoined() && rule.othersRun() ? unanswered + 1 : 0;
@@ -50,6 +50,6 @@ final class MembershipHealth {
 
   /** Returns whether the actor system must be replaced. */
   synchronized boolean isLost() {
-    return apart >= LOOKS_APART || unanswered >= LOOKS_UNANSWERED;
+    return apart >= POLLS_APART || unanswered >= POLLS_UNANSWERED;
   }
 }

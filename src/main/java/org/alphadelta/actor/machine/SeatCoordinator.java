@@ -28,13 +28,13 @@ public final class SeatCoordinator {
   /** The time that a new seat holder gets to connect to its peers. */
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private record Heard(Report report, long atMillis) {}
+  private record Received(Report report, long atMillis) {}
 
   private record Outdone(long epoch, long sinceMillis) {}
 
   private final MachinePort machine;
   private final MonotonicClock clock;
-  private final Map<String, Heard> heard = new TreeMap<>();
+  private final Map<String, Received> received = new TreeMap<>();
   private Optional<Outdone> outdone = Optional.empty();
 
   /** Creates the actor, which blocks while it moves the seat. */
@@ -50,17 +50,17 @@ public final class SeatCoordinator {
 
   private Behavior<Report> onReport(Report report) {
     long now = clock.millis();
-    heard.put(report.view().name(), new Heard(report, now));
-    heard.values().removeIf(one -> now - one.atMillis() > FRESH.toMillis());
-    List<Report> reports = heard.values().stream().map(Heard::report).toList();
+    received.put(report.view().name(), new Received(report, now));
+    received.values().removeIf(one -> now - one.atMillis() > FRESH.toMillis());
+    List<Report> reports = received.values().stream().map(Received::report).toList();
     if (report.view().holds()) {
-      judge(report.view(), reports, now);
+      moveSeatIfIsolated(report.view(), reports, now);
     }
     report.replyTo().tell(new MachineAgent.Roster(reports, machine.view().name()));
     return Behaviors.same();
   }
 
-  private void judge(MachineView holder, List<Report> reports, long now) {
+  private void moveSeatIfIsolated(MachineView holder, List<Report> reports, long now) {
     Optional<MachineView> better =
         reports.stream()
             .map(Report::view)

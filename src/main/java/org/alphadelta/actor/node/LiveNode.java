@@ -40,7 +40,7 @@ import org.alphadelta.ledger.SignedTransaction;
  * actor.
  */
 public final class LiveNode implements NodePort {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
 
   private final ActorSystem<Node.Command> system;
   private final Supplier<NetworkId> network;
@@ -78,7 +78,7 @@ public final class LiveNode implements NodePort {
   public <T> CompletionStage<Optional<T>> read(
       PairName pair, ChainKind kind, java.util.function.Function<LedgerView, T> question) {
     CompletionStage<Optional<LedgerView>> view =
-        ask(replyTo -> new NodeQueries.Look(pair, kind, replyTo));
+        ask(replyTo -> new NodeQueries.AskView(pair, kind, replyTo));
     return view.thenApply(found -> found.map(question));
   }
 
@@ -162,7 +162,7 @@ public final class LiveNode implements NodePort {
   private <M, T> CompletionStage<T> ask(RecipientRef<M> actor, Function<ActorRef<T>, M> message) {
     return isTerminated()
         ? CompletableFuture.failedFuture(new IllegalStateException("the node is stopping"))
-        : AskPattern.ask(actor, message, PATIENCE, system.scheduler());
+        : AskPattern.ask(actor, message, ASK_TIMEOUT, system.scheduler());
   }
 
   private boolean isTerminated() {

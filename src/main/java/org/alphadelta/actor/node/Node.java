@@ -109,10 +109,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
    * How long the node keeps serving the source chains before it exits for a handover. If all
    * validators leave, a validator that is slightly behind has no other source for the last blocks.
    */
-  private static final Duration LAST_SERVICE = Duration.ofSeconds(5);
+  private static final Duration HANDOVER_DELAY = Duration.ofSeconds(5);
 
   /** The shorter delay for a node that has no connected or configured peers. */
-  private static final Duration LAST_WRITES = Duration.ofSeconds(1);
+  private static final Duration HANDOVER_DELAY_WITHOUT_PEERS = Duration.ofSeconds(1);
 
   private final NodeSetup setup;
   private final NodeChildren children;
@@ -257,13 +257,15 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     boolean dials = !setup.peers().peers().isEmpty();
     Scheduler scheduler = getContext().getSystem().scheduler();
     ExecutionContextExecutor executor = getContext().getExecutionContext();
-    AskPattern.ask(children.peers(), Peers.Connected::new, LAST_SERVICE, scheduler)
+    AskPattern.ask(children.peers(), Peers.Connected::new, HANDOVER_DELAY, scheduler)
         .handle(
             (Peers.Connections now, Throwable late) -> !dials && now != null && now.all().isEmpty())
         .thenAccept(
             alone ->
                 scheduler.scheduleOnce(
-                    alone ? LAST_WRITES : LAST_SERVICE, () -> setup.stop().accept(why), executor));
+                    alone ? HANDOVER_DELAY_WITHOUT_PEERS : HANDOVER_DELAY,
+                    () -> setup.stop().accept(why),
+                    executor));
   }
 
   private void leave(GenesisPairId source, long height) {

@@ -24,12 +24,12 @@ import org.alphadelta.store.signing.SigningFolder;
  * stopped.
  */
 final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent, NodeHistory> {
-  private static final Duration LOOK_AT_SIGNING = Duration.ofSeconds(10);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
   sealed interface Command extends LocalMessage {}
 
   /** Polls for changes to journal. The first poll also journals the start of the process. */
-  private record Look() implements Command {}
+  private record Poll() implements Command {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   record Ending(int exitCode, String reason, ActorRef<Done> replyTo) implements Command {}
@@ -56,12 +56,12 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     this.context = context;
     this.setup = setup;
     this.signing = new SigningFolder(setup.environment().home());
-    timers.startTimerWithFixedDelay(new Look(), LOOK_AT_SIGNING);
+    timers.startTimerWithFixedDelay(new Poll(), POLL_INTERVAL);
   }
 
   @Override
   protected void recovered(NodeHistory state) {
-    context.getSelf().tell(new Look());
+    context.getSelf().tell(new Poll());
   }
 
   @Override
@@ -69,9 +69,9 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       Journaled<NodeEvent, NodeHistory> journal, Command command) {
     // Other actors may still change files during shutdown. The next process journals those
     // changes.
-    List<NodeEvent> events = ended ? new ArrayList<>() : news(journal.state());
+    List<NodeEvent> events = ended ? new ArrayList<>() : newEvents(journal.state());
     return switch (command) {
-      case Look look -> persist(journal, events, after -> {});
+      case Poll poll -> persist(journal, events, after -> {});
       case Ending ending -> {
         if (!ended) {
           ended = true;
@@ -89,7 +89,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
    * Returns the events that are not journaled yet. The start event always comes first, even if a
    * stop command arrived during a slow recovery.
    */
-  private List<NodeEvent> news(NodeHistory history) {
+  private List<NodeEvent> newEvents(NodeHistory history) {
     List<NodeEvent> events = new ArrayList<>();
     if (!started) {
       started = true;

@@ -35,7 +35,7 @@ final class NodeQueries {
 
   record AskEvidence(ActorRef<List<Offence>> replyTo) implements Query {}
 
-  record Look(PairName pair, ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
+  record AskView(PairName pair, ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
       implements Query {}
 
   record Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
@@ -49,7 +49,7 @@ final class NodeQueries {
   private record PeersAre(Peers.Connections connections, ActorRef<NodeStatus> replyTo)
       implements Query {}
 
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Peers.Connections NO_ANSWER =
       new Peers.Connections(List.of(), Optional.empty());
@@ -73,7 +73,7 @@ final class NodeQueries {
       case PeersAre are -> are.replyTo().tell(board.status(are.connections(), pairs.current()));
       case AskEvidence ask -> ask.replyTo().tell(board.offences());
       case AskGenesis ask -> askGenesis(ask);
-      case Look look -> look(look);
+      case AskView request -> request(request);
       case Broadcast broadcast -> broadcast(broadcast);
       case Submit submit -> submit(submit);
       case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade());
@@ -83,7 +83,7 @@ final class NodeQueries {
   private void askPeers(AskStatus ask) {
     node.pipeToSelf(
         AskPattern.<Peers.Command, Peers.Connections>ask(
-            children.peers(), Peers.Connected::new, PATIENCE, node.getSystem().scheduler()),
+            children.peers(), Peers.Connected::new, ASK_TIMEOUT, node.getSystem().scheduler()),
         (connections, late) ->
             new Node.Asked(
                 new PeersAre(connections == null ? NO_ANSWER : connections, ask.replyTo())));
@@ -97,12 +97,12 @@ final class NodeQueries {
             () -> ask.replyTo().tell(Optional.empty()));
   }
 
-  private void look(Look look) {
+  private void request(AskView request) {
     pairs
-        .named(look.pair())
+        .named(request.pair())
         .ifPresentOrElse(
-            pair -> pair.tell(new ChainPair.Look(look.kind(), look.replyTo())),
-            () -> look.replyTo().tell(Optional.empty()));
+            pair -> pair.tell(new ChainPair.AskView(request.kind(), request.replyTo())),
+            () -> request.replyTo().tell(Optional.empty()));
   }
 
   private void broadcast(Broadcast broadcast) {

@@ -56,19 +56,19 @@ final class AcceptPause {
     }
   }
 
-  /** One eighth of the descriptors, and at least {@link #KEPT_LEAST}, is reserved. */
-  private static final int KEPT_PART = 8;
+  /** One eighth of the descriptors, and at least {@link #MIN_RESERVED}, is reserved. */
+  private static final int RESERVED_DIVISOR = 8;
 
-  private static final int KEPT_LEAST = 32;
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
+  private static final int MIN_RESERVED = 32;
+  private static final Duration BACKOFF = Duration.ofMillis(200);
   private static final Logger LOG = LoggerFactory.getLogger(AcceptPause.class);
 
   private final Descriptors descriptors;
-  private final RateLimitedLog said;
+  private final RateLimitedLog warning;
 
   AcceptPause(Descriptors descriptors, MonotonicClock clock) {
     this.descriptors = descriptors;
-    this.said = new RateLimitedLog(clock);
+    this.warning = new RateLimitedLog(clock);
   }
 
   /**
@@ -77,22 +77,22 @@ final class AcceptPause {
   boolean allowsNext() throws InterruptedException {
     long most = descriptors.most();
     long open = descriptors.open();
-    boolean allowed = open <= most - Math.max(KEPT_LEAST, most / KEPT_PART);
+    boolean allowed = open <= most - Math.max(MIN_RESERVED, most / RESERVED_DIVISOR);
     if (!allowed) {
-      rest(open + " of " + most + " file descriptors are in use");
+      backOff(open + " of " + most + " file descriptors are in use");
     }
     return allowed;
   }
 
   /** Sleeps briefly after a failed accept, because an immediate retry would fail in a busy loop. */
   void refused(IOException failure) throws InterruptedException {
-    rest(String.valueOf(failure.getMessage()));
+    backOff(String.valueOf(failure.getMessage()));
   }
 
-  private void rest(String why) throws InterruptedException {
-    if (said.isDue()) {
+  private void backOff(String why) throws InterruptedException {
+    if (warning.isDue()) {
       LOG.warn("the peer port has paused accepting connections: {}", why);
     }
-    Thread.sleep(LOOK_AGAIN);
+    Thread.sleep(BACKOFF);
   }
 }

@@ -110,35 +110,35 @@ final class AddressBook {
   }
 
   /** Returns the endpoints that would be stored if their signatures are valid. */
-  List<SignedEndpoint> news(List<SignedEndpoint> told, Object teller, long nowMillis) {
-    return told.stream().filter(endpoint -> isNews(endpoint, teller, nowMillis)).toList();
+  List<SignedEndpoint> newEndpoints(List<SignedEndpoint> gossiped, Object sender, long nowMillis) {
+    return gossiped.stream().filter(endpoint -> isNew(endpoint, sender, nowMillis)).toList();
   }
 
-  private boolean isNews(SignedEndpoint told, Object teller, long nowMillis) {
-    PublicKey validator = told.endpoint().validator();
-    Optional<KnownEndpoint> known = Optional.ofNullable(book.get(Entry.of(told)));
+  private boolean isNew(SignedEndpoint gossiped, Object sender, long nowMillis) {
+    PublicKey validator = gossiped.endpoint().validator();
+    Optional<KnownEndpoint> known = Optional.ofNullable(book.get(Entry.of(gossiped)));
     boolean foreign =
-        !served.networks().contains(told.endpoint().network())
+        !served.networks().contains(gossiped.endpoint().network())
             || environment.validator().filter(v -> v.publicKey().equals(validator)).isPresent();
     return !foreign
-        && known.filter(k -> !k.givesWayTo(told, nowMillis)).isEmpty()
-        && (known.isPresent() || isPreferred(validator) || hasRoom(teller, nowMillis));
+        && known.filter(k -> !k.isReplacedBy(gossiped, nowMillis)).isEmpty()
+        && (known.isPresent() || isPreferred(validator) || hasRoom(sender, nowMillis));
   }
 
   /** Stores and returns the endpoints that are new. Their signatures must already be verified. */
-  List<SignedEndpoint> learn(List<SignedEndpoint> valid, Object teller, long nowMillis) {
+  List<SignedEndpoint> learn(List<SignedEndpoint> valid, Object sender, long nowMillis) {
     List<SignedEndpoint> learned = new ArrayList<>();
-    for (SignedEndpoint told : valid) {
-      if (isNews(told, teller, nowMillis)) {
-        Entry entry = Entry.of(told);
+    for (SignedEndpoint gossiped : valid) {
+      if (isNew(gossiped, sender, nowMillis)) {
+        Entry entry = Entry.of(gossiped);
         if (!book.containsKey(entry) && !isPreferred(entry.validator())) {
-          givingWay(teller).ifPresent(book::remove);
+          evictionCandidate(sender).ifPresent(book::remove);
         }
         book.merge(
             entry,
-            KnownEndpoint.first(told, teller, nowMillis),
-            (known, first) -> known.replacedBy(told, teller, nowMillis));
-        learned.add(told);
+            KnownEndpoint.first(gossiped, sender, nowMillis),
+            (known, first) -> known.replacedBy(gossiped, sender, nowMillis));
+        learned.add(gossiped);
       }
     }
     return learned;
@@ -148,10 +148,10 @@ final class AddressBook {
     return environment.pins().governors().contains(validator) || served.isMember(validator);
   }
 
-  private boolean hasRoom(Object teller, long nowMillis) {
+  private boolean hasRoom(Object sender, long nowMillis) {
     book.entrySet()
         .removeIf(e -> !isPreferred(e.getKey().validator()) && !e.getValue().isCurrent(nowMillis));
-    return others().size() < MAX_OTHERS || givingWay(teller).isPresent();
+    return others().size() < MAX_OTHERS || evictionCandidate(sender).isPresent();
   }
 
   private List<Map.Entry<Entry, KnownEndpoint>> others() {
@@ -160,22 +160,25 @@ final class AddressBook {
 
   /**
    * Chooses the endpoint to evict when the book is full. It is the oldest endpoint of the peer that
-   * has sent the most, provided that this peer has sent at least two more than {@code teller}.
+   * has sent the most, provided that this peer has sent at least two more than {@code sender}.
    */
-  private Optional<Entry> givingWay(Object teller) {
+  private Optional<Entry> evictionCandidate(Object sender) {
     List<Map.Entry<Entry, KnownEndpoint>> others = others();
     if (others.size() < MAX_OTHERS) {
       return Optional.empty();
     }
-    Map<Object, Integer> told = new HashMap<>();
-    others.forEach(e -> told.merge(e.getValue().teller(), 1, Integer::sum));
+    Map<Object, Integer> gossiped = new HashMap<>();
+    others.forEach(e -> gossiped.merge(e.getValue().sender(), 1, Integer::sum));
     return others.stream()
         .max(
             Comparator.comparing(
                     (Map.Entry<Entry, KnownEndpoint> e) ->
-                        told.getOrDefault(e.getValue().teller(), 0))
+                        gossiped.getOrDefault(e.getValue().sender(), 0))
                 .thenComparing(e -> -e.getValue().sinceMillis()))
-        .filter(e -> told.getOrDefault(e.getValue().teller(), 0) > told.getOrDefault(teller, 0) + 1)
+        .filter(
+            e ->
+                gossiped.getOrDefault(e.getValue().sender(), 0)
+                    > gossiped.getOrDefault(sender, 0) + 1)
         .map(Map.Entry::getKey);
   }
 
@@ -208,7 +211,7 @@ final class AddressBook {
   }
 
   /** Returns all other gossiped addresses. Addresses that have been reached before come first. */
-  List<ListenAddress> told(long nowMillis) {
+  List<ListenAddress> gossiped(long nowMillis) {
     Set<ListenAddress> trusted = Set.copyOf(trusted(nowMillis));
     return dialable(validator -> true, nowMillis).stream()
         .filter(address -> !trusted.contains(address))

@@ -40,18 +40,18 @@ final class AddressGossip {
    */
   void received(PeerConnection.Received message, long nowMillis, Consumer<Checked> then) {
     PeerConnection from = message.connection();
-    List<SignedEndpoint> news =
-        message.message() instanceof GenesisMessage.Endpoints told
-            ? book.news(told.endpoints(), teller(from), nowMillis)
+    List<SignedEndpoint> newEndpoints =
+        message.message() instanceof GenesisMessage.Endpoints gossiped
+            ? book.newEndpoints(gossiped.endpoints(), sender(from), nowMillis)
             : List.of();
-    if (news.isEmpty()) {
+    if (newEndpoints.isEmpty()) {
       message.done();
       return;
     }
     checks.check(
         from.peerClass(),
         from.name(),
-        news,
+        newEndpoints,
         SignedEndpoint::verify,
         result -> then.accept(new Checked(message, result)));
   }
@@ -63,11 +63,11 @@ final class AddressGossip {
   void checked(Checked checked, List<PeerConnection> connections, long nowMillis) {
     PeerConnection from = checked.message().connection();
     List<SignedEndpoint> learned =
-        book.learn(checked.endpoints().valid(), teller(from), nowMillis).stream()
+        book.learn(checked.endpoints().valid(), sender(from), nowMillis).stream()
             .filter(
-                told ->
+                gossiped ->
                     from.peerClass() != PeerClass.STRANGER
-                        || book.isPreferred(told.endpoint().validator()))
+                        || book.isPreferred(gossiped.endpoint().validator()))
             .toList();
     if (!learned.isEmpty()) {
       tell(connections.stream().filter(c -> !c.equals(from)).toList(), learned);
@@ -82,7 +82,7 @@ final class AddressGossip {
    * Identifies the sender for its quota. An untrusted peer is identified by its IP range, because
    * it can change its key at will.
    */
-  private static Object teller(PeerConnection from) {
+  private static Object sender(PeerConnection from) {
     Optional<AddressRange> range = from.standing().range();
     return from.peerClass() == PeerClass.STRANGER && range.isPresent()
         ? range.get()

@@ -11,9 +11,9 @@ final class Bans {
   static final long MILLIS = Duration.ofMinutes(1).toMillis();
 
   /** The maximum number of bans. Fewer handshakes than this fit into one ban period. */
-  private static final int MOST = 4_096;
+  private static final int MAX = 4_096;
 
-  private final BoundedMap<CostAccount, Long> untilMillis = new BoundedMap<>(MOST);
+  private final BoundedMap<CostAccount, Long> untilMillis = new BoundedMap<>(MAX);
 
   void add(CostAccount address, long nowMillis) {
     untilMillis.put(address, nowMillis + MILLIS);

@@ -47,13 +47,13 @@ final class ConnectionLog {
 
   void slow() {
     log.get()
-        .atLevel(isStranger() ? Level.DEBUG : Level.WARN)
+        .atLevel(isUntrusted() ? Level.DEBUG : Level.WARN)
         .log("closing the connection to {}: it reads too slowly", other.address());
   }
 
   void closing(GoodbyeReason reason, String text) {
     log.get()
-        .atLevel(reason == GoodbyeReason.DUPLICATE || isStranger() ? Level.DEBUG : Level.INFO)
+        .atLevel(reason == GoodbyeReason.DUPLICATE || isUntrusted() ? Level.DEBUG : Level.INFO)
         .log("closing the connection to {}: {}, {}", other.address(), reason, text);
   }
 
@@ -69,7 +69,7 @@ final class ConnectionLog {
             after.toSeconds());
   }
 
-  private boolean isStranger() {
+  private boolean isUntrusted() {
     return other.peerClass() == PeerClass.STRANGER;
   }
 }

@@ -56,16 +56,16 @@ record ConnectionSlots(PublicKey self, int limit) {
    *     configured peers, pinned governors and members
    */
   record Slot(PeerConnection connection, Optional<AddressRange> range, long sinceMillis) {
-    private boolean isStranger() {
+    private boolean isUntrusted() {
       return connection.peerClass() == PeerClass.STRANGER;
     }
 
     private boolean isJoiner() {
-      return isStranger() && connection.inbound() && connection.scope() == Scope.BOOTSTRAP;
+      return isUntrusted() && connection.inbound() && connection.scope() == Scope.BOOTSTRAP;
     }
 
     private boolean givesWay(long nowMillis) {
-      return isStranger()
+      return isUntrusted()
           && connection.inbound()
           && nowMillis - sinceMillis > (isJoiner() ? JOINER_STAY_MILLIS : STAY_MILLIS);
     }
@@ -105,8 +105,8 @@ record ConnectionSlots(PublicKey self, int limit) {
       }
     }
     List<Slot> others = present.stream().filter(s -> !twin.equals(Optional.of(s))).toList();
-    if (newcomer.isStranger()) {
-      return allocateToStranger(newcomer, others, evictions);
+    if (newcomer.isUntrusted()) {
+      return allocateToUntrusted(newcomer, others, evictions);
     }
     if (hasFree(newcomer, others)) {
       return new Allocation(true, evictions);
@@ -116,16 +116,16 @@ record ConnectionSlots(PublicKey self, int limit) {
         ofItsValidator(newcomer, others) < RESERVED_PER_VALIDATOR
             ? others.stream()
                 .filter(s -> !(s.isJoiner() && keepsJoiners))
-                .filter(s -> s.isStranger() || ofItsValidator(s, others) > RESERVED_PER_VALIDATOR)
+                .filter(s -> s.isUntrusted() || ofItsValidator(s, others) > RESERVED_PER_VALIDATOR)
                 .min(
-                    Comparator.comparing((Slot s) -> !s.isStranger())
+                    Comparator.comparing((Slot s) -> !s.isUntrusted())
                         .thenComparing(Slot::isJoiner)
                         .thenComparing(Slot::sinceMillis))
             : Optional.empty();
     return taken(newcomer, giving, evictions, "a committee member needs the slot");
   }
 
-  private Allocation allocateToStranger(
+  private Allocation allocateToUntrusted(
       Slot newcomer, List<Slot> others, List<Eviction> evictions) {
     List<Slot> sameRange = rivals(newcomer, others, range -> range);
     if (sameRange.size() >= Math.max(1, limit / RANGE_PART)) {
@@ -156,7 +156,7 @@ record ConnectionSlots(PublicKey self, int limit) {
       Slot newcomer, List<Slot> others, Function<AddressRange, Object> shared) {
     Optional<Object> wanted = newcomer.range().map(shared);
     return others.stream()
-        .filter(s -> s.isStranger() && s.range().isPresent())
+        .filter(s -> s.isUntrusted() && s.range().isPresent())
         .filter(s -> s.range().map(shared).equals(wanted))
         .toList();
   }

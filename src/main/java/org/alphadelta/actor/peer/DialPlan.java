@@ -21,18 +21,18 @@ final class DialPlan {
    * The maximum number of gossiped addresses in use at once during the search for a genesis. Their
    * responses cost CPU to verify, and they may all belong to one attacker.
    */
-  static final int MAX_TOLD = 8;
+  static final int MAX_GOSSIPED = 8;
 
   /**
    * The maximum number of dials started at once. Hundreds of simultaneous handshakes would delay
    * the honest peers among them.
    */
-  private static final int MOST_AT_ONCE = 16;
+  private static final int MAX_AT_ONCE = 16;
 
   /**
    * The time after which a peer at a gossiped address is dropped in favour of an untried address.
    */
-  static final long TOLD_STAY_MILLIS = 5_000;
+  static final long GOSSIPED_STAY_MILLIS = 5_000;
 
   private final PeerSettings settings;
   private final Wanted unknown;
@@ -58,7 +58,7 @@ final class DialPlan {
   List<Dialing.Attempt> due(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     return all(connected, nowMillis).stream()
         .sorted(Comparator.comparingInt(dialing::tries))
-        .limit(MOST_AT_ONCE)
+        .limit(MAX_AT_ONCE)
         .toList();
   }
 
@@ -74,9 +74,9 @@ final class DialPlan {
                     nowMillis)));
     if (served.isSearching()) {
       due.addAll(due(book.trusted(nowMillis), unknown, connected, nowMillis));
-      due(book.told(nowMillis), unknown, connected, nowMillis).stream()
+      due(book.gossiped(nowMillis), unknown, connected, nowMillis).stream()
           .sorted(Comparator.comparingInt(dialing::tries))
-          .limit(Math.max(0, MAX_TOLD - busy(connected, nowMillis)))
+          .limit(Math.max(0, MAX_GOSSIPED - busy(connected, nowMillis)))
           .forEach(due::add);
     }
     return due;
@@ -89,25 +89,25 @@ final class DialPlan {
   List<PeerConnection> exhausted(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     boolean others =
         served.isSearching()
-            && busy(connected, nowMillis) >= MAX_TOLD
-            && due(book.told(nowMillis), unknown, connected, nowMillis).stream()
+            && busy(connected, nowMillis) >= MAX_GOSSIPED
+            && due(book.gossiped(nowMillis), unknown, connected, nowMillis).stream()
                 .anyMatch(attempt -> dialing.tries(attempt) == 0);
     if (!others) {
       return List.of();
     }
-    Set<PublicKey> told =
-        book.told(nowMillis).stream()
+    Set<PublicKey> gossiped =
+        book.gossiped(nowMillis).stream()
             .flatMap(address -> book.nodeAt(address).stream())
             .collect(Collectors.toSet());
     return connected.stream()
-        .filter(slot -> nowMillis - slot.sinceMillis() > TOLD_STAY_MILLIS)
+        .filter(slot -> nowMillis - slot.sinceMillis() > GOSSIPED_STAY_MILLIS)
         .map(ConnectionSlots.Slot::connection)
-        .filter(c -> !c.inbound() && c.wanted().equals(unknown) && told.contains(c.nodeKey()))
+        .filter(c -> !c.inbound() && c.wanted().equals(unknown) && gossiped.contains(c.nodeKey()))
         .toList();
   }
 
   private long busy(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
-    return book.told(nowMillis).stream()
+    return book.gossiped(nowMillis).stream()
         .map(address -> new Dialing.Attempt(address, unknown))
         .filter(a -> dialing.isUnderWay(a) || isConnected(a, connected))
         .count();

@@ -22,20 +22,20 @@ final class FrameReceiver {
 
   private final PeerMemory memory;
   private final Supplier<CostOwner> holder;
-  private final Runnable roomFound;
+  private final Runnable memoryGranted;
   private final FrameReader reader = new FrameReader();
   private final ExpectedFrames expected = new ExpectedFrames();
-  private Optional<PeerMemory.Lease> room = Optional.empty();
+  private Optional<PeerMemory.Lease> reserved = Optional.empty();
   private boolean asked;
 
   /**
-   * Creates a receiver. {@code roomFound} is called on any thread when memory has become available
-   * for a waiting frame.
+   * Creates a receiver. {@code memoryGranted} is called on any thread when memory has become
+   * available for a waiting frame.
    */
-  FrameReceiver(PeerMemory memory, Supplier<CostOwner> holder, Runnable roomFound) {
+  FrameReceiver(PeerMemory memory, Supplier<CostOwner> holder, Runnable memoryGranted) {
     this.memory = memory;
     this.holder = holder;
-    this.roomFound = roomFound;
+    this.memoryGranted = memoryGranted;
   }
 
   void feed(ByteString bytes) {
@@ -65,13 +65,13 @@ final class FrameReceiver {
    * Returns whether a frame is waiting for memory. No more bytes may be fed in until it has some.
    */
   boolean waits() {
-    return room.filter(lease -> !lease.isHeld()).isPresent();
+    return reserved.filter(lease -> !lease.isHeld()).isPresent();
   }
 
   /** Hands over the memory lease of the last frame. The caller must release it. */
-  Optional<PeerMemory.Lease> takeRoom() {
-    Optional<PeerMemory.Lease> taken = room;
-    room = Optional.empty();
+  Optional<PeerMemory.Lease> takeLease() {
+    Optional<PeerMemory.Lease> taken = reserved;
+    reserved = Optional.empty();
     taken.ifPresent(PeerMemory.Lease::arrived);
     return taken;
   }
@@ -86,17 +86,18 @@ final class FrameReceiver {
     @Override
     public Optional<Rejection> refuse(FrameKind kind, long length) {
       // A frame with reserved memory stays accepted, even if its sender's class has changed.
-      return room.isPresent()
+      return reserved.isPresent()
           ? Optional.empty()
           : expected.refuse(phase, holder.get().peerClass(), kind, length);
     }
 
     @Override
     public boolean hasRoom(FrameKind kind, int length) {
-      if (room.isEmpty()) {
-        room = Optional.of(memory.forFrame(holder.get(), (long) COPIES * length, roomFound));
+      if (reserved.isEmpty()) {
+        reserved =
+            Optional.of(memory.forFrame(holder.get(), (long) COPIES * length, memoryGranted));
       }
-      return room.get().isHeld();
+      return reserved.get().isHeld();
     }
   }
 }

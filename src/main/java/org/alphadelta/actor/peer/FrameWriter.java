@@ -17,9 +17,9 @@ final class FrameWriter {
    * The number of frames is limited too, because each queued frame has about 150 bytes of overhead
    * and a pong has only 6 bytes.
    */
-  static final int MOST_FRAMES_OF_STRANGER = 512;
+  static final int MAX_UNTRUSTED_FRAMES = 512;
 
-  private static final int MOST_FRAMES = 8_192;
+  private static final int MAX_FRAMES = 8_192;
 
   private final PeerSocket socket;
   private final PeerMemory memory;
@@ -40,15 +40,15 @@ final class FrameWriter {
    * written to the socket.
    */
   boolean send(SharedFrame frame, Runnable then) {
-    boolean stranger = other.peerClass() == PeerClass.STRANGER;
-    if (queue.size() >= (stranger ? MOST_FRAMES_OF_STRANGER : MOST_FRAMES)) {
+    boolean untrusted = other.peerClass() == PeerClass.STRANGER;
+    if (queue.size() >= (untrusted ? MAX_UNTRUSTED_FRAMES : MAX_FRAMES)) {
       return false;
     }
-    Optional<PeerMemory.Lease> room = roomFor(frame);
-    room.ifPresent(leases::add);
+    Optional<PeerMemory.Lease> lease = leaseFor(frame);
+    lease.ifPresent(leases::add);
     Runnable taken =
         () -> {
-          room.filter(leases::remove).ifPresent(PeerMemory.Lease::release);
+          lease.filter(leases::remove).ifPresent(PeerMemory.Lease::release);
           then.run();
         };
     if (!queue.put(frame, taken)) {
@@ -61,7 +61,7 @@ final class FrameWriter {
   }
 
   /** Charges a large response to the peer's memory budget until the peer has read it. */
-  private Optional<PeerMemory.Lease> roomFor(SharedFrame frame) {
+  private Optional<PeerMemory.Lease> leaseFor(SharedFrame frame) {
     int bytes = frame.bytes().length();
     return frame.message().frameKind().question().isPresent() && bytes > Limits.UNASKED_BYTES
         ? Optional.of(memory.ofAnswer(other.holder(), bytes))

@@ -18,14 +18,14 @@ import org.alphadelta.wire.PeerClass;
  */
 final class Handshakes<C, P> {
   /** The maximum number of concurrent handshakes, for untrusted hosts and for known hosts each. */
-  static final int MOST_OF_A_KIND = 32;
+  static final int MAX_PER_KIND = 32;
 
-  static final int MOST = 2 * MOST_OF_A_KIND;
+  static final int MAX = 2 * MAX_PER_KIND;
 
   /** The maximum number of connections queued for a handshake. */
-  static final int MOST_WAITING = 256;
+  static final int MAX_WAITING = 256;
 
-  static final int MOST_WAITING_OF_RANGE = 8;
+  static final int MAX_WAITING_PER_RANGE = 8;
 
   /** A handshake that takes longer than this is aborted if other connections are queued. */
   static final long GRACE_MILLIS = 2_500;
@@ -56,11 +56,11 @@ final class Handshakes<C, P> {
    */
   Optional<C> offer(AddressRange range, C connection) {
     CostAccount account = CostAccount.of(range);
-    if (waiting.size(account) >= MOST_WAITING_OF_RANGE) {
+    if (waiting.size(account) >= MAX_WAITING_PER_RANGE) {
       return Optional.of(connection);
     }
     waiting.add(account, connection);
-    return waiting.size() > MOST_WAITING
+    return waiting.size() > MAX_WAITING
         ? Optional.of(waiting.removeFromLargest())
         : Optional.empty();
   }
@@ -72,7 +72,7 @@ final class Handshakes<C, P> {
   boolean admitsKnown(AddressRange host, long nowMillis) {
     paidMillis.values().removeIf(until -> until <= nowMillis);
     long until = paidMillis.getOrDefault(host, nowMillis) + PACE_MILLIS;
-    if (count(true) >= MOST_OF_A_KIND || until - nowMillis > BURST_OF_KNOWN * PACE_MILLIS) {
+    if (count(true) >= MAX_PER_KIND || until - nowMillis > BURST_OF_KNOWN * PACE_MILLIS) {
       return false;
     }
     paidMillis.put(host, until);
@@ -90,7 +90,7 @@ final class Handshakes<C, P> {
 
   /** Returns the next queued connection, if its handshake may start now. */
   Optional<C> next(long nowMillis) {
-    if (waiting.isEmpty() || nowMillis < nextMillis || count(false) >= MOST_OF_A_KIND) {
+    if (waiting.isEmpty() || nowMillis < nextMillis || count(false) >= MAX_PER_KIND) {
       return Optional.empty();
     }
     nextMillis = Math.max(nextMillis, nowMillis - PACE_MILLIS) + PACE_MILLIS;
@@ -100,7 +100,7 @@ final class Handshakes<C, P> {
   /** Returns the slow untrusted handshakes that should be aborted because others are queued. */
   List<P> late(long nowMillis) {
     List<P> late = new ArrayList<>();
-    if (!waiting.isEmpty() && count(false) >= MOST_OF_A_KIND) {
+    if (!waiting.isEmpty() && count(false) >= MAX_PER_KIND) {
       running.forEach(
           (connection, begun) -> {
             if (!begun.known() && nowMillis - begun.sinceMillis() > GRACE_MILLIS) {

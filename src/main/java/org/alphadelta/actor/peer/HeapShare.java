@@ -26,7 +26,7 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
   }
 
   private long connections() {
-    return (long) maxPeers * CONNECTION_BYTES + (long) Handshakes.MOST * HANDSHAKE_BYTES;
+    return (long) maxPeers * CONNECTION_BYTES + (long) Handshakes.MAX * HANDSHAKE_BYTES;
   }
 
   /** Returns an error message for the operator if the heap is too small for the largest frame. */

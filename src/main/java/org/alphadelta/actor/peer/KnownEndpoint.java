@@ -14,30 +14,30 @@ import org.alphadelta.wire.SignedEndpoint;
  * @param outdated the serial of the expired endpoint that was replaced
  */
 record KnownEndpoint(
-    SignedEndpoint signed, Object teller, long sinceMillis, Optional<Long> outdated) {
+    SignedEndpoint signed, Object sender, long sinceMillis, Optional<Long> outdated) {
   static final Duration LIFE = Duration.ofHours(1);
 
   /** The interval at which a validator signs its endpoint again. */
   static final Duration RENEWAL = LIFE.dividedBy(3);
 
-  static KnownEndpoint first(SignedEndpoint signed, Object teller, long nowMillis) {
-    return new KnownEndpoint(signed, teller, nowMillis, Optional.empty());
+  static KnownEndpoint first(SignedEndpoint signed, Object sender, long nowMillis) {
+    return new KnownEndpoint(signed, sender, nowMillis, Optional.empty());
   }
 
   boolean isCurrent(long nowMillis) {
     return nowMillis - sinceMillis < LIFE.toMillis();
   }
 
-  boolean givesWayTo(SignedEndpoint other, long nowMillis) {
+  boolean isReplacedBy(SignedEndpoint other, long nowMillis) {
     long serial = other.endpoint().serial();
     return !outdated.equals(Optional.of(serial))
         && (isCurrent(nowMillis) ? serial > serial() : serial != serial());
   }
 
-  KnownEndpoint replacedBy(SignedEndpoint other, Object newTeller, long nowMillis) {
+  KnownEndpoint replacedBy(SignedEndpoint other, Object newSender, long nowMillis) {
     return new KnownEndpoint(
         other,
-        newTeller,
+        newSender,
         nowMillis,
         other.endpoint().serial() < serial() ? Optional.of(serial()) : outdated);
   }

@@ -18,7 +18,7 @@ final class KnownHosts {
    * The maximum number of unadvertised hosts per validator. It equals the validator's reserved
    * slots.
    */
-  static final int MOST_OF_VALIDATOR = ConnectionSlots.RESERVED_PER_VALIDATOR;
+  static final int MAX_PER_VALIDATOR = ConnectionSlots.RESERVED_PER_VALIDATOR;
 
   /** How long a learned host is remembered. It is learned again when it next connects. */
   static final long STAY_MILLIS = Duration.ofHours(1).toMillis();
@@ -57,6 +57,6 @@ final class KnownHosts {
     }
     Map<AddressRange, Long> hosts =
         learned.computeIfAbsent(peer.validator().orElseThrow(), key -> new HashMap<>());
-    return hosts.size() < MOST_OF_VALIDATOR && hosts.put(range.get(), nowMillis) == null;
+    return hosts.size() < MAX_PER_VALIDATOR && hosts.put(range.get(), nowMillis) == null;
   }
 }

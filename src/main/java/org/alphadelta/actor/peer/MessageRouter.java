@@ -28,22 +28,23 @@ final class MessageRouter {
 
   private final PeerMemory memory;
   private final Supplier<CostOwner> holder;
-  private final Runnable roomFound;
+  private final Runnable memoryGranted;
   private final ReadGate gate;
   private final Deque<Arrived> waiting = new ArrayDeque<>();
   private Optional<List<Recipient<?>>> recipients = Optional.empty();
 
   /** The memory for the response to the first held-back request. */
-  private Optional<PeerMemory.Lease> room = Optional.empty();
+  private Optional<PeerMemory.Lease> reserved = Optional.empty();
 
   /**
-   * Creates a router. {@code roomFound} is called on any thread when {@link #routeWaiting} should
-   * run.
+   * Creates a router. {@code memoryGranted} is called on any thread when {@link #routeWaiting}
+   * should run.
    */
-  MessageRouter(PeerMemory memory, Supplier<CostOwner> holder, Runnable roomFound, ReadGate gate) {
+  MessageRouter(
+      PeerMemory memory, Supplier<CostOwner> holder, Runnable memoryGranted, ReadGate gate) {
     this.memory = memory;
     this.holder = holder;
-    this.roomFound = roomFound;
+    this.memoryGranted = memoryGranted;
     this.gate = gate;
   }
 
@@ -71,25 +72,25 @@ final class MessageRouter {
   void routeWaiting(PeerConnection from) {
     while (!waiting.isEmpty() && hasRoom(waiting.getFirst().message())) {
       Arrived next = waiting.remove();
-      Arrived ready = new Arrived(next.message(), next.bytes(), room);
-      room = Optional.empty();
+      Arrived ready = new Arrived(next.message(), next.bytes(), reserved);
+      reserved = Optional.empty();
       deliver(from, ready);
     }
   }
 
   private boolean hasRoom(PeerMessage question) {
-    if (room.isEmpty() && to(question).stream().noneMatch(r -> gate.awaitsAnswer(r.actor()))) {
+    if (reserved.isEmpty() && to(question).stream().noneMatch(r -> gate.awaitsAnswer(r.actor()))) {
       int answer = question.frameKind().answerBytes();
-      room = Optional.of(memory.forAnswer(holder.get(), answer, roomFound));
+      reserved = Optional.of(memory.forAnswer(holder.get(), answer, memoryGranted));
     }
-    return room.filter(PeerMemory.Lease::isHeld).isPresent();
+    return reserved.filter(PeerMemory.Lease::isHeld).isPresent();
   }
 
   /** Drops the held-back requests, because the connection has closed. */
   void dropWaiting() {
     waiting.clear();
-    room.ifPresent(PeerMemory.Lease::release);
-    room = Optional.empty();
+    reserved.ifPresent(PeerMemory.Lease::release);
+    reserved = Optional.empty();
   }
 
   private List<Recipient<?>> to(PeerMessage message) {

@@ -68,7 +68,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private record PauseOver() implements Command {}
 
   /** Memory has become available for a waiting frame or response. */
-  private record RoomFound() implements Command {}
+  private record MemoryGranted() implements Command {}
 
   private record RecipientStopped(ActorRef<?> recipient) implements Command {}
 
@@ -126,7 +126,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
             new Read(),
             shared.budgets(),
             settings.ticks(),
-            () -> self.tell(new RoomFound()));
+            () -> self.tell(new MemoryGranted()));
     this.socket =
         new PeerSocket(
             connection,
@@ -168,7 +168,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         reader.recipientStopped(stopped.recipient());
         return unlessOver();
       }
-      case RoomFound found -> reader.roomFound();
+      case MemoryGranted found -> reader.memoryGranted();
       case Send send -> send(send.frame(), send.written().orElse(() -> {}));
       case Route to -> {
         to.recipients().stream()

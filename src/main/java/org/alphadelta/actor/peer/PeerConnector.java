@@ -20,7 +20,7 @@ import org.alphadelta.wire.ListenAddress;
  */
 final class PeerConnector {
   /** Untrusted hosts have their own thread, so that their TLS and frames never delay a vote. */
-  private static final String STRANGERS_DISPATCHER = "adn-strangers-dispatcher";
+  private static final String UNTRUSTED_DISPATCHER = "adn-strangers-dispatcher";
 
   private static final String MEMBERS_DISPATCHER = "adn-members-dispatcher";
   private final NodeEnvironment environment;
@@ -55,7 +55,7 @@ final class PeerConnector {
     this.budgets =
         new PeerBudgets(
             new PeerMemory(settings.memory().part(), settings.ticks()), new WorkBudget());
-    for (String loop : List.of(MEMBERS_DISPATCHER, STRANGERS_DISPATCHER)) {
+    for (String loop : List.of(MEMBERS_DISPATCHER, UNTRUSTED_DISPATCHER)) {
       // Start the socket loops now, because they need file descriptors that may run out later.
       context
           .getSystem()
@@ -100,7 +100,7 @@ final class PeerConnector {
                     new Peer.Close(
                         GoodbyeReason.MISBEHAVED,
                         "the transfer is too slow and holds memory that other peers need")));
-    if (alive < settings.maxPeers() + 2 * Handshakes.MOST) {
+    if (alive < settings.maxPeers() + 2 * Handshakes.MAX) {
       handshakes.next(now()).ifPresent(connection -> begin(connection, false));
     }
   }
@@ -118,7 +118,7 @@ final class PeerConnector {
         spawn(
             origin,
             CompletableFuture.completedFuture(connection.channel()),
-            hosts.isKnown(range) ? MEMBERS_DISPATCHER : STRANGERS_DISPATCHER,
+            hosts.isKnown(range) ? MEMBERS_DISPATCHER : UNTRUSTED_DISPATCHER,
             Optional.empty());
     handshakes.begun(peer, known, now());
   }

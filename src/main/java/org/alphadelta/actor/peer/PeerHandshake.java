@@ -73,7 +73,7 @@ final class PeerHandshake {
       shared.peers().tell(new Peers.RefusedWith(byPeer.refusal().certificates()));
       if (origin instanceof ConnectionOrigin.Dialed dialed
           && isOfLaterNetwork(byPeer.refusal().held(), dialed.attempt().wanted())) {
-        shared.peers().tell(new Peers.WentOn(dialed.attempt().address()));
+        shared.peers().tell(new Peers.MovedToLaterNetwork(dialed.attempt().address()));
       }
     }
     closeAfter.accept(Peer.GOODBYE_TIME);

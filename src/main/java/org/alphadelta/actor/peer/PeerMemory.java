@@ -25,11 +25,11 @@ final class PeerMemory {
   /** The two memory pools. */
   enum Part {
     TRUSTED,
-    STRANGERS;
+    UNTRUSTED;
 
     private static Part of(PeerClass peerClass) {
       return switch (peerClass) {
-        case STRANGER -> STRANGERS;
+        case STRANGER -> UNTRUSTED;
         case PINNED, MEMBER -> TRUSTED;
       };
     }

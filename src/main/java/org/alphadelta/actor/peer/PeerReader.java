@@ -59,27 +59,27 @@ final class PeerReader {
   private long unpaidBytes;
 
   /**
-   * Creates a reader. {@code roomFound} is called on any thread and must cause the actor to call
-   * {@link #roomFound}.
+   * Creates a reader. {@code memoryGranted} is called on any thread and must cause the actor to
+   * call {@link #memoryGranted}.
    */
   PeerReader(
       RemotePeer other,
       Connection connection,
       PeerBudgets budgets,
       MonotonicClock clock,
-      Runnable roomFound) {
+      Runnable memoryGranted) {
     this.other = other;
     this.connection = connection;
     this.budgets = budgets;
     this.clock = clock;
-    this.receiver = new FrameReceiver(budgets.memory(), other::holder, roomFound);
-    this.router = new MessageRouter(budgets.memory(), other::holder, roomFound, gate);
+    this.receiver = new FrameReceiver(budgets.memory(), other::holder, memoryGranted);
+    this.router = new MessageRouter(budgets.memory(), other::holder, memoryGranted, gate);
   }
 
   /** Processes received bytes. {@code more} runs when the reader is ready for further bytes. */
   void received(ByteString bytes, Runnable more) {
     receiver.feed(bytes);
-    unpaidBytes += other.isUninvited() ? bytes.length() : 0;
+    unpaidBytes += other.isUntrustedInbound() ? bytes.length() : 0;
     unread = Optional.of(more);
     read();
   }
@@ -109,7 +109,7 @@ final class PeerReader {
     read();
   }
 
-  void roomFound() {
+  void memoryGranted() {
     read();
   }
 
@@ -158,7 +158,7 @@ final class PeerReader {
 
   /** Releases the memory of undelivered messages after the socket has closed. */
   void release() {
-    receiver.takeRoom().ifPresent(PeerMemory.Lease::release);
+    receiver.takeLease().ifPresent(PeerMemory.Lease::release);
     router.dropWaiting();
   }
 
@@ -192,7 +192,7 @@ final class PeerReader {
             connection.close(GoodbyeReason.MALFORMED, broken.rejection().sentence());
         case FrameRead.Whole whole -> {
           idle.heard();
-          take(whole, receiver.takeRoom());
+          take(whole, receiver.takeLease());
         }
       }
     }
@@ -226,7 +226,7 @@ final class PeerReader {
    * price of a frame, except from untrusted inbound peers, which could provoke requests at will.
    */
   private long price(PeerMessage message, int bytes) {
-    if (other.isUninvited()) {
+    if (other.isUntrustedInbound()) {
       return message.costNanos();
     }
     return receiver.wasAsked()

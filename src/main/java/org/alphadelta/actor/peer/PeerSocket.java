@@ -57,7 +57,7 @@ final class PeerSocket {
   private final SSLEngine engine;
   private final TlsRecords records;
   private final Runnable due;
-  private final AtomicBoolean told = new AtomicBoolean();
+  private final AtomicBoolean wakePending = new AtomicBoolean();
   private Optional<Open> open = Optional.empty();
 
   /**
@@ -88,7 +88,7 @@ final class PeerSocket {
    * mailbox.
    */
   void wake() {
-    if (told.compareAndSet(false, true)) {
+    if (wakePending.compareAndSet(false, true)) {
       due.run();
     }
   }
@@ -118,7 +118,7 @@ final class PeerSocket {
 
   /** Writes one piece and reads one buffer, as far as that is possible without blocking. */
   List<Event> advance() {
-    told.set(false);
+    wakePending.set(false);
     List<Event> events = new ArrayList<>();
     if (closed || !channel.isDone()) {
       return events;
@@ -205,7 +205,7 @@ final class PeerSocket {
   void close() {
     if (!closed) {
       closed = true;
-      open.ifPresent(socket -> socket.tls().sayClosed());
+      open.ifPresent(socket -> socket.tls().sendCloseAlert());
       channel.thenAccept(PeerPort::close);
     }
   }

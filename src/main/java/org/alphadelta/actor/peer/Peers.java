@@ -98,7 +98,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   record Ended(ActorRef<Peer.Command> peer, Optional<Dialing.Attempt> dialed) implements Command {}
 
   /** A peer has gossiped addresses. */
-  private record AddressesCame(PeerConnection.Event event) implements Command {}
+  private record AddressesReceived(PeerConnection.Event event) implements Command {}
 
   private record AddressesChecked(AddressGossip.Checked checked) implements Command {}
 
@@ -106,7 +106,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   record RefusedWith(List<UpgradeCertificate> certificates) implements Command {}
 
   /** The node at this address refused the handshake because it has moved to a later network. */
-  record WentOn(ListenAddress address) implements Command {}
+  record MovedToLaterNetwork(ListenAddress address) implements Command {}
 
   record Ban(ConnectionOrigin origin) implements Command {}
 
@@ -155,7 +155,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.slots = new ConnectionSlots(settings.nodeKey(), settings.maxPeers());
     this.connector = new PeerConnector(context, settings, environment, served, hosts, dialing);
     this.stale = new StaleNodes(settings.nodeKey());
-    this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesCame::new);
+    this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
     timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
     timers.startTimerWithFixedDelay(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
   }
@@ -182,7 +182,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case Established established -> established(established.connection());
       case HungUp left -> hungUp(left.peer());
       case Ended ended -> ended(ended);
-      case AddressesCame(PeerConnection.Event event) -> {
+      case AddressesReceived(PeerConnection.Event event) -> {
         if (event instanceof PeerConnection.Received received) {
           ActorRef<Command> self = getContext().getSelf();
           gossip.received(received, now(), checked -> self.tell(new AddressesChecked(checked)));
@@ -191,7 +191,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case AddressesChecked(AddressGossip.Checked checked) ->
           gossip.checked(checked, connections(), now());
       case RefusedWith refused -> refusals.accept(refused.certificates());
-      case WentOn(ListenAddress address) -> book.handedOver(address);
+      case MovedToLaterNetwork(ListenAddress address) -> book.handedOver(address);
       case Ban(ConnectionOrigin origin) -> connector.ban(origin);
       case Incoming incoming -> connector.accept(incoming.connection());
       case HandshakeDue due -> connector.beginHandshakes();
@@ -200,11 +200,11 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         gossip.renew(connections(), now());
         served
             .announcements(connections())
-            .ifPresent(u -> stale.news(u, now()).forEach(getContext().getLog()::warn));
+            .ifPresent(u -> stale.newWarnings(u, now()).forEach(getContext().getLog()::warn));
         plan.exhausted(connections.values(), now())
             .forEach(
-                told ->
-                    told.close(GoodbyeReason.PLACE_NEEDED, "trying other peers for the genesis"));
+                peer ->
+                    peer.close(GoodbyeReason.PLACE_NEEDED, "trying other peers for the genesis"));
         plan.due(connections.values(), now()).forEach(connector::dial);
       }
     }

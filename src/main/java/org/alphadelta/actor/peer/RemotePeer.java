@@ -45,7 +45,7 @@ final class RemotePeer {
   }
 
   /** Returns whether this is an untrusted inbound peer. */
-  boolean isUninvited() {
+  boolean isUntrustedInbound() {
     return origin.side() == Side.LISTENER && peerClass() == PeerClass.STRANGER;
   }
 

@@ -44,7 +44,7 @@ public final class SocketLoop extends AbstractExecutorService {
   }
 
   /** The maximum number of mailbox runs between two polls of the sockets. */
-  private static final int MOST_TASKS = 32;
+  private static final int MAX_TASKS = 32;
 
   private static final ThreadLocal<SocketLoop> OF_THREAD = new ThreadLocal<>();
 
@@ -101,7 +101,7 @@ public final class SocketLoop extends AbstractExecutorService {
         select();
         // Run only the tasks that are queued now. A task that requeues itself for each piece of a
         // long response must not delay votes on other sockets.
-        for (int due = Math.min(tasks.size(), MOST_TASKS); due > 0; due--) {
+        for (int due = Math.min(tasks.size(), MAX_TASKS); due > 0; due--) {
           tasks.remove().run();
         }
       }

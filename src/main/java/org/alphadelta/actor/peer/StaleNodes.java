@@ -13,9 +13,9 @@ import org.alphadelta.wire.PeerClass;
  * some time to execute the block that schedules the upgrade. Untrusted peers are not reported.
  */
 final class StaleNodes {
-  static final long PATIENCE_MILLIS = 2_000;
+  static final long GRACE_MILLIS = 2_000;
 
-  private record Stale(long sinceMillis, boolean said) {}
+  private record Stale(long sinceMillis, boolean logged) {}
 
   private final PublicKey self;
   private final Map<PublicKey, Stale> stale = new LinkedHashMap<>();
@@ -25,7 +25,7 @@ final class StaleNodes {
     this.self = self;
   }
 
-  List<String> news(UpgradeAnnouncements now, long nowMillis) {
+  List<String> newWarnings(UpgradeAnnouncements now, long nowMillis) {
     Map<PublicKey, String> sentences = new LinkedHashMap<>();
     String upgrade = "the upgrade at height " + now.activation().orElse(0L);
     if (now.isStale()) {
@@ -37,15 +37,15 @@ final class StaleNodes {
       }
     }
     stale.keySet().retainAll(Set.copyOf(sentences.keySet()));
-    List<String> news = new ArrayList<>();
+    List<String> newWarnings = new ArrayList<>();
     sentences.forEach(
         (node, sentence) -> {
           Stale before = stale.computeIfAbsent(node, key -> new Stale(nowMillis, false));
-          if (!before.said() && nowMillis - before.sinceMillis() >= PATIENCE_MILLIS) {
+          if (!before.logged() && nowMillis - before.sinceMillis() >= GRACE_MILLIS) {
             stale.put(node, new Stale(before.sinceMillis(), true));
-            news.add(sentence);
+            newWarnings.add(sentence);
           }
         });
-    return news;
+    return newWarnings;
   }
 }

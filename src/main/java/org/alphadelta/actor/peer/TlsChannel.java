@@ -31,7 +31,7 @@ final class TlsChannel {
           "received "
               + bytes
               + " bytes of TLS records without application data; the limit is "
-              + MOST_OF_TLS_BYTES);
+              + MAX_CONTROL_BYTES);
     }
   }
 
@@ -46,7 +46,7 @@ final class TlsChannel {
    * session tickets needs less than half of it. Without a limit, the JDK would store every ticket
    * and derive keys for up to 3,000 key updates per record.
    */
-  static final int MOST_OF_TLS_BYTES = 6 * 1024;
+  static final int MAX_CONTROL_BYTES = 6 * 1024;
 
   private final SocketChannel channel;
   private final SSLEngine engine;
@@ -59,7 +59,7 @@ final class TlsChannel {
   private ByteBuffer unsent = ByteBuffer.allocate(0);
   private Optional<PublicKey> peerKey = Optional.empty();
   private boolean hungUp;
-  private int ofTlsBytes;
+  private int controlBytes;
 
   TlsChannel(SocketChannel channel, SSLEngine engine) throws SSLException {
     this.channel = channel;
@@ -145,9 +145,9 @@ final class TlsChannel {
     }
     SSLEngineResult result = decrypt();
     if (result.bytesProduced() == 0 && result.bytesConsumed() > SHORT_RECORD_BYTES) {
-      ofTlsBytes += result.bytesConsumed();
-      if (ofTlsBytes > MOST_OF_TLS_BYTES) {
-        throw new Flooded(ofTlsBytes);
+      controlBytes += result.bytesConsumed();
+      if (controlBytes > MAX_CONTROL_BYTES) {
+        throw new Flooded(controlBytes);
       }
     }
     follow(result);
@@ -191,7 +191,7 @@ final class TlsChannel {
   }
 
   /** Sends the TLS close notification or error alert, if that is possible without blocking. */
-  void sayClosed() {
+  void sendCloseAlert() {
     try {
       unsent = ByteBuffer.allocate(0);
       engine.closeOutbound();

@@ -40,10 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/**
- * A follower at the genesis, with its real ledger and store, among peers that are at height 4; the
- * test moves its clock.
- */
+/** Tests an observer at height 0, with a real ledger and store, among peers at height 4. */
 @Isolated("reads the log of the process")
 class BlockFetcherTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
@@ -115,7 +112,7 @@ class BlockFetcherTest {
   }
 
   @Test
-  void aPartialAnswerIsFollowedByTheNextQuestionAtOnce() {
+  void requestsMoreImmediatelyAfterAPartialResponse() {
     Caller peer = peer("peer", Long.MAX_VALUE);
     for (int height = 1; height <= 4; height++) {
       assertThat(peer.hears(BlocksRequest.class).from()).isEqualTo(height);
@@ -124,9 +121,11 @@ class BlockFetcherTest {
     reaches(4);
   }
 
-  /** A peer opens its Delta after its connections, and has not heard what was said before. */
+  /**
+   * A peer may open its Delta chain after connecting, and then it has missed earlier announcements.
+   */
   @Test
-  void aChainThatMakesNoBlocksSaysItsHeightAgainAndAgain() {
+  void idleChainRepeatsItsHeight() {
     Caller peer = peer("peer", 0);
     ChainStatus first = peer.hears(ChainStatus.class);
 
@@ -138,7 +137,7 @@ class BlockFetcherTest {
   }
 
   @Test
-  void aFollowerHearsOfABlockAtOnceAndAMemberAtTheNextLook() {
+  void announcesABlockToObserversAtOnceAndToMembersAtTheNextPoll() {
     Caller follower = peer("follower", 0);
     Caller member = peer("member", PeerClass.MEMBER, 0);
     follower.hears(ChainStatus.class);
@@ -154,7 +153,7 @@ class BlockFetcherTest {
   }
 
   @Test
-  void blocksThatNobodyAskedForAreNotRead() {
+  void ignoresUnrequestedBlocks() {
     Caller peer = peer("peer", 0);
     peer.says(new BlocksResponse(ChainKind.ALPHA, List.of(Bytes.utf8("no block"))));
     peer.says(answer(block(1)));
@@ -163,7 +162,7 @@ class BlockFetcherTest {
   }
 
   @Test
-  void whoSendsNoBlocksOrUncertifiedOnesIsLeftAndAnotherAsked() {
+  void dropsAPeerThatSendsNoOrUncertifiedBlocksAndAsksAnother() {
     Caller malformed = peer("malformed", Long.MAX_VALUE);
     malformed.hears(BlocksRequest.class);
     Caller liar = peer("liar", Long.MAX_VALUE);
@@ -207,7 +206,7 @@ class BlockFetcherTest {
   }
 
   @Test
-  void theOperatorLearnsThatAMemberHasDeletedTheBlockThatIsNeeded() {
+  void warnsWhenAMemberHasPrunedTheNeededBlock() {
     Caller peer = peer("member", PeerClass.MEMBER, 4);
     peer.hears(BlocksRequest.class);
 

@@ -52,7 +52,7 @@ class BlockServerTest {
     return new Caller(life, name, event -> server.tell(new BlockServer.Event(event))).connects();
   }
 
-  /** The server has its share of time again. */
+  /** Advances time until the server's CPU budget is refilled. */
   private void rest() {
     nanos.addAndGet(Duration.ofSeconds(1).toNanos());
   }
@@ -90,7 +90,7 @@ class BlockServerTest {
     Caller honest = peer("honest");
     honest.says(request(3));
     assertThat(honest.hears(BlocksResponse.class).decode().orThrow()).isEqualTo(blocks(3));
-    silent.isHandled(0); // none makes room for others
+    silent.isHandled(0); // no request is acknowledged yet
     rest();
     first.run();
     silent.takesLater(BlocksResponse.class);
@@ -98,7 +98,7 @@ class BlockServerTest {
   }
 
   @Test
-  void strangersHaveAShareOfTimeHoweverManyAsk() {
+  void untrustedPeersShareOneCpuBudget() {
     Caller first = peer("first");
     first.says(request(1));
     first.hears(BlocksResponse.class);
@@ -122,6 +122,6 @@ class BlockServerTest {
     gone.hangsUp();
     taken.run();
     gone.says(request(1));
-    gone.isHandled(3); // they hold memory no longer
+    gone.isHandled(3); // they no longer hold memory
   }
 }

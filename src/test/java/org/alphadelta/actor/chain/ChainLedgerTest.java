@@ -51,8 +51,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Alpha's ledger of validator 1 on a real store, with the mempool that supplies it; the test is
- * agreement, and counts how often each signature is checked.
+ * Tests validator 1's Alpha ledger with a real store and mempool. The test plays consensus and
+ * counts the signature checks.
  */
 class ChainLedgerTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
@@ -139,11 +139,11 @@ class ChainLedgerTest {
     return agreement.expectMessageClass(ChainLedger.Built.class, Life.PATIENCE);
   }
 
-  private ChainLedger.Judged judge(Hash id, Bytes body) {
+  private ChainLedger.Validated judge(Hash id, Bytes body) {
     ledger.tell(
-        new ChainLedger.Judge(
+        new ChainLedger.Validate(
             new Candidate(head.nextHeight(), id, body, true), agreement.getRef()));
-    return agreement.expectMessageClass(ChainLedger.Judged.class, Life.PATIENCE);
+    return agreement.expectMessageClass(ChainLedger.Validated.class, Life.PATIENCE);
   }
 
   private ChainLedger.Decided decided(ChainLedger.Built built) {
@@ -227,20 +227,20 @@ class ChainLedgerTest {
     mayCheck.complete(true);
 
     agreement.expectMessageClass(ChainLedger.Built.class, Life.PATIENCE);
-    ChainLedger.Judged judged =
-        agreement.expectMessageClass(ChainLedger.Judged.class, Life.PATIENCE);
-    assertThat(judged.id()).isEqualTo(large.hash());
-    assertThat(judged.refusal()).isEmpty();
+    ChainLedger.Validated validated =
+        agreement.expectMessageClass(ChainLedger.Validated.class, Life.PATIENCE);
+    assertThat(validated.id()).isEqualTo(large.hash());
+    assertThat(validated.refusal()).isEmpty();
     assertThat(checked).hasSize(3 * ProposedBlock.STEP);
   }
 
   @Test
-  void whatIsNoBlockOrNotTheNextOneIsRefusedOrLeft() {
+  void rejectsMalformedBlocksAndIgnoresOtherHeights() {
     assertThat(judge(head.hash(), Bytes.utf8("no block")).refusal()).isPresent();
     ChainLedger.Built built = build();
     decide(built);
     ledger.tell(
-        new ChainLedger.Judge(
+        new ChainLedger.Validate(
             new Candidate(1, built.id(), built.body(), true), agreement.getRef()));
     assertThat(judge(built.id(), built.body()).refusal())
         .as("the old block at the next height")
@@ -282,28 +282,29 @@ class ChainLedgerTest {
     assertThat(store.height()).isEqualTo(blocks.size());
     allAnswers()
         .forEach(
-            judged -> assertThat(judged.refusal().isPresent()).isEqualTo(judged.id() == HOSTILE));
+            validated ->
+                assertThat(validated.refusal().isPresent()).isEqualTo(validated.id() == HOSTILE));
   }
 
   private ChainLedger.Command judging(long height, Hash id, Bytes body) {
-    return new ChainLedger.Judge(new Candidate(height, id, body, true), agreement.getRef());
+    return new ChainLedger.Validate(new Candidate(height, id, body, true), agreement.getRef());
   }
 
   private static Bytes shortened(Bytes body) {
     return body.slice(0, body.length() - 1);
   }
 
-  /** What agreement was answered about blocks, up to one more question. */
-  private List<ChainLedger.Judged> allAnswers() {
+  /** Returns all validation results so far, using one more request as a barrier. */
+  private List<ChainLedger.Validated> allAnswers() {
     Hash last = head.hash();
     ledger.tell(judging(head.nextHeight(), last, Bytes.EMPTY));
-    List<ChainLedger.Judged> all = new ArrayList<>();
+    List<ChainLedger.Validated> all = new ArrayList<>();
     while (true) {
-      if (agreement.receiveMessage(Life.PATIENCE) instanceof ChainLedger.Judged judged) {
-        if (judged.height() > store.height()) {
+      if (agreement.receiveMessage(Life.PATIENCE) instanceof ChainLedger.Validated validated) {
+        if (validated.height() > store.height()) {
           return all;
         }
-        all.add(judged);
+        all.add(validated);
       }
     }
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With these timers a prompt height takes at most 2 s; three of them are a standstill. */
+/** With these timeouts a period is 2 s, and a chain is stalled after three periods. */
 class ChainMonitorTest {
   private static final Timeouts TIMEOUTS = new Timeouts(2_000, 500, 500, 2_000, 500);
   private static final Committee FOUR = Actors.committee(4, 0);
@@ -36,8 +36,8 @@ class ChainMonitorTest {
   })
   void aChainStandsStillWithoutBlocksOrWithoutAQuorum(
       int heard, long idle, boolean stalled, int missing) {
-    look(1_000, 7, FOUR, 0, 4);
-    Liveness liveness = look(1_000 + idle, 7, FOUR, 0, heard);
+    sample(1_000, 7, FOUR, 0, 4);
+    Liveness liveness = sample(1_000 + idle, 7, FOUR, 0, heard);
     assertThat(liveness.stalled()).isEqualTo(stalled);
     assertThat(liveness.missing()).hasSize(missing);
     assertThat(liveness.inSight()).isEqualTo(4 - missing);
@@ -45,10 +45,10 @@ class ChainMonitorTest {
   }
 
   @Test
-  void aNodeThatJustBeganAccusesNobody() {
-    assertThat(look(500_000, 7, FOUR, 0, 1).stalled()).isFalse();
-    assertThat(look(506_000, 7, FOUR, 0, 1).missing()).isEmpty();
-    Liveness later = look(506_001, 8, FOUR, 0, 1);
+  void reportsNoMissingValidatorsRightAfterTheStart() {
+    assertThat(sample(500_000, 7, FOUR, 0, 1).stalled()).isFalse();
+    assertThat(sample(506_000, 7, FOUR, 0, 1).missing()).isEmpty();
+    Liveness later = sample(506_001, 8, FOUR, 0, 1);
     assertThat(later.missing()).hasSize(3).allMatch(m -> m.silentMillis().isEmpty());
     assertThat(later.sentence(NetworkId.DEVNET))
         .startsWith("1 of 4")
@@ -56,49 +56,49 @@ class ChainMonitorTest {
   }
 
   @Test
-  void theNextBlockAndTheReturnOfAMemberEndAStandstill() {
-    look(0, 7, FOUR, 0, 4);
-    assertThat(look(7_000, 7, FOUR, 0, 2).sentence(NetworkId.DEVNET))
+  void stallEndsWithTheNextBlockAndTheReturnOfAMember() {
+    sample(0, 7, FOUR, 0, 4);
+    assertThat(sample(7_000, 7, FOUR, 0, 2).sentence(NetworkId.DEVNET))
         .contains("no block for 7 s, 2 of 4", "(last seen 7 s ago)");
-    assertThat(look(7_500, 8, FOUR, 0, 3).stalled()).isFalse();
-    assertThat(look(13_600, 8, FOUR, 0, 4).late()).isTrue();
+    assertThat(sample(7_500, 8, FOUR, 0, 3).stalled()).isFalse();
+    assertThat(sample(13_600, 8, FOUR, 0, 4).late()).isTrue();
   }
 
   @Test
-  void inALaterRoundMembersSpeakMoreRarely() {
-    look(0, 7, FOUR, 10, 4);
-    assertThat(look(14_000, 7, FOUR, 10, 1).missing()).isEmpty();
-    assertThat(look(14_001, 7, FOUR, 10, 1).missing()).hasSize(3);
+  void allowsLongerSilenceInLaterRounds() {
+    sample(0, 7, FOUR, 10, 4);
+    assertThat(sample(14_000, 7, FOUR, 10, 1).missing()).isEmpty();
+    assertThat(sample(14_001, 7, FOUR, 10, 1).missing()).hasSize(3);
   }
 
   @Test
-  void aChainThatOwesNoBlockNeverStandsStill() {
-    look(0, 7, FOUR, 0, 4);
-    assertThat(look(60_000, 7, Committee.EMPTY, 0, 0)).isEqualTo(Liveness.IDLE);
+  void chainThatExpectsNoBlockIsNeverStalled() {
+    sample(0, 7, FOUR, 0, 4);
+    assertThat(sample(60_000, 7, Committee.EMPTY, 0, 0)).isEqualTo(Liveness.IDLE);
     assertThat(Liveness.IDLE.stalled()).isFalse();
-    assertThat(look(70_000, 7, FOUR, 0, 0).stalled()).as("begins anew").isFalse();
+    assertThat(sample(70_000, 7, FOUR, 0, 0).stalled()).as("begins anew").isFalse();
   }
 
   @Test
-  void afterASplitOnlyThoseWhoStayAreMissed() {
-    look(0, 7, FOUR, 0, 4);
-    assertThat(look(5_000, 8, TWO, 0, 2).missing()).isEmpty();
-    Liveness alone = look(10_000, 9, TWO, 0, 1);
+  void afterASplitReportsOnlyRemainingValidatorsAsMissing() {
+    sample(0, 7, FOUR, 0, 4);
+    assertThat(sample(5_000, 8, TWO, 0, 2).missing()).isEmpty();
+    Liveness alone = sample(10_000, 9, TWO, 0, 1);
     assertThat(alone.missing()).hasSize(1);
     assertThat(alone.stalled()).as("two validators tolerate no fault").isTrue();
   }
 
-  private Liveness look(long millis, long height, Committee committee, int round, int heard) {
+  private Liveness sample(long millis, long height, Committee committee, int round, int heard) {
     List<PublicKey> keys = FOUR.keys();
     Set<PublicKey> speaking = new LinkedHashSet<>(keys.subList(0, heard));
     if (committee.equals(TWO)) {
       speaking = new LinkedHashSet<>(TWO.keys().subList(0, heard));
     }
-    return watch.take(new ChainMonitor.Look(millis, height, committee, round, speaking));
+    return watch.take(new ChainMonitor.Sample(millis, height, committee, round, speaking));
   }
 
   @Test
-  void aQuorumThatIsMissedOnlyAfterTheBlocksIsNewsOnce() {
+  void reportsALaterLossOfQuorumOnce() {
     Liveness.Missing third = new Liveness.Missing(Actors.v(3), Optional.empty());
     Liveness.Missing fourth = new Liveness.Missing(Actors.v(4), Optional.empty());
     Liveness late = new Liveness(7_000, true, 4, List.of(third));

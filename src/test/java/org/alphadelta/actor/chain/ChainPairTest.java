@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pair of an observer on real stores, whose node and peers are the test. */
+/** Tests an observer's chain pair on real stores. The test plays the node and the peers. */
 class ChainPairTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
 
@@ -46,7 +46,7 @@ class ChainPairTest {
   private TestProbe<ActorRef<Submission>> governance;
   private ActorRef<ChainPair.Command> pair;
 
-  /** Whoever reads or writes waits while the test holds it. */
+  /** Disk access blocks while the test holds this permit. */
   private final Semaphore disk = new Semaphore(1);
 
   @BeforeEach
@@ -82,11 +82,11 @@ class ChainPairTest {
   }
 
   @Test
-  void governanceHearsOfAChainThatMakesNoBlocksAgainAndAgain() {
+  void repeatsTheStateOfAnIdleChainToGovernance() {
     governance.receiveMessage(Life.PATIENCE);
     node.expectMessageClass(ChainPair.Advanced.class, Life.PATIENCE);
     for (int again = 0; again < 2; again++) {
-      for (int look = 0; look < PairReports.REPEAT_LOOKS; look++) {
+      for (int look = 0; look < PairReports.REPEAT_POLLS; look++) {
         life.time.timePasses(Duration.ofSeconds(1));
         node.expectMessageClass(ChainPair.Advanced.class, Life.PATIENCE);
       }
@@ -95,7 +95,7 @@ class ChainPairTest {
   }
 
   @Test
-  void refusesWhatIsForAChainThatIsNotOpen() {
+  void refusesTransactionsForAChainThatIsNotOpen() {
     TestProbe<CommandResult> result = life.probe();
     pair.tell(submit(ChainKind.DELTA, result));
     assertThat(result.expectMessageClass(CommandResult.Refused.class, Life.PATIENCE).code())
@@ -117,7 +117,7 @@ class ChainPairTest {
   }
 
   @Test
-  void whatGovernanceAnswersIsSubmittedOnAlpha() {
+  void submitsGovernanceTransactionsOnAlpha() {
     TestProbe<CommandResult> result = life.probe();
     governance
         .receiveMessage(Life.PATIENCE)
@@ -139,8 +139,8 @@ class ChainPairTest {
                 new ChainPair.StartDelta(),
                 submit(ChainKind.DELTA, results),
                 submit(ChainKind.ALPHA, results),
-                new ChainPair.Look(ChainKind.DELTA, views.getRef()),
-                new ChainPair.Look(ChainKind.ALPHA, views.getRef())));
+                new ChainPair.AskView(ChainKind.DELTA, views.getRef()),
+                new ChainPair.AskView(ChainKind.ALPHA, views.getRef())));
     Collections.shuffle(commands, new Random(seed));
     commands.forEach(pair::tell);
     results.receiveSeveralMessages(2, Life.PATIENCE);
@@ -158,7 +158,7 @@ class ChainPairTest {
     disk.release();
   }
 
-  /** How many recipients of messages each announcement to the peers named. */
+  /** Returns the number of recipients in each {@code Serve} command. */
   private List<Integer> recipients() {
     List<Integer> announced = new ArrayList<>();
     pair.tell(new ChainPair.StartDelta());
@@ -176,7 +176,7 @@ class ChainPairTest {
 
   private Optional<LedgerView> look(ChainKind kind) {
     TestProbe<Optional<LedgerView>> view = life.probe();
-    pair.tell(new ChainPair.Look(kind, view.getRef()));
+    pair.tell(new ChainPair.AskView(kind, view.getRef()));
     return view.receiveMessage(Life.PATIENCE);
   }
 }

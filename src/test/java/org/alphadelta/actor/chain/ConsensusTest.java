@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shell of agreement of validator 1 of four, with its real engine, log and sign-state. */
+/** Tests the consensus actor of validator 1 of four, with a real engine, log and signing state. */
 class ConsensusTest {
   private static final Committee FOUR = Actors.committee(4, 0);
   private static final GenesisPair PAIR = Pairs.testnet(FOUR, 1000);
@@ -109,7 +109,7 @@ class ConsensusTest {
   }
 
   @Test
-  void everyMessageIsHandledOnceWhateverItIs() {
+  void acknowledgesEveryMessageExactlyOnce() {
     Member member = new Member(2);
     member.says(member.vote(Optional.empty())); // before it is connected, and before a height
     member.connects();
@@ -119,7 +119,7 @@ class ConsensusTest {
   }
 
   @Test
-  void whatGoesToEverybodyIsInMemoryOnce() {
+  void encodesABroadcastOnlyOnce() {
     Member one = new Member(2).connects();
     Member other = new Member(3).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
@@ -136,7 +136,7 @@ class ConsensusTest {
   }
 
   @Test
-  void aMemberThatLeftIsNotHeardAndOneThatReturnsIs() {
+  void reportsOnlyConnectedMembersAsActive() {
     Member member = new Member(2).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
     member.says(member.vote(Optional.empty()));
@@ -166,7 +166,7 @@ class ConsensusTest {
   @Test
   void fewStrangersSeeAProposalAndNoneItsBlock() {
     List<Caller> strangers =
-        IntStream.rangeClosed(0, Consensus.MOST_OBSERVERS)
+        IntStream.rangeClosed(0, Consensus.MAX_OBSERVERS)
             .mapToObj(
                 i ->
                     new Caller(life, "s" + i, e -> consensus.tell(new Consensus.Event(e)))
@@ -213,13 +213,13 @@ class ConsensusTest {
     pair.expectNoMessage(Life.SILENCE);
   }
 
-  private Consensus.Standing standing() {
-    TestProbe<Consensus.Standing> probe = life.probe();
-    consensus.tell(new Consensus.Where(probe.getRef()));
+  private Consensus.Progress standing() {
+    TestProbe<Consensus.Progress> probe = life.probe();
+    consensus.tell(new Consensus.AskProgress(probe.getRef()));
     return probe.receiveMessage(Life.PATIENCE);
   }
 
-  /** Another validator, in the hands of the test. */
+  /** Another validator, controlled by the test. */
   private final class Member {
     private final KeyPair keys;
     private final TestProbe<Peer.Command> peer = life.probe();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a keeper of evidence takes, over several lives of its journal. */
+/** Tests which evidence is journaled, including across restarts. */
 class EvidenceKeeperTest {
   private static final ChainId ALPHA = chain("alpha", ChainKind.ALPHA);
   private static final ChainId OTHER = chain("other", ChainKind.ALPHA);
@@ -99,7 +99,7 @@ class EvidenceKeeperTest {
     keeper.tell(new EvidenceKeeper.Keep(ALPHA, evidence));
   }
 
-  /** What the keeper says next. */
+  /** Returns the evidence in the keeper's next notification. */
   private List<Evidence> kept() {
     return node.expectMessageClass(EvidenceKeeper.Notification.class, Life.PATIENCE).evidence();
   }
@@ -128,7 +128,7 @@ class EvidenceKeeperTest {
   }
 
   @Test
-  void anOffenceIsTheSameTheOtherWayRound() {
+  void swappedSignaturesAreTheSameOffence() {
     Evidence.DoubleVote votes = (Evidence.DoubleVote) twice(1, 7);
     SignedProposal one = proposal(2, 7, "one");
     SignedProposal two = proposal(2, 7, "two");
@@ -169,7 +169,7 @@ class EvidenceKeeperTest {
 
   @ParameterizedTest
   @MethodSource("forgeries")
-  void keepsNothingThatDoesNotProveItself(Evidence forged) {
+  void rejectsInvalidEvidence(Evidence forged) {
     kept();
     tells(forged);
     tells(twice(4, 7));
@@ -205,7 +205,7 @@ class EvidenceKeeperTest {
   }
 
   @Test
-  void theWholeBookIsBounded() {
+  void limitsTheTotalAmountOfEvidence() {
     EvidenceKeeper.State state = EvidenceKeeper.State.EMPTY;
     for (int i = 0; i < EvidenceKeeper.State.MAX_TOTAL; i++) {
       Evidence found = unsigned(i);
@@ -215,7 +215,7 @@ class EvidenceKeeperTest {
     assertThat(state.wants(unsigned(EvidenceKeeper.State.MAX_TOTAL))).isFalse();
   }
 
-  /** Evidence against a key of its own for each number; nobody verifies it here. */
+  /** Returns unsigned evidence against a different key for each number. */
   private static Evidence unsigned(int number) {
     Signature none = Signature.of(new byte[Signature.LENGTH]);
     org.alphadelta.core.PublicKey key =

@@ -38,7 +38,7 @@ class MemberHeightsTest {
     heights.heard(CHAIN, KEYS.get(member), height);
   }
 
-  /** With two of four one may lie and the other be behind. */
+  /** Two of four is not enough, because one validator may lie and the other may be behind. */
   @Test
   void moreThanTwoThirdsHaveToAnswer() {
     heights.stored(CHAIN, COMMITTEE, 10);
@@ -50,8 +50,8 @@ class MemberHeightsTest {
   }
 
   /**
-   * The honest one that certified block 9 may have told of it alone, while this validator was the
-   * only one to begin height 11.
+   * The honest announcer may be at block 9 while this validator alone has already started height
+   * 11.
    */
   @Test
   void theHeightAboveTheirsCountsToo() {
@@ -72,7 +72,7 @@ class MemberHeightsTest {
   }
 
   @Test
-  void strangersDoNotCount() {
+  void nonMembersDoNotCount() {
     heights.stored(CHAIN, COMMITTEE, 10);
     told(1, 10);
     told(2, 10);
@@ -81,7 +81,7 @@ class MemberHeightsTest {
   }
 
   @Test
-  void nothingIsForbiddenThatTheOthersCannotDecideAlone() {
+  void givesNoBoundUntilTheOthersHaveDecidedThatHeight() {
     heights.stored(CHAIN, COMMITTEE, 9);
     List.of(1, 2, 3).forEach(member -> told(member, 9));
     assertThat(lastSignedWhenAt(10)).isEmpty();
@@ -97,7 +97,7 @@ class MemberHeightsTest {
   }
 
   @Test
-  void hearsOtherMembersUntilTheyFallSilent() {
+  void countsOtherMembersUntilTheyFallSilent() {
     assertThat(heights.hears(KEYS.getFirst())).isEmpty();
     heights.stored(CHAIN, COMMITTEE, 9);
     List.of(0, 1, 2).forEach(member -> told(member, 9));

@@ -40,14 +40,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Alpha's mempool of validator 1 and the relay before it, on a real chain that the test moves; its
- * clock stands.
- */
+/** Tests validator 1's Alpha mempool and its relay on a real chain, with a manual clock. */
 class MempoolTest {
   private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
   private static final Duration INTERVAL = Duration.ofMillis(400);
-  private static final int MOST = 1_000;
+  private static final int MAX = 1_000;
 
   @TempDir private Path home;
   private final TestChains chains = Pairs.chains(SOURCE);
@@ -69,7 +66,7 @@ class MempoolTest {
     ChainSettings settings =
         new ChainSettings(
             Timeouts.STANDARD,
-            MOST,
+            MAX,
             Retention.STANDARD,
             Actors.v(1),
             InstantSource.fixed(Instant.ofEpochMilli(1_000)),
@@ -125,13 +122,13 @@ class MempoolTest {
     return agreement.receiveMessage(Life.PATIENCE).candidates();
   }
 
-  /** Everything that the relay heard before is handled, and what is new has been passed on. */
+  /** Waits until the relay has handled all earlier messages and gossiped the new transactions. */
   private void settle() {
     add(pay(2, 99));
-    life.time.timePasses(TransactionRelay.PASS_AFTER);
+    life.time.timePasses(TransactionRelay.GOSSIP_INTERVAL);
   }
 
-  /** Another relay, whose mempool is the test. */
+  /** Starts another relay, whose mempool is a probe. */
   private TestProbe<Mempool.Command> relayToProbe() {
     TestProbe<Mempool.Command> pool = life.probe();
     SignatureChecks checks = new SignatureChecks(TestChains.VERIFIER, MonotonicClock.system());
@@ -166,7 +163,7 @@ class MempoolTest {
   }
 
   @Test
-  void theValidatorsOwnWishesTakeItsNextSequenceNumbers() {
+  void ownTransactionsTakeTheNextSequenceNumbers() {
     mempool.tell(new Mempool.Submit(TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef())));
     mempool.tell(new Mempool.Submit(TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef())));
     assertThat(sender.receiveMessage(Life.PATIENCE))
@@ -188,21 +185,21 @@ class MempoolTest {
     assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).containsExactly(pay(2, 0));
   }
 
-  /** A validator that has changed machines is late already. */
+  /** After a failover the validator's proposal is already late. */
   @Test
-  void theFirstProposalAfterAStartWaitsForNoPause() {
+  void proposesImmediatelyAfterARestart() {
     assertThat(gathered(0)).isEmpty();
   }
 
   @Test
-  void aChainThatRestsForADayIsNotWokenByAStart() {
+  void restartDoesNotSkipADayLongBlockInterval() {
     mempool = life.kit.spawn(Mempool.create(environment, Duration.ofDays(1)));
     advance();
     mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
     agreement.expectNoMessage(Life.SILENCE);
   }
 
-  /** A slow block had two transactions, one waits for the next, and its proposer asks. */
+  /** Makes the proposer linger: a slow block had two transactions, and only one is pending. */
   private void linger() {
     add(pay(2, 0));
     nanos.set(Duration.ofSeconds(10).toNanos());
@@ -223,7 +220,7 @@ class MempoolTest {
   @Test
   void aProposerLingersForAMomentOnly() {
     linger();
-    life.time.timePasses(Mempool.MOST_LINGER);
+    life.time.timePasses(Mempool.MAX_LINGER);
     assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).hasSize(1);
   }
 
@@ -243,17 +240,17 @@ class MempoolTest {
   }
 
   @Test
-  void aShorterRestEndsThePauseOfAProposerThatWaits() {
+  void shorterIntervalReleasesAWaitingProposer() {
     block();
     mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
-    mempool.tell(new Mempool.Rest(INTERVAL.multipliedBy(2)));
+    mempool.tell(new Mempool.SetEmptyBlockInterval(INTERVAL.multipliedBy(2)));
     life.time.timePasses(INTERVAL);
     agreement.expectNoMessage(Life.SILENCE);
-    mempool.tell(new Mempool.Rest(Duration.ZERO));
+    mempool.tell(new Mempool.SetEmptyBlockInterval(Duration.ZERO));
     assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).isEmpty();
   }
 
-  /** Its proposer may wait for it. */
+  /** A proposer may be waiting for the first transaction. */
   @Test
   void aTransactionAfterAPauseIsPassedOnAtOnceAndTheNextOnesTogether() {
     Caller peer = peer("peer");
@@ -262,12 +259,12 @@ class MempoolTest {
     add(pay(2, 1));
     add(pay(3, 0));
     peer.hearsNothing();
-    life.time.timePasses(TransactionRelay.PASS_AFTER);
+    life.time.timePasses(TransactionRelay.GOSSIP_INTERVAL);
     assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1), pay(3, 0)));
   }
 
   @Test
-  void whatIsNewGoesToEverybodyButWhoBroughtItAndWhatIsRefusedToNobody() {
+  void gossipsNewTransactionsExceptToTheirSourceAndNeverRefusedOnes() {
     Caller from = peer("from");
     Caller other = peer("other");
     from.says(gossip(pay(2, 0), pay(2, 5)));
@@ -285,7 +282,7 @@ class MempoolTest {
   }
 
   @Test
-  void membersHearWhatThisValidatorSignsButNothingThatAnotherMemberBrought() {
+  void gossipsOwnTransactionsToMembersButNotThoseOfOtherMembers() {
     Caller member = peer("member", PeerClass.MEMBER);
     Caller pinned = peer("pinned");
 
@@ -298,9 +295,9 @@ class MempoolTest {
     assertThat(member.hears(TransactionGossip.class)).isEqualTo(gossip(pay(1, 0)));
   }
 
-  /** A frame that is too large would end the connection of every newcomer. */
+  /** An oversized frame would close the connection of every new peer. */
   @Test
-  void aNewcomerHearsInFramesWhatIsNewHoweverLargeItIs() {
+  void sendsRecentTransactionsToANewPeerInFramesThatFit() {
     TestProbe<Mempool.Command> pool = relayToProbe();
     Payload large =
         new Payload.SubmitProposal(
@@ -356,9 +353,9 @@ class MempoolTest {
     assertThat(add(pay(3, 2))).as("the next block is late too").isEqualTo("mempool-full");
   }
 
-  /** As on an observer whose transactions have reached no validator. */
+  /** This happens on an observer whose transactions have reached no validator. */
   @Test
-  void whatAnEmptyBlockHasPassedOverDoesNotCloseThePort() {
+  void transactionsSkippedByAnEmptyBlockDoNotCountAsCongestion() {
     aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
     block();
     awaitWaiting(300);
@@ -379,7 +376,7 @@ class MempoolTest {
   }
 
   @Test
-  void theMempoolIsAskedOneThingAtATimeHoweverManyPeersSend() {
+  void screensOneRequestAtATimeHoweverManyPeersSend() {
     TestProbe<Mempool.Command> busy = relayToProbe();
     busy.expectMessageClass(Mempool.Listen.class, Life.PATIENCE);
     int peers = Limits.MAX_GOSSIPED_TRANSACTIONS + 10;
@@ -405,7 +402,7 @@ class MempoolTest {
   }
 
   @Test
-  void whatAPeerThatHungUpHadWaitingIsHandled() {
+  void acknowledgesQueuedBatchesOfADisconnectedPeer() {
     TestProbe<Mempool.Command> busy = relayToProbe();
     Caller gone = peer("gone");
     gone.says(gossip(pay(2, 0))).says(gossip(pay(2, 1))).says(gossip(pay(2, 2)));

@@ -34,7 +34,7 @@ class PairLifecycleTest {
   }
 
   @Test
-  void aMemberAgreesOnTheHeightAboveTheNewestBlock() {
+  void memberStartsConsensusOnTheNextHeight() {
     chains.alphaTo(4);
     assertThat(of(v(1)).next(ChainKind.ALPHA))
         .contains(new Consensus.Start(5, chains.alpha.committee()));
@@ -42,7 +42,7 @@ class PairLifecycleTest {
   }
 
   @Test
-  void whoIsNoMemberOrHasNoKeySyncs() {
+  void nonMembersAndObserversOnlySync() {
     assertThat(of(v(9)).next(ChainKind.ALPHA)).isEmpty();
     assertThat(of(v(9)).activity(ChainKind.ALPHA)).isEqualTo(Activity.SYNCING);
     PairLifecycle keyless =
@@ -83,7 +83,7 @@ class PairLifecycleTest {
   }
 
   @Test
-  void aLeaverStopsAtTheSplitClosesDeltaAndIsThenOver() {
+  void departingValidatorStopsAtTheSplitAndClosesDelta() {
     chains.alphaTo(2);
     chains.deltaBlock();
     split();
@@ -104,19 +104,21 @@ class PairLifecycleTest {
   }
 
   @Test
-  void deltaRestsLongerThanAlphaButNotBeforeItsFirstAndItsClosingBlock() {
+  void deltaDelaysEmptyBlocksExceptItsFirstAndClosingBlock() {
     chains.alphaTo(2);
-    assertThat(of(v(4)).restOfDelta()).contains(Duration.ZERO);
+    assertThat(of(v(4)).deltaEmptyBlockInterval()).contains(Duration.ZERO);
     chains.deltaBlock();
-    assertThat(of(v(4)).restOfDelta()).contains(ChainSettings.LEAST_REST_OF_DELTA);
+    assertThat(of(v(4)).deltaEmptyBlockInterval())
+        .contains(ChainSettings.MIN_DELTA_EMPTY_BLOCK_INTERVAL);
     split();
-    assertThat(of(v(4)).restOfDelta()).contains(Duration.ZERO);
+    assertThat(of(v(4)).deltaEmptyBlockInterval()).contains(Duration.ZERO);
     chains.deltaBlock();
-    assertThat(of(v(4)).restOfDelta()).contains(ChainSettings.LEAST_REST_OF_DELTA);
+    assertThat(of(v(4)).deltaEmptyBlockInterval())
+        .contains(ChainSettings.MIN_DELTA_EMPTY_BLOCK_INTERVAL);
   }
 
   @Test
-  void aStayerGoesOnWithTheReducedCommittee() {
+  void remainingValidatorContinuesWithTheReducedCommittee() {
     chains.alphaTo(2);
     split();
     assertThat(of(v(4)).next(ChainKind.ALPHA))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pair says its state again, to whoever did not hear it. */
+/** Tests that a chain pair repeats its state for receivers that missed it. */
 class PairReportsTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
 
@@ -63,19 +63,19 @@ class PairReportsTest {
   }
 
   @Test
-  void governanceHearsAgainOfAChainThatMakesNoBlocks() {
+  void repeatsTheStateOfAnIdleChainToGovernance() {
     reports.alphaAdvanced(view(ChainKind.ALPHA));
-    for (int look = 1; look < PairReports.REPEAT_LOOKS; look++) {
-      reports.alphaStands(view(ChainKind.ALPHA));
+    for (int look = 1; look < PairReports.REPEAT_POLLS; look++) {
+      reports.alphaPolled(view(ChainKind.ALPHA));
     }
     assertThat(governance).hasSize(1);
-    reports.alphaStands(view(ChainKind.ALPHA));
+    reports.alphaPolled(view(ChainKind.ALPHA));
     assertThat(governance).hasSize(2);
     assertThat(governance.get(1)).isEqualTo(governance.get(0));
   }
 
   @Test
-  void theUpgradeHearsOfAClosedDeltaAsLongAsThePairIsOpen() {
+  void reportsAClosedDeltaAsLongAsThePairIsOpen() {
     ChainLedger.View delta = view(ChainKind.DELTA);
     UpgradeProtocol.Command advanced =
         new UpgradeProtocol.ChainAdvanced(

@@ -89,7 +89,7 @@ class SnapshotWriterTest {
         TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
   }
 
-  /** Otherwise nobody has the blocks of Delta that follow the newest snapshot. */
+  /** Otherwise the Delta blocks after the newest snapshot could be pruned everywhere. */
   @Test
   void deltaMayMakeManyBlocksToOneOfAlpha() {
     alphaAdvanced();
@@ -116,7 +116,7 @@ class SnapshotWriterTest {
 
   /** A large state takes longer to write than some nodes keep their blocks. */
   @Test
-  void aSnapshotWhoseBlockIsGoneIsNotTheLast() {
+  void keepsWritingSnapshotsAfterABlockWasPruned() {
     chains.alphaTo(10);
     alphaAdvanced(new SimStore());
     deltaAdvances(1);
@@ -127,9 +127,9 @@ class SnapshotWriterTest {
     await().atMost(Life.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
   }
 
-  /** Its end would wait for the whole state to be written. */
+  /** Otherwise the shutdown would wait for the whole state to be written. */
   @Test
-  void aNodeThatEndsWritesNoSnapshot() {
+  void writesNoSnapshotDuringShutdown() {
     CompletableFuture<Done> ended = new CompletableFuture<>();
     CoordinatedShutdown phases = CoordinatedShutdown.get(life.kit.system());
     phases.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "the test", () -> ended);
@@ -155,7 +155,7 @@ class SnapshotWriterTest {
   }
 
   @Test
-  void whatACrashLeftOfASnapshotIsDeletedWithTheNext() {
+  void nextSnapshotDeletesTheLeftoversOfACrash() {
     deltaAdvances(1);
     pay(); // or Delta would have the same accounts
     StateTree accounts = chains.alpha.state().trees().getFirst();

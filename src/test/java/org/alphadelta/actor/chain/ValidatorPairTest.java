@@ -53,8 +53,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Both chains of the only validator, in real time, with its real agreement, stores and sign-states;
- * the test is its node and its peers.
+ * Runs both chains of a sole validator in real time, with real consensus, stores and signing
+ * states. The test plays the node and the peers.
  */
 @Tag("slow")
 class ValidatorPairTest {
@@ -99,7 +99,7 @@ class ValidatorPairTest {
     kit.shutdownTestKit();
   }
 
-  /** Notifications up to this height; none of them says that the pair is unsafe. */
+  /** Collects notifications up to this height, and asserts that none reports an unsafe state. */
   private List<ChainPair.Notification> until(ChainKind kind, long height) {
     List<ChainPair.Notification> all = new ArrayList<>();
     while (heights.getOrDefault(kind, 0L) < height) {
@@ -115,7 +115,7 @@ class ValidatorPairTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void bothChainsGrowAndAlphaEndsWhereTheValidatorLeavesItInWhateverOrderItIsTold(long seed) {
+  void bothChainsGrowAndAlphaStopsAtTheLeaveHeightInAnyCommandOrder(long seed) {
     List<ChainPair.Command> commands = new ArrayList<>();
     Collections.addAll(
         commands,
@@ -135,7 +135,7 @@ class ValidatorPairTest {
 
   /** The height is far ahead of the chain, as for a validator that a certificate activates. */
   @Test
-  void whenTheMarkIsAnnouncedItIsOnTheDisk() throws Exception {
+  void terminalMarkIsDurableWhenAnnounced() throws Exception {
     pair.tell(new ChainPair.LeaveAlpha(1_000));
     ChainPair.Notification next = node.receiveMessage(Life.PATIENCE);
     while (!(next instanceof ChainPair.AlphaMarked)) {
@@ -155,7 +155,7 @@ class ValidatorPairTest {
   }
 
   @Test
-  void aPeerThatSendsEverythingWrongInAnyOrderDoesNotStopIt() {
+  void survivesInvalidPeerMessagesInAnyOrder() {
     pair.tell(new ChainPair.StartDelta());
     List<Recipient<?>> recipients = List.of();
     while (recipients.size() < 8) {
@@ -199,7 +199,7 @@ class ValidatorPairTest {
     }
   }
 
-  /** Signed by the wrong key, for the wrong height, or no value at all. */
+  /** Returns messages with a wrong key, a wrong height or an invalid value. */
   private static List<PeerMessage> wrong(ChainKind kind) {
     KeyPair liar = Actors.pair(2);
     Vote vote = new Vote(VoteType.PRECOMMIT, 3, 0, Optional.of(NOTHING), Actors.v(1));
@@ -224,9 +224,9 @@ class ValidatorPairTest {
   }
 
   @Test
-  void aChainThatIsAskedForWhileItOpensIsShown() {
-    TestProbe<Optional<LedgerView>> asker = kit.createTestProbe();
-    pair.tell(new ChainPair.Look(ChainKind.ALPHA, asker.getRef()));
-    assertThat(asker.receiveMessage(Life.PATIENCE)).isPresent();
+  void answersAViewRequestThatArrivesWhileTheChainOpens() {
+    TestProbe<Optional<LedgerView>> requester = kit.createTestProbe();
+    pair.tell(new ChainPair.AskView(ChainKind.ALPHA, requester.getRef()));
+    assertThat(requester.receiveMessage(Life.PATIENCE)).isPresent();
   }
 }

@@ -41,7 +41,7 @@ class AttestationPoolTest {
   }
 
   @Test
-  void keepsTheWordOfAGovernorOfAHeldPairOnce() {
+  void storesAGovernorsAttestationOnce() {
     assertThat(pool.keep(Pairs.attestation(PAIR, 1))).isFalse();
     pool.hold(PAIR, List.of());
     assertThat(pool.keep(Pairs.attestation(PAIR, 1))).isTrue();
@@ -55,7 +55,7 @@ class AttestationPoolTest {
   }
 
   @Test
-  void aRestartWritesNothingThatIsThere() throws IOException {
+  void restartDoesNotRewriteTheFile() throws IOException {
     pool.hold(PAIR, Pairs.attestations(PAIR, 1, 3));
     Path file = new HomeLayout(home).attestations(PAIR.id());
     Files.setLastModifiedTime(file, FileTime.fromMillis(0));
@@ -66,22 +66,22 @@ class AttestationPoolTest {
   }
 
   @Test
-  void onlyWhatMayChangeSomethingIsWorthASignatureCheck() {
-    assertThat(pool.isNews(Pairs.attestation(PAIR, 1))).isFalse();
+  void verifiesOnlyRelevantAttestations() {
+    assertThat(pool.isNew(Pairs.attestation(PAIR, 1))).isFalse();
     pool.hold(PAIR, Pairs.attestations(PAIR, 1, 2));
-    assertThat(pool.isNews(Pairs.attestation(PAIR, 1))).isFalse();
-    assertThat(pool.isNews(Pairs.attestation(PAIR, 3))).isTrue();
-    assertThat(pool.isNews(Pairs.attestation(PAIR, 6))).as("no governor").isFalse();
-    assertThat(pool.isNews(Pairs.attestation(OTHER, 1))).isTrue();
+    assertThat(pool.isNew(Pairs.attestation(PAIR, 1))).isFalse();
+    assertThat(pool.isNew(Pairs.attestation(PAIR, 3))).isTrue();
+    assertThat(pool.isNew(Pairs.attestation(PAIR, 6))).as("no governor").isFalse();
+    assertThat(pool.isNew(Pairs.attestation(OTHER, 1))).isTrue();
     pool.contradicted(
         new DoubleAttestations(
             List.of(
                 new DoubleAttestation(Pairs.attestation(OTHER, 1), Pairs.attestation(PAIR, 1)))));
-    assertThat(pool.isNews(Pairs.attestation(OTHER, 1))).isFalse();
+    assertThat(pool.isNew(Pairs.attestation(OTHER, 1))).isFalse();
   }
 
   @Test
-  void twoWordsOfAGovernorForOneGenerationAreAContradictionInEitherOrder() {
+  void detectsADoubleAttestationInEitherOrder() {
     pool.hold(PAIR, Pairs.attestations(PAIR, 1, 1));
     DoubleAttestation first =
         new DoubleAttestation(Pairs.attestation(PAIR, 1), Pairs.attestation(OTHER, 1));
@@ -94,7 +94,7 @@ class AttestationPoolTest {
   }
 
   @Test
-  void aForgedWordAStrangersAndOneOfAnotherGenerationContradictNothing() {
+  void forgedForeignAndOtherGenerationAttestationsAreNoEvidence() {
     pool.hold(PAIR, Pairs.attestations(PAIR, 1, 5));
     SignedAttestation forged =
         new SignedAttestation(
@@ -107,7 +107,7 @@ class AttestationPoolTest {
   }
 
   @Test
-  void bothWordsOfAKnownContradictionAreServedAndItIsNotFoundAgain() {
+  void servesBothHalvesOfAKnownDoubleAttestationAndReportsItOnce() {
     pool.hold(PAIR, Pairs.attestations(PAIR, 1, 2));
     DoubleAttestation known =
         new DoubleAttestation(Pairs.attestation(OTHER, 1), Pairs.attestation(PAIR, 1));
@@ -131,7 +131,7 @@ class AttestationPoolTest {
   }
 
   @Test
-  void wordsOfAnEarlierRunAreThereAgain() {
+  void attestationsSurviveARestart() {
     pool.hold(PAIR, Pairs.attestations(PAIR, 1, 3));
     assertThat(pool().hold(PAIR, List.of())).hasSize(3).containsAll(Pairs.attestations(PAIR, 1, 3));
   }

@@ -11,7 +11,7 @@ import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A home before and after it believes a genesis of four governors and one public validator. */
+/** Uses a genesis with four governors and one public validator. */
 class GenesisAttesterTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 1), 1000);
   private static final GenesisPair OTHER = Pairs.testnet(Actors.committee(4, 1), 999);
@@ -29,7 +29,7 @@ class GenesisAttesterTest {
   }
 
   @Test
-  void onlyAGovernorOfThePairGivesItsWord() {
+  void onlyAGovernorOfThePairAttests() {
     assertThat(of(Optional.empty()).prepare(PAIR, false)).isEqualTo(NO_WORD);
     assertThat(ofValidator(5).prepare(PAIR, false)).isEqualTo(NO_WORD);
     assertThat(ofValidator(2).prepare(PAIR, false))
@@ -37,7 +37,7 @@ class GenesisAttesterTest {
   }
 
   @Test
-  void givesTheSameWordAgainAndNoOther() {
+  void repeatsItsAttestationAndSignsNoOther() {
     GenesisAttester.Outcome first = ofValidator(2).prepare(PAIR, false);
     assertThat(ofValidator(2).prepare(PAIR, true)).isEqualTo(first);
     assertThat(ofValidator(2).prepare(OTHER, false))
@@ -47,7 +47,7 @@ class GenesisAttesterTest {
   }
 
   @Test
-  void whoBelievedBeforeAndHasNoSignStateRunsOnARestoredDisk() {
+  void missingSigningStateAfterAcceptanceMeansARestoredDisk() {
     assertThat(ofValidator(2).prepare(PAIR, true))
         .isInstanceOfSatisfying(
             GenesisAttester.Refused.class, w -> assertThat(w.reason()).contains("restored"));

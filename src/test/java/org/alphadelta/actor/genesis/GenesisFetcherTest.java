@@ -52,7 +52,7 @@ import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A joiner that pins seven governors, five of whom must agree, and the peers that it meets. */
+/** Tests a joining node that pins seven governors, five of whom must agree. */
 @Tag("slow")
 class GenesisFetcherTest extends RestartedActorTest {
   private static final GenesisPair RIGHT = Pairs.ofChunks(Actors.committee(7, 0), 1000);
@@ -92,7 +92,7 @@ class GenesisFetcherTest extends RestartedActorTest {
         .connects();
   }
 
-  /** The next news of this kind; of others before it only progress is passed over. */
+  /** Returns the next notification of this type, skipping only progress notifications. */
   private <T extends GenesisFetcher.Notification> T news(Class<T> type) {
     while (true) {
       GenesisFetcher.Notification notification = node.receiveMessage(Life.PATIENCE);
@@ -125,7 +125,7 @@ class GenesisFetcherTest extends RestartedActorTest {
         content.slice(from, Math.min(content.length(), from + Manifest.CHUNK_BYTES)));
   }
 
-  /** Chunks of each pair here. */
+  /** The number of chunks in each test pair. */
   private static final int CHUNKS = 4;
 
   private static void serve(Caller peer, GenesisPair pair) {
@@ -189,7 +189,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void isDialedForUntilItHasVerifiedAGenesisAndNotAgain() {
+  void dialsOnlyUntilTheGenesisIsVerified() {
     join();
     assertThat(searching()).isTrue();
     assertThat(searching()).isFalse();
@@ -199,7 +199,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void theStoreIsToldOfEachContradictionAndTellsThoseThatItFinds() {
+  void exchangesDoubleAttestationsWithTheStore() {
     live();
     ActorRef<GenesisStore.ContradictionFound> found =
         store.expectMessageClass(GenesisStore.FollowContradictions.class, Life.PATIENCE).replyTo();
@@ -211,7 +211,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void nothingIsDownloadedWhileACertificateOfAPeerIsJudged() {
+  void downloadsNothingWhileACertificateIsBeingVerified() {
     needsPeers();
     Caller peer = peer("honest");
     peer.hears(AttestationsRequest.class);
@@ -250,7 +250,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void wordsOfOneGovernorCountOnceHoweverManyPeersBringThem() {
+  void countsAGovernorOnceHoweverManyPeersSendItsAttestation() {
     needsPeers();
     for (int i = 0; i < 6; i++) {
       assertThat(says(peer("peer-" + i), Pairs.attestations(RIGHT, 1, 1)).have()).isEqualTo(1);
@@ -288,7 +288,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void aCacheWithFewerWordsThanNeededIsNotBelieved() {
+  void rejectsACacheWithTooFewAttestations() {
     new GenesisCache(
             Pairs.machine(home, Pairs.pins(RIGHT), validator).disk(),
             Pairs.machine(home, Pairs.pins(RIGHT), validator).home(),
@@ -319,7 +319,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void aCacheOfAnOlderGenerationIsNotBelievedUnderNewerPins() {
+  void rejectsACacheOlderThanThePinnedGeneration() {
     pinned = Pairs.pair(1, Actors.committee(7, 0), 1000, Optional.of(RIGHT.alpha().hash()));
     NodeEnvironment machine = Pairs.machine(home, Pairs.pins(pinned), validator);
     new GenesisCache(machine.disk(), machine.home(), any -> Optional.empty())
@@ -330,7 +330,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void whatTheOperatorImportedIsBelievedAndAGovernorAttestsItOnce() {
+  void acceptsAnImportedGenesisAndAttestsItOnce() {
     validator = Optional.of(Actors.pair(3));
     NodeEnvironment environment = Pairs.machine(home, Pairs.pins(RIGHT), validator);
     new GenesisCache(environment.disk(), environment.home(), any -> Optional.empty())
@@ -409,7 +409,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void aContradictionDuringTheDownloadTakesTheWordAwayAndTheDownloadIfItWasNeeded() {
+  void doubleAttestationDuringTheDownloadDiscountsTheGovernor() {
     needsPeers();
     Caller peer = peer("honest");
     says(peer, Pairs.attestations(RIGHT, 1, 5));
@@ -430,7 +430,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void aContradictionThatAnotherFoundIsJournaledWhenItProvesItself() {
+  void journalsReportedDoubleAttestationsOnlyIfValid() {
     join();
     DoubleAttestation forged =
         new DoubleAttestation(
@@ -509,7 +509,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void aDeltaThatNamesAnotherAlphaIsRefusedEvenOnEveryGovernorsWord() {
+  void rejectsADeltaThatNamesAnotherAlphaEvenIfAllGovernorsAttestIt() {
     GenesisPair rogue = new GenesisPair(RIGHT.alpha(), WRONG.delta());
     needsPeers();
     Caller peer = peer("rogue");
@@ -521,7 +521,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void otherWordsForAGenesisBelievedBeforeAreAContradictionAndNotANewGenesis() throws IOException {
+  void conflictingGenesisForAnAcceptedGenerationIsAContradiction() throws IOException {
     join();
     life.close();
     Files.delete(environment.home().genesisCache());
@@ -536,7 +536,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void aGovernorThatHasAttestedAnotherPairNeverBelievesThisOne() {
+  void governorNeverAcceptsAPairOtherThanTheOneItAttested() {
     validator = Optional.of(Actors.pair(1));
     NodeEnvironment environment = Pairs.machine(home, Pairs.pins(RIGHT), validator);
     new AttestationSlot(

@@ -30,7 +30,7 @@ import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How far seven pinned governors agree, of whom five must, in the words of status. */
+/** Uses seven pinned governors, five of whom must agree. */
 class GenesisSearchTest {
   private static final GenesisPair RIGHT = Pairs.testnet(Actors.committee(7, 0), 1000);
   private static final GenesisPair WRONG = Pairs.testnet(Actors.committee(7, 0), 999);
@@ -45,7 +45,7 @@ class GenesisSearchTest {
   }
 
   @Test
-  void nothingIsAskedForThatTheHeapCannotHold(@TempDir Path home) {
+  void doesNotDownloadAGenesisThatExceedsTheHeap(@TempDir Path home) {
     long size = RIGHT.alpha().canonical().length() + RIGHT.delta().canonical().length();
     long least = HeapShortage.of(size, 0).orElseThrow().needed();
     assertThat(requestedChunks(home, least)).isPositive();
@@ -63,7 +63,7 @@ class GenesisSearchTest {
   }
 
   @Test
-  void aPeerThatKnowsNothingIsAskedEverMoreRarelyButAlwaysAgain(@TempDir Path home) {
+  void backsOffFromAPeerWithoutAttestationsButKeepsAsking(@TempDir Path home) {
     TestInbox<Peer.Command> heard = TestInbox.create();
     GenesisSearch search = search(home, Long.MAX_VALUE);
     search.opened(peer(heard));

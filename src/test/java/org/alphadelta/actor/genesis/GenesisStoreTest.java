@@ -107,12 +107,15 @@ class GenesisStoreTest {
   }
 
   private List<SignedAttestation> served(GenesisPair pair) {
-    TestProbe<Optional<ServedGenesis>> asker = life.probe();
-    genesisStore.tell(new GenesisStore.Served(pair.id(), asker.getRef()));
-    return asker.receiveMessage(Life.PATIENCE).map(ServedGenesis::attestations).orElse(List.of());
+    TestProbe<Optional<ServedGenesis>> requester = life.probe();
+    genesisStore.tell(new GenesisStore.Served(pair.id(), requester.getRef()));
+    return requester
+        .receiveMessage(Life.PATIENCE)
+        .map(ServedGenesis::attestations)
+        .orElse(List.of());
   }
 
-  /** What peers send is served once its signatures are checked. */
+  /** Waits until the attestations are served, which happens after their signatures are verified. */
   private void awaitServed(List<SignedAttestation> expected) {
     await().atMost(Life.PATIENCE).until(() -> served(HELD), expected::equals);
   }
@@ -192,7 +195,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void whatComesAfterTheEndOfAConnectionIsHandled() {
+  void acknowledgesMessagesOfAClosedConnection() {
     Caller gone = peer("gone");
     gone.hangsUp();
     gone.says(new ParametersRequest(CID));
@@ -200,7 +203,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void whoHadNoParametersIsAskedAgainUntilTheyAreThere() {
+  void repeatsParameterRequestsUntilTheFileArrives() {
     Caller peer = peer("late");
     genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
     peer.hears(ParametersRequest.class);
@@ -214,7 +217,10 @@ class GenesisStoreTest {
     peer.hearsNothing();
   }
 
-  /** A peer sends a parameter file that names so many accounts, and the one that there is. */
+  /**
+   * Lets a peer send a parameter file that claims {@code named} accounts, and a tree with one
+   * account.
+   */
   private Bytes sendsAnAccount(Caller peer, int named) {
     Map<StatePart, StateChunk> chunks = new LinkedHashMap<>();
     Leaf account =
@@ -237,15 +243,15 @@ class GenesisStoreTest {
   }
 
   @Test
-  void aParameterFileIsHereOnceTheAccountsThatItNamesAre() {
+  void reportsAParameterFileOnlyOnceItsAccountsAreStored() {
     Bytes file = sendsAnAccount(peer("having"), 1);
     stored.expectMessage(
         Life.PATIENCE, new GenesisStore.Stored(Cid.ofContent(file), file.length()));
   }
 
-  /** If they were checked again, the chunk that is gone would be asked for. */
+  /** A second verification would request the deleted chunk. */
   @Test
-  void accountsThatCanBeThoseOfNoGenesisAreCheckedOnce() {
+  void verifiesInvalidAccountsOnlyOnce() {
     Caller peer = peer("having");
     GenesisParameters named =
         GenesisParameters.CODEC.decode(sendsAnAccount(peer, 2)).toOptional().orElseThrow();
@@ -265,7 +271,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void whatTheOperatorPinnedIsServedAndFetchedFromTheLocalStore() {
+  void servesAFileThatTheOperatorPinned() {
     TestProbe<CommandResult> operator = life.probe();
     genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
     genesisStore.tell(new GenesisStore.Pin(FILE, operator.getRef()));
@@ -280,7 +286,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void whoAsksForMoreFilesThanAreFetchedAtOnceAsksAgainLater() {
+  void requestsAboveTheLimitMustBeRepeated() {
     Caller peer = peer("asked");
     for (int i = 0; i < ParameterFetches.MAX_WANTED; i++) {
       genesisStore.tell(
@@ -305,7 +311,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void filesThatNobodyAsksForAgainGiveWayToOthers() {
+  void evictsRequestsThatAreNotRepeated() {
     for (int i = 0; i < ParameterFetches.MAX_WANTED; i++) {
       genesisStore.tell(
           new GenesisStore.Fetch(Cid.ofContent(Bytes.utf8("other " + i)), stored.getRef()));
@@ -317,7 +323,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void everybodyWhoAskedIsAnsweredOnce() {
+  void answersEachRequesterOnce() {
     TestProbe<GenesisStore.Stored> second = life.probe();
     genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
     genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
@@ -337,7 +343,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void keepsOnlyVerifiedWordsOfGovernorsOfAHeldPair() {
+  void keepsOnlyValidAttestationsOfAHeldPairsGovernors() {
     hold(List.of());
     Caller peer = peer("mixed");
     SignedAttestation good = Pairs.attestation(HELD, 2);
@@ -357,7 +363,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void aGovernorsSecondWordIsToldAndBothAreHandedOnOnceItIsJournaled() {
+  void reportsADoubleAttestationAndGossipsBothHalvesOnceJournaled() {
     hold(Pairs.attestations(HELD, 1, 2));
     Caller from = peer("from");
     Caller other = peer("other");
@@ -379,7 +385,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void passesANewWordOnToEverybodyButTheOneWhoBroughtItAndOnlyOnce() {
+  void gossipsANewAttestationOnceAndNotToItsSender() {
     hold(List.of());
     assertThat(served(HELD)).isEmpty();
     Caller from = peer("from");
@@ -397,7 +403,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void answersWhoAsksWithTheWordsOfThatGenerationAlone() {
+  void servesOnlyAttestationsOfTheRequestedGeneration() {
     hold(Pairs.attestations(HELD, 1, 4));
     Caller peer = peer("joiner");
     peer.hears(AttestationsRequest.class);
@@ -416,7 +422,7 @@ class GenesisStoreTest {
   }
 
   @Test
-  void wordsOfAnEarlierLifeAreKept() {
+  void attestationsSurviveARestart() {
     hold(Pairs.attestations(HELD, 1, 3));
     assertThat(served(HELD)).hasSize(3);
     life.close();
@@ -457,7 +463,7 @@ class GenesisStoreTest {
     }
     greedy.hearsNothing();
     greedy.says(new GenesisChunkRequest(HELD.id(), ChainKind.DELTA, 0));
-    greedy.isHandled(0); // none makes room for others
+    greedy.isHandled(0); // no request is acknowledged yet
     left.run();
     greedy.takesLater(GenesisChunk.class);
     greedy.isHandled(1);

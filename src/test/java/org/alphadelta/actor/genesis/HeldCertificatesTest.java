@@ -53,7 +53,7 @@ class HeldCertificatesTest {
   }
 
   @Test
-  void aJoinerWithoutAGenesisKeepsWhatFollowsFromItsPinsAndNothingElse() {
+  void joinerKeepsOnlyCertificatesThatFollowFromItsPins() {
     HeldCertificates held = new HeldCertificates(environment());
     assertThat(held.keep(TWO, pool())).as("nothing proves its governors yet").isFalse();
     assertThat(held.keep(ONE, pool())).isTrue();

@@ -16,7 +16,10 @@ import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A chain that has begun with its genesis stays there where peers delete old blocks. */
+/**
+ * The search matters because a chain that starts from its genesis cannot sync if peers prune old
+ * blocks.
+ */
 class SnapshotSearchTest {
   @TempDir private Path home;
 
@@ -35,7 +38,7 @@ class SnapshotSearchTest {
   }
 
   @Test
-  void whoHasPeersToAskBeginsWithoutThemOnlyAsTheWholeCommittee() {
+  void waitsForConfiguredPeersUnlessItIsTheWholeCommittee() {
     assertThat(endsWithoutPeers(FIRST, true)).isFalse();
     assertThat(endsWithoutPeers(FIRST, false)).isTrue();
     assertThat(endsWithoutPeers(Pairs.testnet(Actors.committee(1, 0), 1_000), true)).isTrue();

@@ -40,8 +40,8 @@ import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
 import org.junit.jupiter.api.Test;
 
 /**
- * A joiner whose pins are two upgrades old: its fetcher and its store of certificates, both as in a
- * node, among peers that know the later generations or conceal them.
+ * Tests a joining node whose pin file is two upgrades old, with a real fetcher and store. Its peers
+ * reveal or conceal the later generations.
  */
 class SuccessionJoinTest extends RestartedActorTest {
 
@@ -86,10 +86,10 @@ class SuccessionJoinTest extends RestartedActorTest {
         .connects();
   }
 
-  /** Answers the next questions about a generation, in the order in which they were asked. */
+  /** Answers the next requests about a generation, in order. */
   private static void tells(Caller peer, GenesisPair pair, UpgradeCertificate... successors) {
     while (peer.hears(CertificatesRequest.class).generation() != pair.id().generation()) {
-      // what led to this generation is known
+      // the earlier certificates are already known
     }
     peer.says(new Certificates(Arrays.asList(successors)));
     peer.hears(AttestationsRequest.class);
@@ -139,7 +139,7 @@ class SuccessionJoinTest extends RestartedActorTest {
   }
 
   @Test
-  void staysOnThePinnedGenerationWhenToldToAndKeepsTheCertificate() {
+  void staysOnThePinnedGenerationIfConfiguredAndKeepsTheCertificate() {
     follows = false;
     searches();
     Caller honest = peer("honest");
@@ -195,7 +195,7 @@ class SuccessionJoinTest extends RestartedActorTest {
   }
 
   @Test
-  void aJoinerThatCannotKeepACertificateDoesNotPassItOver() throws IOException {
+  void joinerNeverIgnoresACertificateThatItCannotWrite() throws IOException {
     searches();
     Files.createDirectories(environment.home().signing());
     Files.createFile(environment.home().certificates());

@@ -29,7 +29,7 @@ class ApprovedUpgradesTest {
   }
 
   @Test
-  void actsOnAnApprovalOnceItIsProvenAndOnAProofOnceItIsApproved() {
+  void actsOnlyWithBothApprovalAndCertificate() {
     assertThat(due(ApprovedUpgrades.NONE.approve(PROPOSAL), 1)).isEmpty();
     assertThat(due(ApprovedUpgrades.NONE.hold(List.of(CERTIFICATE)), 1)).isEmpty();
     ApprovedUpgrades both = ApprovedUpgrades.NONE.approve(PROPOSAL).hold(List.of(CERTIFICATE));
@@ -39,7 +39,7 @@ class ApprovedUpgradesTest {
   }
 
   @Test
-  void actsUntilTheSourceIsLeftHoweverManyCertificatesSaySo() {
+  void actsOncePerProposalUntilTheSourceIsLeft() {
     ApprovedUpgrades both =
         ApprovedUpgrades.NONE.approve(PROPOSAL).hold(List.of(CERTIFICATE, CERTIFICATE));
     assertThat(due(both, 2)).containsExactly(CERTIFICATE);

@@ -80,7 +80,7 @@ class CertificateAssemblerTest {
     assembler.tell(new CertificateAssembler.Opened(SOURCE.id(), chains.getRef()));
   }
 
-  /** Answers one question for attestations and one for the rest. */
+  /** Answers one request for attestations and one request for the certificate. */
   private void assembles(Optional<UpgradeCertificate> certificate) {
     store
         .expectMessageClass(GenesisStore.Served.class, Life.PATIENCE)
@@ -122,7 +122,7 @@ class CertificateAssemblerTest {
   }
 
   @Test
-  void theUpgradeIsToldWithEveryApprovalUntilItHasLeftTheSource() {
+  void repeatsActivateUntilTheSourceIsLeft() {
     opened();
     held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
     upgrade.expectNoMessage(Life.SILENCE);
@@ -149,7 +149,7 @@ class CertificateAssemblerTest {
   @Tag("slow")
   @ParameterizedTest
   @MethodSource(Deliveries.OF_THREE)
-  void theUpgradeIsActivatedHoweverPairApprovalAndCertificateCome(List<Integer> script) {
+  void activatesInAnyOrderOfPairApprovalAndCertificate(List<Integer> script) {
     Runnable approved = () -> assembler.tell(approval());
     Runnable certified = () -> held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
     List<Runnable> said = List.of(this::opened, approved, certified);
@@ -159,7 +159,7 @@ class CertificateAssemblerTest {
       approved.run();
     }
     if (!script.contains(said.indexOf(certified))) {
-      // Nobody repeats that one: the assembler has to ask.
+      // That notification is not repeated, so the assembler must ask.
       approved.run();
       store
           .expectMessageClass(GenesisStore.Served.class, Life.PATIENCE)

@@ -43,9 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Validator 2's governor, with a real chain to look at, a real journal and a real parameter store.
- */
+/** Tests validator 2's governor with a real chain, journal and parameter store. */
 class GovernorTest extends RestartedActorTest {
   private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
   private static final GenesisPair TARGET =
@@ -55,10 +53,7 @@ class GovernorTest extends RestartedActorTest {
   private final TestChains chains = Pairs.chains(SOURCE);
   private NodeEnvironment environment;
 
-  /**
-   * Node and operator in one, so that what was told to both comes in the order in which it was
-   * told.
-   */
+  /** One probe plays both node and operator, so that their messages arrive in order. */
   private TestProbe<Object> told;
 
   private ActorRef<Governor.Command> governor;
@@ -107,7 +102,7 @@ class GovernorTest extends RestartedActorTest {
     governor.tell(new Governor.Observe(Pairs.snapshot(SOURCE, chains), told.getRef().narrow()));
   }
 
-  /** The next message; what the upgrade hears with each observation is passed over. */
+  /** Returns the next message, skipping the routine reports to the upgrade actor. */
   private Object next() {
     while (true) {
       Object message = told.receiveMessage(Life.PATIENCE);
@@ -121,7 +116,7 @@ class GovernorTest extends RestartedActorTest {
     return told.getRef().narrow();
   }
 
-  /** The refusal of a vote; orders before it are passed over. */
+  /** Casts a vote and returns its refusal, skipping earlier messages. */
   private CommandResult.Refused refusal(Hash of, Ballot ballot) {
     governor.tell(new Governor.Cast(of, ballot, operator()));
     while (true) {
@@ -143,7 +138,7 @@ class GovernorTest extends RestartedActorTest {
     return ((GenesisStore.Fetch) next()).cid();
   }
 
-  /** The next order that asks for no parameters. */
+  /** Returns the next message that is not a request for parameter files. */
   private Object order() {
     while (true) {
       Object order = next();
@@ -153,7 +148,7 @@ class GovernorTest extends RestartedActorTest {
     }
   }
 
-  /** What was ordered so far: a refusal that changes nothing comes behind all of it. */
+  /** Returns all messages so far, using a refused vote as a barrier. */
   private List<Object> orders() {
     governor.tell(new Governor.Cast(SOURCE.alpha().hash(), Ballot.NO, operator()));
     List<Object> orders = new ArrayList<>();
@@ -195,8 +190,8 @@ class GovernorTest extends RestartedActorTest {
             TARGET.alpha().parameters().cid(), TARGET.delta().parameters().cid());
     governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
     observe();
-    fetched(); // so the Yes was heard, and waits
-    life.time.timePasses(Governor.YES_WAITS);
+    fetched(); // so the Yes has been received and is waiting
+    life.time.timePasses(Governor.YES_TIMEOUT);
     assertThat(((CommandResult.Refused) order()).code()).isEqualTo("parameters-not-pinned");
     store(TARGET);
     governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
@@ -252,7 +247,7 @@ class GovernorTest extends RestartedActorTest {
   }
 
   @Test
-  void theUpgradeHearsWithEachObservationWhatMayStillBeApproved() {
+  void reportsViableProposalsToTheUpgradeOnEachUpdate() {
     prepare();
     includeOwnYes();
     for (int observation = 0; observation < 2; observation++) {
@@ -275,7 +270,7 @@ class GovernorTest extends RestartedActorTest {
   }
 
   @Test
-  void theUpgradeHearsNoMoreOfAProposalThatCannotBeApprovedAnyMore() {
+  void stopsReportingAProposalThatCannotBeApproved() {
     prepare();
     includeOwnYes();
     orders();
@@ -292,7 +287,7 @@ class GovernorTest extends RestartedActorTest {
   }
 
   @Test
-  void whatTheStoreAnswersIsPinned() {
+  void pinsTheFilesThatTheStoreDelivers() {
     observe();
     GenesisStore.Fetch ask = (GenesisStore.Fetch) next();
     ask.replyTo().tell(new GenesisStore.Stored(ask.cid(), 100));
@@ -383,7 +378,7 @@ class GovernorTest extends RestartedActorTest {
   }
 
   @Test
-  void asksForPinnedParametersOnceInEachLifeBecauseTheMachineMayBeAnother() {
+  void requestsPinnedParametersOncePerProcess() {
     prepare();
     orders();
     restart();
@@ -405,7 +400,7 @@ class GovernorTest extends RestartedActorTest {
   @Tag("slow")
   @ParameterizedTest
   @MethodSource(Deliveries.OF_THREE)
-  void aTallyNeverFallsHoweverTheStatesOfTheChainCome(List<Integer> script) {
+  void tallyNeverFallsInAnyOrderOfChainStates(List<Integer> script) {
     List<Governor.Observe> states = new ArrayList<>();
     for (int voter : List.of(1, 3, 4)) {
       chains.alphaBlock(

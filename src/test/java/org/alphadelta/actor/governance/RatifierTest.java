@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The ratifier beside a real chain that reaches an activation height, over several lives. */
+/** Tests the ratifier with a real chain that reaches an activation height, across restarts. */
 class RatifierTest extends RestartedActorTest {
   private static final long H = 40;
   private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
@@ -110,7 +110,7 @@ class RatifierTest extends RestartedActorTest {
   }
 
   @Test
-  void oneDecisionOverRepeatedObservationsAndRestartsAndItIsSaidAgain() {
+  void journalsOneDecisionAndRepeatsItAcrossRestarts() {
     approve();
     observe();
     Ratifier.Approved first = approved();
@@ -139,7 +139,7 @@ class RatifierTest extends RestartedActorTest {
   }
 
   @Test
-  void aProposalThatFailedIsClosedOnceAndNeverSaidToBeApproved() {
+  void closesAFailedProposalOnceAndNeverApprovesIt() {
     Hash proposal = propose();
     vote(proposal, 1, 2);
     chains.alphaTo(H + 1);
@@ -157,7 +157,7 @@ class RatifierTest extends RestartedActorTest {
   @Tag("slow")
   @ParameterizedTest
   @MethodSource(Deliveries.OF_THREE)
-  void decidesOnceHoweverTheStatesAroundTheHeightCome(List<Integer> script) {
+  void decidesOnceInAnyOrderOfChainStates(List<Integer> script) {
     vote(propose(), 1, 2, 3);
     List<Ratifier.Observe> states = new ArrayList<>();
     for (long height = H - 1; height <= H + 1; height++) {

@@ -24,7 +24,7 @@ final class FakeMachine implements MachinePort {
     this.tables = tables;
   }
 
-  /** The machines of the last roster. */
+  /** Returns the machines in the last roster. */
   List<String> knows() {
     return others.stream().map(MachineView::name).toList();
   }

@@ -28,13 +28,13 @@ class JoinRuleTest {
   }
 
   @Test
-  void nobodyFoundsOneBesideAnotherOrWithoutTheDatabase() {
+  void doesNotFoundASecondClusterOrFoundWithoutTheDatabase() {
     assertThat(of(A, List.of(A, B), B).seeds(List.of(A))).containsExactly(B);
     assertThat(of(A, List.of()).seeds(List.of(A, B))).containsExactly(B);
   }
 
   @Test
-  void ofTwoClustersExactlyOneGivesWay() {
+  void exactlyOneOfTwoClustersYields() {
     assertThat(of(A, List.of(A, B, C), A, B, C).givesWay(Set.of(A))).isTrue();
     assertThat(of(B, List.of(A, B, C), A, B, C).givesWay(Set.of(B, C))).isFalse();
     assertThat(of(A, List.of(A, B), A, B).givesWay(Set.of(A))).isFalse();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class MembershipHealthTest {
   private static final ListenAddress LOW = new ListenAddress("10.0.0.1", 1);
   private static final ListenAddress HIGH = new ListenAddress("10.0.0.2", 1);
-  private final MembershipHealth standing = new MembershipHealth();
+  private final MembershipHealth health = new MembershipHealth();
 
   private static JoinRule rule(ListenAddress self, boolean lowJoined, boolean highJoined) {
     return new JoinRule(
@@ -19,42 +19,42 @@ class MembershipHealthTest {
   }
 
   private boolean isLostAfter(int looks, JoinRule rule, ListenAddress... roster) {
-    for (int look = 0; look < looks; look++) {
+    for (int poll = 0; poll < looks; poll++) {
       if (roster.length > 0) {
-        standing.heard(Set.of(roster));
+        health.heard(Set.of(roster));
       }
-      standing.look(rule);
+      health.poll(rule);
     }
-    return standing.isLost();
+    return health.isLost();
   }
 
   @Test
-  void ofTwoThatEachHearTheirOwnCoordinatorOneGivesWay() {
+  void oneOfTwoSeparateClustersDissolves() {
     assertThat(isLostAfter(1_000, rule(LOW, true, true), LOW)).isFalse();
     assertThat(isLostAfter(1_000, rule(HIGH, true, true), LOW, HIGH)).isFalse();
-    assertThat(isLostAfter(MembershipHealth.LOOKS_APART, rule(HIGH, true, true), HIGH)).isTrue();
+    assertThat(isLostAfter(MembershipHealth.POLLS_APART, rule(HIGH, true, true), HIGH)).isTrue();
   }
 
   @Test
-  void aMemberThatHearsNoCoordinatorGivesWayToOneThatDoes() {
-    standing.heard(Set.of(LOW, HIGH));
-    assertThat(isLostAfter(MembershipHealth.LOOKS_FRESH, rule(LOW, true, true))).isFalse();
-    assertThat(standing.isJoined()).isFalse();
-    assertThat(isLostAfter(MembershipHealth.LOOKS_APART, rule(LOW, false, true))).isTrue();
+  void memberWithoutACoordinatorYieldsToAMemberWithOne() {
+    health.heard(Set.of(LOW, HIGH));
+    assertThat(isLostAfter(MembershipHealth.POLLS_FRESH, rule(LOW, true, true))).isFalse();
+    assertThat(health.isJoined()).isFalse();
+    assertThat(isLostAfter(MembershipHealth.POLLS_APART, rule(LOW, false, true))).isTrue();
   }
 
   @Test
-  void machinesOfWhichNoneHearsACoordinatorBeginAnewAfterTheResolversTime() {
-    standing.heard(Set.of(LOW, HIGH));
-    assertThat(isLostAfter(MembershipHealth.LOOKS_UNANSWERED, rule(LOW, false, false))).isFalse();
-    assertThat(isLostAfter(MembershipHealth.LOOKS_FRESH, rule(LOW, false, false))).isTrue();
+  void restartsWhenNoMachineReachesACoordinator() {
+    health.heard(Set.of(LOW, HIGH));
+    assertThat(isLostAfter(MembershipHealth.POLLS_UNANSWERED, rule(LOW, false, false))).isFalse();
+    assertThat(isLostAfter(MembershipHealth.POLLS_FRESH, rule(LOW, false, false))).isTrue();
   }
 
   @Test
   void aJoinThatIsNeverAnsweredIsGivenUpUnlessNobodyElseRuns() {
     assertThat(isLostAfter(1_000, new JoinRule(LOW, List.of(new MachinePort.Listed(LOW, false)))))
         .isFalse();
-    assertThat(isLostAfter(MembershipHealth.LOOKS_UNANSWERED - 1, rule(LOW, false, true)))
+    assertThat(isLostAfter(MembershipHealth.POLLS_UNANSWERED - 1, rule(LOW, false, true)))
         .isFalse();
     assertThat(isLostAfter(1, rule(LOW, false, true))).isTrue();
   }

@@ -52,7 +52,9 @@ class MembershipTest {
     return "127.0.2." + machine;
   }
 
-  /** With tables of its own, so that no database names the others. */
+  /**
+   * Starts a machine with its own tables, so that the database does not list the other machines.
+   */
   private FakeMachine start(int machine, KeyPair own, MembershipSettings settings) {
     FakeMachine.Tables tables = new FakeMachine.Tables();
     if (machine
@@ -89,14 +91,14 @@ class MembershipTest {
   }
 
   @Test
-  void aSeedTakesInWhoeverHasTheClusterKeyAndNobodyElse() {
+  void admitsOnlyMachinesWithTheClusterKey() {
     FakeMachine first = start(1, key, seeded(1));
     awaitRoster(first, "m1");
     awaitRoster(start(2, KeyPair.generate(new SecureRandom()), seeded(2)), "m2");
     awaitRoster(start(3, key, seeded(3)), "m1", "m3");
   }
 
-  /** Otherwise the first that anybody hears of a lease that cannot be had is a partition. */
+  /** Otherwise a broken lease would first be noticed during a partition. */
   @Test
   void oneOfTwoMachinesTriesALeaseAtItsStart() {
     FakeMachine first =
@@ -112,7 +114,7 @@ class MembershipTest {
   }
 
   @Test
-  void twoOfThreeFindEachOtherByDnsAndTheirHttpChangesNothing() throws Exception {
+  void machinesFindEachOtherByDnsAndManagementHttpIsReadOnly() throws Exception {
     try (DatagramSocket dns = new DatagramSocket(0, InetAddress.getLoopbackAddress());
         HttpClient http = HttpClient.newHttpClient()) {
       Thread.startVirtualThread(() -> answer(dns));
@@ -148,7 +150,7 @@ class MembershipTest {
     }
   }
 
-  /** RFC 1035, 4.1: three addresses for any question of type A, and none for others. */
+  /** Answers type A queries with three addresses, and other queries with none (RFC 1035, 4.1). */
   private static void answer(DatagramSocket dns) {
     try {
       while (true) {
@@ -173,7 +175,7 @@ class MembershipTest {
   void aSystemWhoseTransportNeverEndsIsEndedByForce() throws Exception {
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "stuck");
     ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
-    // As remoting does; it answers when its connections have ended.
+    // Register a termination hook like Akka remoting does, but never complete it.
     classic
         .systemGuardian()
         .tell(

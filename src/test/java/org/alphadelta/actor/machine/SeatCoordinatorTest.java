@@ -48,7 +48,7 @@ class SeatCoordinatorTest {
   }
 
   @Test
-  void aSilentMinorityASlowStartOrAnotherDatabaseMoveNothing() {
+  void doesNotMoveForASilentMinorityASlowStartOrAnotherDatabase() {
     report(9, standby("one", 4), holder(7, Optional.of(2)));
     report(9, standby("one", 4), holder(7, Optional.empty()));
     report(9, standby("other", 4), holder(7, Optional.of(0)));

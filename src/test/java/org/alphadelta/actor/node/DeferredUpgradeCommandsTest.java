@@ -20,7 +20,7 @@ class DeferredUpgradeCommandsTest {
   private final DeferredUpgradeCommands early = new DeferredUpgradeCommands();
 
   @Test
-  void areTakenOnceInTheOrderInWhichTheyCame() {
+  void releasesDeferredCommandsOnceAndInOrder() {
     UpgradeProtocol.Notification first = new UpgradeProtocol.StartAlpha(PAIR, Optional.empty());
     UpgradeProtocol.Notification second = new UpgradeProtocol.StartDelta(PAIR.id());
     early.keep(first);
@@ -31,7 +31,7 @@ class DeferredUpgradeCommandsTest {
 
   /** Otherwise a validator could sign for two networks at once. */
   @Test
-  void noNewPairAndNoOtherBuildBeginsBeforeTheMarkOfTheOldOneIsDurable() {
+  void defersNewPairsAndHandoverUntilTheTerminalMarkIsDurable() {
     List<UpgradeProtocol.Notification> orders =
         List.of(
             new UpgradeProtocol.StartAlpha(PAIR, Optional.empty()),
@@ -46,7 +46,7 @@ class DeferredUpgradeCommandsTest {
   }
 
   @Test
-  void oneAboveTheLimitIsAMistakeOfOursAndNotDropped() {
+  void throwsInsteadOfDroppingACommandAboveTheLimit() {
     List<UpgradeProtocol.Notification> kept = new ArrayList<>();
     for (int i = 0; i < DeferredUpgradeCommands.MAX_WAITING; i++) {
       kept.add(new UpgradeProtocol.HandOver(Sha256.plain(Bytes.utf8("proposal " + i))));

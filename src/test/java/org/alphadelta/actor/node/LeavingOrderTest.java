@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A whole node, whose upgrade is the test and whose disk is slow when told. It was activated by a
- * certificate, far behind the height at which it leaves.
+ * Tests a whole node with a disk that can be slowed. The test plays the upgrade actor, which was
+ * activated by a certificate long before the chain reaches the activation height.
  */
 @Tag("slow")
 class LeavingOrderTest {
@@ -86,7 +86,7 @@ class LeavingOrderTest {
 
   @ParameterizedTest
   @MethodSource(Deliveries.OF_THREE)
-  void theOldAlphaIsLeftAndBothNewChainsOpenHoweverTheOrdersCome(List<Integer> script) {
+  void leavesOldAlphaAndOpensBothNewChainsInAnyCommandOrder(List<Integer> script) {
     List<UpgradeProtocol.Notification> orders =
         List.of(
             new UpgradeProtocol.RetireSource(OLD.id(), LAST),
@@ -120,7 +120,7 @@ class LeavingOrderTest {
     }
   }
 
-  /** While slow, it does not sync the old Alpha's sign-state. */
+  /** Returns a disk that, while slowed, does not sync the old Alpha's signing state. */
   private Disk slowDisk(HomeLayout home) {
     Path held = home.signState(OLD.id().chain(ChainKind.ALPHA), SteeredNode.SELF.publicKey());
     return InterceptedDisk.of(

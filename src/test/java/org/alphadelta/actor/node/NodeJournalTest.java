@@ -36,7 +36,7 @@ class NodeJournalTest {
     endsInOrder(1);
   }
 
-  /** A sign-state that changes while the process ends would come after its end. */
+  /** A signing state that changes during shutdown must not be journaled after the stop event. */
   @Test
   void nothingOfAProcessIsJournaledAfterItsEnd() {
     endsInOrder(2);

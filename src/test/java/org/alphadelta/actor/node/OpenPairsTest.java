@@ -23,7 +23,7 @@ class OpenPairsTest {
   private final OpenPairs pairs = new OpenPairs();
 
   @Test
-  void aPairIsWorkedOnUntilItIsOverAndHeldEvenThen() {
+  void closedPairStaysOpenButTakesNoTransactions() {
     pairs.hold(OLD.id(), old);
     assertThat(pairs.workingOn(OLD.id().chain(ChainKind.DELTA))).contains(old);
     pairs.close(OLD.id());
@@ -32,7 +32,7 @@ class OpenPairsTest {
   }
 
   @Test
-  void runsThePairItWasToldLast() {
+  void runsTheMostRecentlySelectedPair() {
     ActorRef<ChainPair.Command> next = TestInbox.<ChainPair.Command>create("next").getRef();
     pairs.hold(OLD.id(), old);
     assertThat(pairs.running()).isEmpty();

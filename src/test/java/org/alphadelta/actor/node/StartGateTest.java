@@ -14,7 +14,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
 
-/** A line of three pairs, and a fourth that is only prepared. */
+/** Uses three successive pairs and a fourth pair that is only prepared. */
 class StartGateTest {
   private static final GenesisPair FIRST = Pairs.testnet(Actors.committee(4, 0), 1000);
   private static final GenesisPair SECOND = after(1, FIRST);
@@ -34,7 +34,7 @@ class StartGateTest {
   }
 
   @Test
-  void opensOnceEverybodyHasSpoken() {
+  void opensOnceAllActorsHaveRecovered() {
     StartGate gate = StartGate.closed(true);
     assertThat(gate.isOpen()).isFalse();
     gate = gate.genesisVerified(VERIFIED);
@@ -58,7 +58,7 @@ class StartGateTest {
   }
 
   @Test
-  void withoutAnUpgradeOnlyAVerifiedGenesisOpensItAndIsWhatRuns() {
+  void withoutAnUpgradeRunsTheVerifiedGenesis() {
     assertThat(RECOVERED.isOpen()).isFalse();
     StartGate gate = RECOVERED.genesisVerified(VERIFIED);
     assertThat(gate.start(List.of())).isEqualTo(new StartGate.Start(FIRST, List.of(), false));
@@ -67,7 +67,7 @@ class StartGateTest {
   }
 
   @Test
-  void whereAnUpgradeLeftTheNodeCountsMoreThanTheVerifiedGenesis() {
+  void upgradedPairTakesPrecedenceOverTheVerifiedGenesis() {
     StartGate gate = RECOVERED.upgradeRecovered(Optional.of(THIRD.id()));
     assertThat(gate.isOpen()).isTrue();
     List<GenesisPair> home = List.of(PREPARED, FIRST, THIRD, SECOND);
@@ -87,7 +87,7 @@ class StartGateTest {
   }
 
   @Test
-  void aLineWithAGapEndsAtTheGap() {
+  void predecessorsEndAtTheFirstMissingPair() {
     assertThat(
             RECOVERED
                 .upgradeRecovered(Optional.of(THIRD.id()))
@@ -97,7 +97,7 @@ class StartGateTest {
   }
 
   @Test
-  void aPairThatIsNotInTheHomeIsAContradiction() {
+  void throwsIfThePairToRunIsNotInTheHome() {
     StartGate gate = RECOVERED.upgradeRecovered(Optional.of(SECOND.id())).genesisVerified(VERIFIED);
     assertThatThrownBy(() -> gate.start(List.of(FIRST)))
         .isInstanceOf(IllegalStateException.class)

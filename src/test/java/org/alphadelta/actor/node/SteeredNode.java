@@ -41,16 +41,14 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.ListenAddress;
 
-/**
- * A whole node of validator 1 on a real disk, whose upgrade is the test. It runs the first pair.
- */
+/** A whole node of validator 1 on a real disk. The test plays its upgrade actor. */
 final class SteeredNode implements AutoCloseable {
   static final KeyPair SELF = Actors.pair(1);
 
   final ActorTestKit kit;
   final ActorRef<Node.Command> guardian;
 
-  /** What the node tells its upgrade. */
+  /** Receives the node's commands to the upgrade actor. */
   final TestProbe<UpgradeProtocol.Command> told;
 
   private final Path directory;
@@ -81,7 +79,7 @@ final class SteeredNode implements AutoCloseable {
   }
 
   /**
-   * The peer never answers: a swap that was killed before its first block must not wait for a
+   * Adds a peer that never responds. A node that was killed during an upgrade must not wait for a
    * snapshot.
    */
   private static NodeSetup withPeerAndFewBlocks(NodeSetup setup) {
@@ -93,12 +91,12 @@ final class SteeredNode implements AutoCloseable {
     return Records.with(Records.with(setup, "peers", peers), "chains", chains);
   }
 
-  /** Gives an order as the upgrade. */
+  /** Sends a notification as the upgrade actor. */
   void order(UpgradeProtocol.Notification order) {
     orders.join().tell(order);
   }
 
-  /** After all that the node was told before. */
+  /** Returns the status after all earlier messages have been handled. */
   NodeStatus status() {
     TestProbe<NodeStatus> status = kit.createTestProbe();
     guardian.tell(new Node.Asked(new NodeQueries.AskStatus(status.getRef())));
@@ -109,7 +107,7 @@ final class SteeredNode implements AutoCloseable {
     return status().pair();
   }
 
-  /** The network that the HTTP ports hear of. */
+  /** Returns the network that was reported to the HTTP ports. */
   Optional<NetworkId> network() {
     return network;
   }
@@ -131,7 +129,7 @@ final class SteeredNode implements AutoCloseable {
             }));
   }
 
-  /** A node of validator 1 without peers. */
+  /** Returns the set-up of validator 1 without peers. */
   static NodeSetup setup(
       Path directory,
       GenesisPair first,

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node says, and to whom it leaves a restart, when one of its parts has failed. */
+/** Tests the exit code and reason with which a node stops after a failure. */
 class StopTest {
   private static final int FAILURE = 1;
   private static final int SAFETY_STOP = 10;
@@ -63,14 +63,14 @@ class StopTest {
   }
 
   @Test
-  void aMistakeOfOursIsAFailure() {
+  void programmingErrorExitsWithFailure() {
     assertThat(Node.Stop.of("pair", new IllegalArgumentException("x")).exitCode())
         .isEqualTo(FAILURE);
   }
 
-  /** The guardian points the home at the chain that runs; nobody else does. */
+  /** Only the root actor writes the current-chain pointer. */
   @Test
-  void aDiskThatFailsTheGuardianItselfEndsTheNodeToo() throws IOException {
+  void diskFailureInTheRootActorStopsTheNode() throws IOException {
     Node.Stop why =
         stopOf(InterceptedDisk.of(new FileDisk(), StopTest::failAtThePointer), kit -> {});
 
@@ -82,7 +82,7 @@ class StopTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"genesis-store/server", "genesis-store/state-fetcher", "certificate-assembler"})
-  void noNodeLivesOnWithoutOneOfItsParts(String part) throws IOException {
+  void stopsWhenAChildActorTerminates(String part) throws IOException {
     Node.Stop why =
         stopOf(
             new FileDisk(),
@@ -96,7 +96,7 @@ class StopTest {
     assertThat(why.reason()).contains(part);
   }
 
-  /** Why a node stops; {@code harm} is repeated until it does. */
+  /** Repeats {@code harm} until the node stops, and returns the reason. */
   private Node.Stop stopOf(Disk disk, Consumer<ActorTestKit> harm) throws IOException {
     GenesisPair pair = Pairs.testnet(Actors.committee(1, 0), 1000);
     HomeLayout home = new HomeLayout(directory);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node does for its upgrade, from devnet to testnet. */
+/** Tests how a node carries out the upgrade actor's instructions, from devnet to testnet. */
 @Tag("slow")
 class UpgradeOrdersTest {
   private static final GenesisPair OLD = Pairs.first(NetworkId.DEVNET, Actors.committee(1, 0));
@@ -50,7 +50,7 @@ class UpgradeOrdersTest {
   }
 
   @Test
-  void ordersMayComeInAnyOrderAsLongAsTheyAreRepeated() {
+  void acceptsRepeatedCommandsInAnyOrder() {
     assertThat(node.status().network()).isEqualTo(NetworkId.DEVNET);
     List<UpgradeProtocol.Notification> orders =
         List.of(
@@ -73,7 +73,7 @@ class UpgradeOrdersTest {
   }
 
   @Test
-  void aParameterFileThatWasFetchedHasTheUpgradeTriedAgain() {
+  void retriesTheUpgradeAfterFetchingAParameterFile() {
     Bytes file = Bytes.utf8("parameters");
     node.order(new UpgradeProtocol.FetchParameters(Cid.ofContent(file)));
     new ParameterStore(new FileDisk(), new HomeLayout(directory)).write(file);
@@ -82,7 +82,7 @@ class UpgradeOrdersTest {
   }
 
   @Test
-  void theOperatorHasAnUpgradeTriedAgainWhenThereIsOne() {
+  void operatorCanRetryAnExistingUpgrade() {
     assertThat(retry()).isInstanceOf(CommandResult.Refused.class);
     node.order(
         new UpgradeProtocol.Progress(

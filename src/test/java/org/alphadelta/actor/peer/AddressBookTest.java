@@ -41,7 +41,7 @@ class AddressBookTest {
           SERVED,
           0);
 
-  /** The chains of testnet, and those of devnet that led to them. */
+  /** Returns a registry with testnet's chains and the devnet chains that preceded them. */
   private static ServedPairs served() {
     ServedPairs served = new ServedPairs(NetworkId.TESTNET);
     GenesisPairId here = PAIR.id();
@@ -102,8 +102,8 @@ class AddressBookTest {
         validator);
   }
 
-  private boolean learns(SignedEndpoint endpoint, String teller, long now) {
-    return !book.learn(List.of(endpoint), teller, now).isEmpty();
+  private boolean learns(SignedEndpoint endpoint, String sender, long now) {
+    return !book.learn(List.of(endpoint), sender, now).isEmpty();
   }
 
   private static List<Integer> ports(List<ListenAddress> addresses) {
@@ -111,23 +111,23 @@ class AddressBookTest {
   }
 
   @Test
-  void strangersDoNotCrowdOutMembersNorTellersEachOther() {
+  void gossipDisplacesNeitherMembersNorOtherSendersEndpoints() {
     for (int i = 0; i < 2 * AddressBook.MAX_OTHERS; i++) {
       learns(endpoint(key(100 + i), 1_000 + i, 1), "liar", 0);
     }
-    assertThat(book.told(0)).hasSize(AddressBook.MAX_OTHERS);
+    assertThat(book.gossiped(0)).hasSize(AddressBook.MAX_OTHERS);
     for (int i = 0; i < 10; i++) {
       assertThat(learns(endpoint(key(2_000 + i), 5_000 + i, 1), "honest", 0)).isTrue();
     }
     assertThat(learns(endpoint(Actors.pair(1), 7, 1), "honest", 0)).isTrue();
-    assertThat(ports(book.told(0))).contains(5_000, 5_009).hasSize(AddressBook.MAX_OTHERS);
+    assertThat(ports(book.gossiped(0))).contains(5_000, 5_009).hasSize(AddressBook.MAX_OTHERS);
     assertThat(ports(book.trusted(0))).containsExactly(7);
     assertThat(book.shared(NetworkId.TESTNET, 0).getFirst().endpoint().address().port())
         .isEqualTo(7);
   }
 
   @Test
-  void aSerialOfTheFutureAgesOutAndDoesNotComeBack() {
+  void endpointDatedInTheFutureExpiresForGood() {
     KeyPair member = Actors.pair(1);
     SignedEndpoint future = endpoint(member, 1, Long.MAX_VALUE);
     SignedEndpoint today = endpoint(member, 2, 1_000);
@@ -143,29 +143,32 @@ class AddressBookTest {
   }
 
   @Test
-  void whatNobodyRenewsIsNeitherDialedNorTold() {
+  void expiredEndpointIsNeitherDialedNorGossiped() {
     learns(endpoint(Actors.pair(1), 1, 1), "a", 0);
     learns(endpoint(key(100), 2, 1), "a", 0);
     assertThat(book.shared(NetworkId.TESTNET, LIFE - 1)).hasSize(2);
     assertThat(book.shared(NetworkId.TESTNET, LIFE)).isEmpty();
-    assertThat(book.told(LIFE)).isEmpty();
+    assertThat(book.gossiped(LIFE)).isEmpty();
   }
 
   @Test
-  void whatWouldNotBeKeptIsNoNews() {
+  void endpointThatWouldNotBeStoredIsNotNew() {
     SignedEndpoint member = endpoint(Actors.pair(1), 1, 5);
-    assertThat(book.news(List.of(member), "a", 0)).containsExactly(member);
+    assertThat(book.newEndpoints(List.of(member), "a", 0)).containsExactly(member);
     learns(member, "a", 0);
-    assertThat(book.news(List.of(member, endpoint(Actors.pair(1), 1, 4)), "b", 0)).isEmpty();
+    assertThat(book.newEndpoints(List.of(member, endpoint(Actors.pair(1), 1, 4)), "b", 0))
+        .isEmpty();
     for (int i = 0; i < AddressBook.MAX_OTHERS; i++) {
       learns(endpoint(key(100 + i), 1_000 + i, 1), "liar", 0);
     }
     SignedEndpoint other = endpoint(key(99), 1, 1);
-    assertThat(book.news(List.of(other), "liar", 0)).isEmpty();
-    assertThat(book.news(List.of(other), "honest", 0)).containsExactly(other);
+    assertThat(book.newEndpoints(List.of(other), "liar", 0)).isEmpty();
+    assertThat(book.newEndpoints(List.of(other), "honest", 0)).containsExactly(other);
     SignedEndpoint another = endpoint(Actors.pair(2), 2, 5);
-    assertThat(book.news(List.of(another), "liar", 0)).as("a member").containsExactly(another);
-    assertThat(book.told(0)).hasSize(AddressBook.MAX_OTHERS);
+    assertThat(book.newEndpoints(List.of(another), "liar", 0))
+        .as("a member")
+        .containsExactly(another);
+    assertThat(book.gossiped(0)).hasSize(AddressBook.MAX_OTHERS);
   }
 
   @Test
@@ -187,7 +190,7 @@ class AddressBookTest {
   }
 
   @Test
-  void anAddressIsToldOnItsNetworkAloneAndDialedForAll() {
+  void addressIsGossipedOnlyOnItsNetworkButDialedForAll() {
     KeyPair member = Actors.pair(1);
     assertThat(learns(endpoint(NetworkId.DEVNET, member, 1, 9), "a", 0)).isTrue();
     assertThat(learns(endpoint(NetworkId.TESTNET, member, 2, 5), "a", 0)).isTrue();
@@ -201,7 +204,7 @@ class AddressBookTest {
   }
 
   @Test
-  void hostsOfMembersAreKnownAndThoseOfStrangersAreNot() {
+  void onlyHostsOfMembersAreKnown() {
     learns(endpoint(key(100), 2, 1), "a", 0);
     assertThat(book.knownHosts(0)).isEmpty();
     learns(endpoint(Actors.pair(1), 1, 1), "a", 0);
@@ -210,13 +213,13 @@ class AddressBookTest {
   }
 
   @Test
-  void aFewHostsOfEachMemberAreKnownForAWhileThoughNobodyNamedThem() throws Exception {
+  void remembersAFewUnadvertisedHostsPerMember() throws Exception {
     KnownHosts hosts = new KnownHosts(book, 0);
     PeerConnection member = from(1, 1, PeerClass.MEMBER);
     assertThat(hosts.learn(from(9, 2, PeerClass.STRANGER), 0)).isFalse();
     assertThat(hosts.learn(member, 0)).isTrue();
     assertThat(hosts.learn(member, 0)).as("a second connection").isFalse();
-    for (int host = 2; host <= KnownHosts.MOST_OF_VALIDATOR; host++) {
+    for (int host = 2; host <= KnownHosts.MAX_PER_VALIDATOR; host++) {
       assertThat(hosts.learn(from(host, 1, PeerClass.MEMBER), 0)).isTrue();
     }
     assertThat(hosts.learn(from(8, 1, PeerClass.MEMBER), 0)).as("one too many").isFalse();

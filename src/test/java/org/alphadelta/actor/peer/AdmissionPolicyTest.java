@@ -23,7 +23,7 @@ import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.Test;
 
 class AdmissionPolicyTest {
-  /** More than fit one refusal. */
+  /** More certificates than fit into one refusal. */
   private static final int UPGRADES = 6;
 
   @Test
@@ -34,7 +34,7 @@ class AdmissionPolicyTest {
       GenesisPair source = pairs.getLast();
       pairs.add(pair(generation, Optional.of(source)));
       certificates.addFirst(
-          Pairs.certificate(source, pairs.getLast(), 40, List.of(1, 2, 3))); // as files lie
+          Pairs.certificate(source, pairs.getLast(), 40, List.of(1, 2, 3))); // in file order
     }
     GenesisPairId newest = pairs.getLast().id();
     AdmissionPolicy policy =

@@ -29,7 +29,7 @@ class ArchiveDialTest {
   }
 
   @Test
-  void whoIsRefusedByMainnetDialsTheArchiveOfThatHost() throws IOException {
+  void dialsTheArchiveOfAHostThatMovedToMainnet() throws IOException {
     InetAddress host = InetAddress.getLoopbackAddress();
     try (ServerSocket archive = new ServerSocket(AddressBook.ARCHIVE_PORT, 1, host);
         ListeningNode mainnet =

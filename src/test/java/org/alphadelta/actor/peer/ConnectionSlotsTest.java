@@ -18,7 +18,9 @@ import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.Test;
 
-/** A node with 16 slots, two of them for joiners, whose key is between those of two others. */
+/**
+ * Uses a node with 16 slots, two of them for joiners. Its key sorts between two other nodes' keys.
+ */
 class ConnectionSlotsTest {
   private static final List<PublicKey> KEYS =
       IntStream.rangeClosed(1, 3)
@@ -90,7 +92,7 @@ class ConnectionSlotsTest {
         since);
   }
 
-  /** Everybody asks in this order; whoever has to leave leaves. */
+  /** Allocates slots in this order, applies the evictions, and returns the remaining slots. */
   private static List<ConnectionSlots.Slot> arrive(List<ConnectionSlots.Slot> newcomers) {
     List<ConnectionSlots.Slot> present = new ArrayList<>();
     for (ConnectionSlots.Slot newcomer : newcomers) {
@@ -160,7 +162,7 @@ class ConnectionSlotsTest {
   }
 
   @Test
-  void whomThisNodeDialsFindsTheLastFreeSlots() {
+  void outboundConnectionsMayUseTheLastSlots() {
     List<ConnectionSlots.Slot> all = new ArrayList<>(strangers(40, Scope.FULL, 0));
     ConnectionSlots.Slot dialed = to(GREATER, false);
     all.add(dialed);
@@ -168,7 +170,7 @@ class ConnectionSlotsTest {
   }
 
   @Test
-  void aMemberOrPinnedPeerFindsASlotAmongStrangers() {
+  void memberOrPinnedPeerEvictsAnUntrustedPeer() {
     List<ConnectionSlots.Slot> all = new ArrayList<>(strangers(40, Scope.FULL, 0));
     all.addAll(strangers(40, Scope.BOOTSTRAP, 0));
     ConnectionSlots.Slot member = member(100, 0);
@@ -181,7 +183,7 @@ class ConnectionSlotsTest {
   }
 
   @Test
-  void idleStrangersKeepNobodyOutForLong() {
+  void evictsIdleUntrustedPeersAfterTheGracePeriod() {
     List<ConnectionSlots.Slot> idle = new ArrayList<>(strangers(40, Scope.FULL, 0));
     idle.addAll(strangers(40, Scope.BOOTSTRAP, 0));
     for (Scope scope : List.of(Scope.FULL, Scope.BOOTSTRAP)) {
@@ -195,7 +197,7 @@ class ConnectionSlotsTest {
   }
 
   @Test
-  void idleJoinersKeepNoOtherStrangerOutForLong() {
+  void evictsIdleJoinersAfterTheGracePeriod() {
     List<ConnectionSlots.Slot> all = new ArrayList<>(strangers(40, Scope.BOOTSTRAP, 0));
     all.addAll(strangers(40, Scope.FULL, LATER));
     List<ConnectionSlots.Slot> present = arrive(all);
@@ -204,7 +206,7 @@ class ConnectionSlotsTest {
   }
 
   @Test
-  void theManyNodesOfOneMemberDisplaceNoMoreStrangersThanItHasReservedSlots() {
+  void oneMemberEvictsNoMorePeersThanItsReservedSlots() {
     List<ConnectionSlots.Slot> all = new ArrayList<>(strangers(40, Scope.FULL, 0));
     IntStream.range(0, 40).forEach(i -> all.add(member(6, 0)));
     assertThat(arrive(all))
@@ -234,7 +236,7 @@ class ConnectionSlotsTest {
   }
 
   @Test
-  void whoIsRefusedIsToldWhy() {
+  void refusedPeerGetsTheReason() {
     List<ConnectionSlots.Slot> present = arrive(strangers(40, Scope.FULL, 0));
     ConnectionSlots.Slot newcomer = stranger(Scope.FULL, 80, 0);
     assertThat(SLOTS.allocate(newcomer, present))

@@ -27,17 +27,17 @@ import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.SignedEndpoint;
 import org.junit.jupiter.api.Test;
 
-/** What a node that searches a genesis dials, of many addresses. */
+/** Tests which of many addresses a node dials while it searches for a genesis. */
 class DialPlanTest {
   private static final int PEERS = 100;
 
   private final ServedPairs served = new ServedPairs(NetworkId.TESTNET);
   private final Dialing dialing = new Dialing();
 
-  /** A plan, and the book that it takes told addresses from. */
+  /** A plan and the address book that supplies its gossiped addresses. */
   private record Planned(DialPlan plan, AddressBook book) {}
 
-  /** For an operator who named so many peers. */
+  /** Returns a plan with this many configured peers. */
   private Planned plan(int configured) {
     Map<ListenAddress, Optional<PublicKey>> peers =
         IntStream.rangeClosed(1, configured)
@@ -99,18 +99,18 @@ class DialPlanTest {
   }
 
   @Test
-  void ofAddressesThatPeersToldNoMoreThanEightAreDialedUntilTheyHaveFailed() {
+  void dialsAtMostEightGossipedAddressesAtOnce() {
     Planned planned = plan(0);
     for (int i = 5; i <= 24; i++) {
       KeyPair stranger = Actors.pair(i);
-      Endpoint told =
+      Endpoint gossiped =
           new Endpoint(
               NetworkId.TESTNET,
               stranger.publicKey(),
               stranger.publicKey(),
               new ListenAddress("10.0.0.2", i),
               1);
-      planned.book().learn(List.of(SignedEndpoint.sign(told, stranger)), "a peer", 0);
+      planned.book().learn(List.of(SignedEndpoint.sign(gossiped, stranger)), "a peer", 0);
     }
     List<Dialing.Attempt> due = planned.plan().due(List.of(), 0);
     assertThat(due).hasSize(8);

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a listener can do in TLS to the node that dials it; no time-out of the node helps here. */
+/**
+ * Tests TLS attacks by a listener on the node that dials it. The node's timeouts are too long to
+ * help.
+ */
 @Tag("slow")
 class DialedListenerTest {
   /** The beginning of a hello that never ends, a byte behind each ticket. */
@@ -49,7 +52,7 @@ class DialedListenerTest {
         sendTicketsUntilItHangsUp(dialer);
       }
 
-      // Both are dialed again after the same pauses, unless one is banned.
+      // Both addresses have the same backoff, so both are dialed again unless one is banned.
       for (int i = 0; i < 4; i++) {
         other.accept().close();
       }

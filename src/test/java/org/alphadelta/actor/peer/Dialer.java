@@ -31,7 +31,7 @@ import org.alphadelta.wire.Side;
 import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
-/** A peer that the test controls byte by byte, from an address of loopback that it chooses. */
+/** A peer that the test controls byte by byte. It connects from a chosen loopback address. */
 final class Dialer implements AutoCloseable {
   private static final int PATIENCE_MILLIS = (int) ListeningNode.PATIENCE.toMillis();
 
@@ -42,7 +42,7 @@ final class Dialer implements AutoCloseable {
   private Phase phase = Phase.DIALING;
 
   private Dialer(String from, int port) throws IOException {
-    NodeTls tls = NodeTls.of(nodeKey); // before the time for a handshake runs
+    NodeTls tls = NodeTls.of(nodeKey); // before the handshake timeout starts
     plain.setTcpNoDelay(true);
     plain.setSoTimeout(PATIENCE_MILLIS);
     plain.bind(new InetSocketAddress(from, 0));
@@ -50,19 +50,19 @@ final class Dialer implements AutoCloseable {
     this.socket = tls.clientSocket(plain);
   }
 
-  /** A TCP connection, and nothing more. */
+  /** Returns a peer with only a TCP connection. */
   static Dialer connected(String from, int port) throws IOException {
     return new Dialer(from, port);
   }
 
-  /** After TLS, before the first message. */
+  /** Returns a peer that has completed TLS and sent no message. */
   static Dialer encrypted(String from, int port) throws IOException {
     Dialer dialer = new Dialer(from, port);
     dialer.socket.startHandshake();
     return dialer;
   }
 
-  /** After a complete handshake for the pair, as this validator if there is one. */
+  /** Returns a peer that has completed the handshake, optionally as a validator. */
   static Dialer established(String from, int port, Optional<KeyPair> validator) throws IOException {
     return established(from, port, validator, new Wanted.Pair(ListeningNode.PAIR.id()));
   }
@@ -85,7 +85,7 @@ final class Dialer implements AutoCloseable {
     return dialer;
   }
 
-  /** Says what it wants and nothing more. */
+  /** Sends only a hello. */
   void greet(Wanted wanted) throws IOException {
     for (HandshakeMessage message : handshake(Optional.empty(), wanted).begin().send()) {
       send(message);
@@ -124,33 +124,33 @@ final class Dialer implements AutoCloseable {
     out.flush();
   }
 
-  /** Says nothing, not even of TLS, until the other side hangs up; fails when it does not. */
+  /** Waits without sending anything until the node closes the connection, or fails. */
   void awaitPlainEnd() throws IOException {
     try {
       plain.getInputStream().readAllBytes();
     } catch (SocketException reset) {
-      // It has hung up, too.
+      // A reset also means that the node has closed the connection.
     }
   }
 
-  /** New keys for both directions (RFC 8446, 4.6.3). */
+  /** Updates the TLS keys in both directions (RFC 8446, 4.6.3). */
   void updateKeys() throws IOException {
     socket.startHandshake();
   }
 
-  /** Sends nothing more, without a word of TLS. */
+  /** Closes the TCP output without a TLS close notification. */
   void endOutput() throws IOException {
     plain.shutdownOutput();
   }
 
-  /** Below TLS. */
+  /** Writes bytes directly to the TCP socket. */
   void writePlain(byte... bytes) throws IOException {
     plain.getOutputStream().write(bytes);
   }
 
   /**
-   * Length and kind of a frame, and so many of its bytes, in pieces: the test measures what the
-   * other side of this process holds.
+   * Sends a frame header and {@code sent} bytes of content. It writes small pieces, so that its own
+   * buffers do not distort the heap measurement.
    */
   void begin(FrameKind kind, int length, int sent) throws IOException {
     int tag = kind.number() << 3 | 2;
@@ -167,7 +167,7 @@ final class Dialer implements AutoCloseable {
     }
   }
 
-  /** The next message; fails when the other side hangs up. */
+  /** Returns the next message, or fails if the connection closes. */
   WireMessage read() throws IOException {
     byte[] chunk = new byte[16 * 1024];
     while (true) {
@@ -201,7 +201,7 @@ final class Dialer implements AutoCloseable {
     } catch (java.net.SocketTimeoutException e) {
       throw e;
     } catch (IOException hungUp) {
-      // what was to be shown
+      // the expected outcome
     }
   }
 

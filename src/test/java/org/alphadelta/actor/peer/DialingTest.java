@@ -32,7 +32,7 @@ class DialingTest {
   }
 
   @Test
-  void thePauseDoublesWithEveryFailureUpToTheLongest() {
+  void backoffDoublesUpToItsMaximum() {
     long now = 0;
     for (long pause : new long[] {250, 500, 1000, 2000, 4000, 5000, 5000}) {
       fails(now);
@@ -43,7 +43,7 @@ class DialingTest {
   }
 
   @Test
-  void aHandshakeForgivesEarlierFailures() {
+  void successfulHandshakeResetsTheBackoff() {
     fails(0);
     fails(0);
     dialing.started(ATTEMPT, peer);
@@ -53,7 +53,7 @@ class DialingTest {
     assertThat(dialing.established(peer)).isEmpty();
   }
 
-  /** Peers choose the addresses: what is remembered of them has a limit. */
+  /** Peers choose the addresses, so the memory for them must be bounded. */
   @Test
   void theOldestFailureIsForgottenWhenTooManyAreRemembered() {
     fails(0);

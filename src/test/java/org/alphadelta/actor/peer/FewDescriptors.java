@@ -10,8 +10,8 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process with a peer port that takes all file descriptors left when it reads a byte, and gives
- * them back with the next one.
+ * A process with a peer port. It uses up all file descriptors when it reads a byte from standard
+ * input, and releases them at the next byte.
  */
 final class FewDescriptors {
   private FewDescriptors() {}
@@ -20,7 +20,7 @@ final class FewDescriptors {
     try (ListeningNode node =
         new ListeningNode(
             Path.of(args[0]), new HeapShare(150L << 20, 40, 64), ListeningNode.Patience.USUAL)) {
-      // Loads from directories of this build what a line takes; a jar is open already.
+      // Log once, so that the logging classes are loaded while descriptors are available.
       LoggerFactory.getLogger(FewDescriptors.class).warn("ready");
       say("port " + node.port);
       System.in.read();

@@ -28,16 +28,16 @@ class FewDescriptorsPeerPortTest {
   @TempDir private Path directory;
 
   @Test
-  void aPortWithoutDescriptorsRestsSaysSoOnceAndAcceptsAgain() throws IOException {
+  void pausesWithoutDescriptorsLogsOnceAndResumes() throws IOException {
     Path log = directory.resolve("log");
     Process process =
         FewDescriptorsProcess.start(
             FewDescriptors.class, log, directory.resolve("home").toString());
     try (BufferedReader out = process.inputReader(StandardCharsets.US_ASCII)) {
       int port = Integer.parseInt(out.readLine().replace("port ", ""));
-      // Loads what a connection takes: later no descriptor is left to open a class file with.
+      // Load the connection classes now, because class files cannot be opened later.
       Dialer.established(HERE, port, Optional.empty()).close();
-      // It stays, so that it frees no descriptor for the next one.
+      // Keep this connection open, so that it frees no descriptor.
       try (Dialer first = Dialer.established(HERE, port, Optional.empty())) {
         process.outputWriter().append('\n').flush();
         assertThat(out.readLine()).isEqualTo("full");
@@ -66,7 +66,7 @@ class FewDescriptorsPeerPortTest {
     }
   }
 
-  /** Whether it needs less than a third of a processor for a second. */
+  /** Returns whether the process uses less than a third of a core over one second. */
   private static boolean rests(Process process) throws InterruptedException {
     Duration before = process.info().totalCpuDuration().orElseThrow();
     assertThat(process.waitFor(1, TimeUnit.SECONDS)).isFalse();

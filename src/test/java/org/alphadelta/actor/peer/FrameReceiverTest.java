@@ -40,7 +40,7 @@ class FrameReceiverTest {
   }
 
   @Test
-  void whoHasSentItsFrameIsNotToBlameForHowLongThisNodeNeeds() {
+  void peerIsNotEvictedAsSlowOnceItsFrameHasArrived() {
     receiver.feed(FRAME.take(6));
     receiver.next(Phase.FULL);
     memory.forFrame(member, 900_000, () -> {});
@@ -48,7 +48,7 @@ class FrameReceiverTest {
     assertThat(memory.slowest()).contains(member.peer());
     receiver.feed(FRAME.drop(6));
     assertThat(receiver.next(Phase.FULL)).isInstanceOf(FrameRead.Whole.class);
-    assertThat(receiver.takeRoom()).isPresent();
+    assertThat(receiver.takeLease()).isPresent();
     assertThat(memory.slowest()).isEmpty();
   }
 }

@@ -20,7 +20,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeCertificate;
 import org.bouncycastle.math.ec.rfc7748.X25519;
 
-/** A client of TLS 1.3 (RFC 8446) that sends what no library would. It checks nothing. */
+/** A hand-written TLS 1.3 client (RFC 8446) that can send abusive records. It verifies nothing. */
 final class HandmadeTls implements AutoCloseable {
   private static final int HANDSHAKE = 22;
   private static final int ENCRYPTED = 23;
@@ -33,7 +33,7 @@ final class HandmadeTls implements AutoCloseable {
   private final List<Bytes> transcript = new ArrayList<>();
   private final Bytes traffic;
 
-  /** Returns after its Finished. */
+  /** Connects, and returns after sending the Finished message. */
   HandmadeTls(String from, int port) throws IOException, GeneralSecurityException {
     socket.setSoTimeout((int) ListeningNode.PATIENCE.toMillis());
     socket.bind(new InetSocketAddress(from, 0));
@@ -52,7 +52,7 @@ final class HandmadeTls implements AutoCloseable {
     sendFirst(own, join(certificate, proof, finished));
   }
 
-  /** Once: so many updates of keys in one record. */
+  /** Sends one record with this many key updates. May be called only once. */
   void updateKeys(int count) throws IOException, GeneralSecurityException {
     sendFirst(traffic, Bytes.ofHex("1800000100".repeat(count)));
   }
@@ -62,7 +62,7 @@ final class HandmadeTls implements AutoCloseable {
     try {
       socket.getInputStream().readAllBytes();
     } catch (SocketException reset) {
-      // It has hung up, too.
+      // A reset also means that the node has closed the connection.
     }
   }
 
@@ -106,7 +106,7 @@ final class HandmadeTls implements AutoCloseable {
     }
   }
 
-  /** The content of the next record of this type. */
+  /** Returns the content of the next record of this type. */
   private Bytes record(int type) throws IOException {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     int found = in.readUnsignedByte();
@@ -144,7 +144,7 @@ final class HandmadeTls implements AutoCloseable {
     return Bytes.of((byte) type, (byte) 3, (byte) 3, (byte) (length >> 8), (byte) length);
   }
 
-  /** A message, which is part of the transcript from now on. */
+  /** Builds a handshake message and adds it to the transcript. */
   private Bytes said(int type, Bytes body) {
     transcript.add(join(Bytes.of((byte) type), sized(3, body)));
     return transcript.getLast();

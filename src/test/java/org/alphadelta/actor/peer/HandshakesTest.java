@@ -25,7 +25,7 @@ class HandshakesTest {
     return handshakes.offer(range(address), name);
   }
 
-  /** Time passes until as many strangers' handshakes have begun. */
+  /** Advances time until this many untrusted handshakes have started. */
   private List<String> begun(int count) {
     List<String> begun = new ArrayList<>();
     while (begun.size() < count) {
@@ -36,7 +36,7 @@ class HandshakesTest {
   }
 
   @Test
-  void addressesTakeTurns() {
+  void servesAddressesRoundRobin() {
     for (int i = 0; i < 4; i++) {
       assertThat(offer(1, "greedy " + i)).isEmpty();
     }
@@ -46,7 +46,7 @@ class HandshakesTest {
 
   @Test
   void oneAddressHasFewConnectionsThatWait() {
-    for (int i = 0; i < Handshakes.MOST_WAITING_OF_RANGE; i++) {
+    for (int i = 0; i < Handshakes.MAX_WAITING_PER_RANGE; i++) {
       assertThat(offer(1, "" + i)).isEmpty();
     }
     assertThat(offer(1, "one more")).contains("one more");
@@ -54,8 +54,8 @@ class HandshakesTest {
   }
 
   @Test
-  void whereAllPlacesAreTakenAnAddressWithManyGivesOneToANewOne() {
-    for (int i = 0; i < Handshakes.MOST_WAITING; i++) {
+  void fullQueueEvictsFromTheAddressWithTheMostConnections() {
+    for (int i = 0; i < Handshakes.MAX_WAITING; i++) {
       assertThat(offer(i / 2, "" + i)).isEmpty();
     }
     assertThat(offer(10_000, "honest")).isPresent().isNotEqualTo(Optional.of("honest"));
@@ -63,7 +63,7 @@ class HandshakesTest {
 
   @Test
   void manyAddressesOfOneNetworkDelayAnotherNetworkByOneTurn() {
-    for (int i = 0; i < Handshakes.MOST_WAITING; i++) {
+    for (int i = 0; i < Handshakes.MAX_WAITING; i++) {
       assertThat(handshakes.offer(host(1, i), "greedy " + i)).isEmpty();
     }
     assertThat(offer(2, "honest")).contains("greedy 255");
@@ -71,9 +71,9 @@ class HandshakesTest {
   }
 
   @Test
-  void aStormBeginsNoMoreHandshakesThanTheShareOfStrangersPaysFor() {
+  void handshakeFloodStaysWithinTheUntrustedBudget() {
     int begun = 0;
-    int quiet = 60_000; // for which nothing is saved up
+    int quiet = 60_000; // idle time earns no credit
     for (now = quiet; now < quiet + 1_000; now++) {
       offer((int) now, "" + now);
       if (handshakes.next(now).isPresent()) {
@@ -84,9 +84,9 @@ class HandshakesTest {
   }
 
   @Test
-  void silentDialersGiveWayWhenOthersWaitAndOnlyThen() {
+  void abortsSilentHandshakesOnlyWhenOthersWait() {
     handshakes.begun("known", true, now);
-    for (int i = 0; i < Handshakes.MOST_OF_A_KIND; i++) {
+    for (int i = 0; i < Handshakes.MAX_PER_KIND; i++) {
       offer(i, "silent " + i);
       handshakes.begun(begun(1).getFirst(), false, now);
     }
@@ -94,25 +94,25 @@ class HandshakesTest {
     assertThat(handshakes.late(later)).isEmpty();
     offer(1_000, "honest");
     assertThat(handshakes.next(later)).isEmpty();
-    assertThat(handshakes.late(later)).hasSize(Handshakes.MOST_OF_A_KIND);
+    assertThat(handshakes.late(later)).hasSize(Handshakes.MAX_PER_KIND);
     handshakes.ended("silent 0");
     assertThat(handshakes.next(later)).contains("honest");
   }
 
   @Test
-  void knownHostsDoNotWaitForStrangers() {
-    for (int i = 0; i < Handshakes.MOST_OF_A_KIND; i++) {
+  void knownHostsDoNotWaitForUntrustedHosts() {
+    for (int i = 0; i < Handshakes.MAX_PER_KIND; i++) {
       handshakes.begun("stranger " + i, false, now);
     }
     assertThat(handshakes.admitsKnown(range(1), now)).isTrue();
-    for (int i = 0; i < Handshakes.MOST_OF_A_KIND; i++) {
+    for (int i = 0; i < Handshakes.MAX_PER_KIND; i++) {
       handshakes.begun("known " + i, true, now);
     }
     assertThat(handshakes.admitsKnown(range(1), now)).isFalse();
   }
 
   @Test
-  void aStormFromAKnownHostHasAPaceAndDelaysNoOther() {
+  void floodFromAKnownHostIsRateLimitedAndDelaysNoOtherHost() {
     for (int i = 0; i < Handshakes.BURST_OF_KNOWN; i++) {
       assertThat(handshakes.admitsKnown(range(1), now)).isTrue();
     }

@@ -21,7 +21,7 @@ class HeapShareTest {
   }
 
   @Test
-  void theOperatorIsToldWhatIsEnough() {
+  void errorNamesASufficientHeapSize() {
     String problem = new HeapShare(100L << 20, 40, 64).problem().orElseThrow();
     int least = Integer.parseInt(problem.replaceAll(".*at least (\\d+) MiB.*", "$1"));
     assertThat(new HeapShare((long) least << 20, 40, 64).problem()).isEmpty();

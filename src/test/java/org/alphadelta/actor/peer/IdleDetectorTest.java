@@ -16,7 +16,7 @@ class IdleDetectorTest {
   }
 
   @Test
-  void aWordInBetweenStartsAnew() {
+  void anyMessageResetsTheIdleCount() {
     assertThat(idle.ended()).isEqualTo(IdleDetector.Interval.QUIET);
     idle.heard();
     idle.heard();

@@ -28,15 +28,15 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 
 /**
- * The connections of a node on a port of loopback, in real time; the test plays its chain. Four
- * validators are members, and the operator named 127.0.0.1.
+ * A node's peer layer on a loopback port, in real time. The test plays its chain. Four validators
+ * are members, and 127.0.0.1 is a configured peer.
  */
 final class ListeningNode implements AutoCloseable {
   static final Committee MEMBERS = Actors.committee(4, 0);
   static final GenesisPair PAIR = Pairs.testnet(MEMBERS, 1000);
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** What of the node's patience a test shortens. */
+  /** The timeouts that a test can change. */
   record Patience(Duration handshake, Duration silence) {
     static final Patience USUAL = new Patience(Duration.ofSeconds(20), Duration.ofSeconds(60));
   }
@@ -53,7 +53,7 @@ final class ListeningNode implements AutoCloseable {
   final KeyPair nodeKey = KeyPair.generate(new SecureRandom());
   final ActorRef<Peers.Command> peers;
 
-  /** Gets what is for the ledger, for agreement and for the mempool. */
+  /** Receives the messages for the ledger, consensus and the mempool. */
   final TestProbe<PeerConnection.Event> chain = kit.createTestProbe();
 
   /** Names of the threads on which requests for blocks were read. */
@@ -63,7 +63,7 @@ final class ListeningNode implements AutoCloseable {
     this(home, memory, patience, List.of(new ListenAddress("127.0.0.1", 1)));
   }
 
-  /** {@code named}: by the operator, to be dialed. */
+  /** Starts the node. {@code named} lists the configured peers to dial. */
   ListeningNode(Path home, HeapShare memory, Patience patience, List<ListenAddress> named) {
     this.port = Ports.free(1, (int) ProcessHandle.current().pid()).getFirst();
     PeerSettings settings =
@@ -118,7 +118,7 @@ final class ListeningNode implements AutoCloseable {
     return answer.receiveMessage(PATIENCE).all();
   }
 
-  /** The next event of this kind; others before it are passed over. */
+  /** Returns the next event of this type, skipping others. */
   <E extends PeerConnection.Event> E next(Class<E> type) {
     while (true) {
       PeerConnection.Event event = chain.receiveMessage(PATIENCE);

@@ -70,7 +70,7 @@ class MessageRouterTest {
     return received(message);
   }
 
-  /** As its next recipient gets it. */
+  /** Returns the message as its next recipient receives it. */
   private PeerConnection.Received received(PeerMessage message) {
     return new PeerConnection.Received(connection, message, ++last);
   }
@@ -87,7 +87,7 @@ class MessageRouterTest {
   }
 
   @Test
-  void aQuestionWaitsUntilThereIsMemoryForItsAnswer() {
+  void requestWaitsForMemoryForItsResponse() {
     open();
     alpha.expectMessage(said(ALPHA));
     router.route(connection, arrived(DELTA));
@@ -100,22 +100,22 @@ class MessageRouterTest {
   }
 
   @Test
-  void aQuestionTakesNoMemoryWhileThePeerLeavesTheAnswerBeforeIt() {
+  void requestTakesNoMemoryWhileThePreviousResponseIsUnread() {
     open();
     store.expectMessage(said(new GenesisMessage.AttestationsRequest(NetworkId.TESTNET, 0)));
     Hash part = Sha256.plain(Bytes.EMPTY);
     PeerMessage chunk = new StateMessage.ChunkRequest(part, part);
     router.route(connection, arrived(chunk));
     assertThat(store.hasMessages()).isFalse();
-    assertThat(memory.used(PeerMemory.Part.STRANGERS)).isZero();
+    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isZero();
     gate.handled(1);
     router.routeWaiting(connection);
     store.expectMessage(received(chunk));
-    assertThat(memory.used(PeerMemory.Part.STRANGERS)).isPositive();
+    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isPositive();
   }
 
   @Test
-  void votesPassQuestionsThatWaitAndTooManyQuestionsStopTheConnection() {
+  void votesOvertakeWaitingRequestsAndTooManyRequestsPauseReading() {
     open();
     for (int i = 0; i <= MessageRouter.MAX_WAITING; i++) {
       assertThat(router.isReady()).isTrue();
@@ -126,11 +126,11 @@ class MessageRouterTest {
     assertThat(mempool.hasMessages()).isTrue();
     router.dropWaiting();
     gate.answered(FrameKind.BLOCKS_REQUEST);
-    assertThat(memory.used(PeerMemory.Part.STRANGERS)).isZero();
+    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isZero();
   }
 
   @Test
-  void whatIsAboutAChainGoesToThatChainAlone() {
+  void routesAChainMessageOnlyToItsChain() {
     open();
     delta.expectMessage(said(DELTA));
     assertThat(alpha.hasMessages()).isFalse();
@@ -144,7 +144,7 @@ class MessageRouterTest {
   }
 
   @Test
-  void attestationsGoToTheStoreAndToWhoeverSearches() {
+  void routesAttestationsToTheStoreAndTheSearch() {
     open();
     PeerConnection.Received attestations = said(new GenesisMessage.Attestations(List.of()));
     search.expectMessage(attestations);
@@ -152,10 +152,10 @@ class MessageRouterTest {
   }
 
   @Test
-  void whatNobodyHereTakesIsDropped() {
+  void dropsMessagesWithoutARecipient() {
     router.open(List.of(recipient(Destination.GENESIS_STORE, store)));
     said(ALPHA);
     assertThat(store.hasMessages()).isFalse();
-    assertThat(memory.used(PeerMemory.Part.STRANGERS)).isZero();
+    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isZero();
   }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What members make a listening node hold on its heap, over TLS on loopback. */
+/** Tests how much heap members can make a node hold, over TLS on loopback. */
 @Tag("slow")
 @Tag("heap")
 class PeerHeapTest {
@@ -59,7 +59,7 @@ class PeerHeapTest {
     void write() throws IOException;
   }
 
-  /** The node may hold 2 times 20 MiB for peers; what was declared here is 28 times 4 MiB. */
+  /** The node may hold two pools of 20 MiB, while the peers announce 28 frames of 4 MiB. */
   @Test
   void unfinishedFramesOfMembersTakeNoMoreThanTheirPartAndVotesArrive() throws Exception {
     long before = heldBytes();
@@ -115,13 +115,13 @@ class PeerHeapTest {
                   try {
                     writing.write();
                   } catch (IOException ended) {
-                    // the test is over, or the node had enough
+                    // the test is over, or the node has closed the connection
                   }
                 });
     writer.join(patience);
   }
 
-  /** The least of several looks: what others allocate between collection and look is not held. */
+  /** Returns the lowest of several heap measurements, to exclude short-lived allocations. */
   private static long heldBytes() {
     Runtime runtime = Runtime.getRuntime();
     return LongStream.range(0, 10)

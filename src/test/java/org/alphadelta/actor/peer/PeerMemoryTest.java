@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.wire.PeerClass;
 import org.junit.jupiter.api.Test;
 
-/** Two parts of 100 bytes. */
+/** Uses two pools of 100 bytes. */
 class PeerMemoryTest {
   private final AtomicLong nowNanos = new AtomicLong();
   private final PeerMemory memory = new PeerMemory(100, nowNanos::get);
@@ -31,7 +31,7 @@ class PeerMemoryTest {
   }
 
   @Test
-  void strangersLeaveTheMembersPartAlone() {
+  void untrustedPeersCannotUseTheMembersPool() {
     assertThat(ask(stranger("a"), 100).isHeld()).isTrue();
     assertThat(ask(stranger("b"), 1).isHeld()).isFalse();
     assertThat(ask(holder(PeerClass.MEMBER, "m"), 60).isHeld()).isTrue();
@@ -39,7 +39,7 @@ class PeerMemoryTest {
   }
 
   @Test
-  void whoWaitsIsServedInTurnHoweverMuchOneAsksFor() {
+  void grantsWaitingLeasesRoundRobin() {
     PeerMemory.Lease all = ask(stranger("a"), 100);
     for (int i = 1; i <= 3; i++) {
       ask(stranger("greedy"), 50 + i);
@@ -60,7 +60,7 @@ class PeerMemoryTest {
   }
 
   @Test
-  void releasingTwiceGivesNothingTwiceAndWhoGaveUpIsPassedOver() {
+  void ignoresADoubleReleaseAndSkipsCancelledLeases() {
     PeerMemory.Lease first = ask(stranger("a"), 60);
     PeerMemory.Lease second = ask(stranger("b"), 40);
     PeerMemory.Lease gone = ask(stranger("c"), 50);
@@ -70,7 +70,7 @@ class PeerMemoryTest {
     first.release();
     assertThat(served).containsExactly("d 60");
     assertThat(second.isHeld()).isTrue();
-    assertThat(memory.used(PeerMemory.Part.STRANGERS)).isEqualTo(100);
+    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isEqualTo(100);
   }
 
   @Test
@@ -86,16 +86,16 @@ class PeerMemoryTest {
   }
 
   @Test
-  void anAnswerThatIsThereAlreadyCountsAlthoughThereIsNoRoom() {
+  void countsAFinishedResponseEvenIfThePoolIsFull() {
     ask(stranger("a"), 100);
     PeerMemory.Lease answer = memory.ofAnswer(stranger("b"), 30);
-    assertThat(memory.used(PeerMemory.Part.STRANGERS)).isEqualTo(130);
+    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isEqualTo(130);
     answer.release();
-    assertThat(memory.used(PeerMemory.Part.STRANGERS)).isEqualTo(100);
+    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isEqualTo(100);
   }
 
   @Test
-  void whatCanNeverFitIsAMistakeOfOurs() {
+  void throwsForALeaseLargerThanThePool() {
     assertThatThrownBy(() -> ask(stranger("a"), 101)).isInstanceOf(IllegalStateException.class);
   }
 }

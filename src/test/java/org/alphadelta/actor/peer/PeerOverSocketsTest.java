@@ -86,7 +86,7 @@ class PeerOverSocketsTest {
   }
 
   @Test
-  void recipientsHearOfAPeerWithItsClassBeforeItsFirstMessage() throws IOException {
+  void recipientsLearnOfAClassifiedPeerBeforeItsFirstMessage() throws IOException {
     ListeningNode node = node();
     Dialer member = member(node, 1);
     member.send(BLOCKS);
@@ -104,7 +104,7 @@ class PeerOverSocketsTest {
   }
 
   @Test
-  void aStrangersLargeFrameIsRefusedOnItsFirstBytes() throws IOException {
+  void rejectsALargeFrameOfAnUntrustedPeerOnItsFirstBytes() throws IOException {
     ListeningNode node = node();
     for (FrameKind kind : List.of(FrameKind.PROPOSAL, FrameKind.BLOCKS_RESPONSE)) {
       Dialer stranger = stranger(node);
@@ -116,9 +116,9 @@ class PeerOverSocketsTest {
   }
 
   @Test
-  void aLargeAnswerIsTakenFromTheOneAskedOnce() throws IOException {
+  void acceptsOneLargeResponsePerRequest() throws IOException {
     ListeningNode node = node();
-    Dialer asked = member(node, 1); // a stranger would be read for many seconds
+    Dialer asked = member(node, 1); // an untrusted peer would be throttled for many seconds
     Bytes content = Bytes.of(new byte[Limits.PARAMETERS_BYTES]);
     Cid cid = Cid.ofContent(content);
     TestProbe<PeerConnection.Event> store = node.kit.createTestProbe();
@@ -142,7 +142,7 @@ class PeerOverSocketsTest {
   }
 
   @Test
-  void whoWantsAnotherChainIsToldBothHashesAndTheCertificatesInOneRoundTrip() throws IOException {
+  void refusalOfAnotherChainCarriesBothHashesAndTheCertificates() throws IOException {
     ListeningNode node = node();
     GenesisPairId here = ListeningNode.PAIR.id();
     GenesisPairId other = Pairs.testnet(ListeningNode.MEMBERS, 2_000).id();
@@ -241,7 +241,7 @@ class PeerOverSocketsTest {
   }
 
   @Test
-  void aHandshakeHasItsTimeHoweverPatientTheNodeIsLater() throws IOException {
+  void handshakeTimeoutIsIndependentOfTheIdleTimeout() throws IOException {
     ListeningNode node =
         node(new ListeningNode.Patience(Duration.ofSeconds(4), Duration.ofMinutes(5)));
     keep(Dialer.encrypted(HERE, node.port)).readToTheEnd();
@@ -295,7 +295,7 @@ class PeerOverSocketsTest {
   }
 
   @Test
-  void whoCausesALargeAnswerIsReadOnWhenItsShareHasPaidForIt() throws IOException {
+  void pausesReadingUntilALargeResponseIsPaidFor() throws IOException {
     ListeningNode node = node();
     Dialer stranger = stranger(node);
     PeerConnection connection = node.next(PeerConnection.Opened.class).connection();
@@ -323,7 +323,7 @@ class PeerOverSocketsTest {
       last = node.next(PeerConnection.Received.class);
     }
     node.chain.expectNoMessage(silence.multipliedBy(2));
-    member.read(PeerMessage.Ping.class); // nor does it take this node for silent
+    member.read(PeerMessage.Ping.class); // the node keeps pinging the throttled peer
     last.done();
     node.next(PeerConnection.Received.class);
   }
@@ -350,7 +350,7 @@ class PeerOverSocketsTest {
   }
 
   @Test
-  void oneAddressOfStrangersLeavesPlacesForOthersAndForMembers() throws Exception {
+  void oneUntrustedAddressCannotTakeAllSlots() throws Exception {
     ListeningNode node = node();
     for (int i = 0; i < 30; i++) {
       dialers.add(Dialer.connected("127.0.1.1", node.port));
@@ -383,15 +383,15 @@ class PeerOverSocketsTest {
   void silentDialersOfManyAddressesGiveWayAndOneAddressHasFewThatWait() throws Exception {
     ListeningNode node =
         node(new ListeningNode.Patience(Duration.ofMinutes(5), Duration.ofMinutes(5)));
-    for (int i = 0; i < 2 * Handshakes.MOST_OF_A_KIND; i++) {
+    for (int i = 0; i < 2 * Handshakes.MAX_PER_KIND; i++) {
       keep(Dialer.connected("127.0.2." + (1 + i), node.port));
     }
     dialers.getFirst().awaitPlainEnd();
     keep(Dialer.established("127.0.4.1", node.port, Optional.empty()));
-    for (int i = 0; i < 10 * Handshakes.MOST_WAITING_OF_RANGE; i++) {
+    for (int i = 0; i < 10 * Handshakes.MAX_WAITING_PER_RANGE; i++) {
       keep(Dialer.connected("127.0.1.1", node.port));
     }
-    // A handshake that begins meanwhile makes room for one of them.
+    // A handshake that starts in the meantime frees a queue position.
     assertThat(dialers.subList(dialers.size() - 4, dialers.size()))
         .anySatisfy(
             late ->

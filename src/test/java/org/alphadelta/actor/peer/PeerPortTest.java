@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class PeerPortTest {
   private static final String HERE = "127.0.3.1";
 
-  /** A machine of several ends its node and keeps its process, which would keep the connection. */
+  /** A clustered machine stops its node but keeps its process, so the connection would leak. */
   @Test
   void aConnectionThatComesAsThePortEndsIsClosed() throws IOException {
     AcceptPause pause =
@@ -43,11 +43,11 @@ class PeerPortTest {
   private static void awaitEnd(Socket dialer) throws IOException {
     try (dialer) {
       dialer.setSoTimeout((int) ListeningNode.PATIENCE.toMillis());
-      // The system forgets without a word a connection whose last step it has not seen.
+      // The kernel silently drops a half-open connection, so write to provoke a reset.
       dialer.getOutputStream().write(0);
       assertThat(dialer.getInputStream().read()).isEqualTo(-1);
     } catch (SocketException reset) {
-      // It has ended, too.
+      // A reset also means that the connection is closed.
     }
   }
 }

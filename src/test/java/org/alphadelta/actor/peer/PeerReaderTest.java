@@ -23,7 +23,7 @@ class PeerReaderTest {
       new PeerBudgets(new PeerMemory(1 << 30, () -> 0), new WorkBudget());
   private final PeerReader reader = connection();
 
-  /** Another connection of the same stranger. */
+  /** Returns another connection of the same untrusted peer. */
   private PeerReader connection() {
     return new PeerReader(
         new RemotePeer(
@@ -51,7 +51,7 @@ class PeerReaderTest {
   }
 
   @Test
-  void aStrangerWaitsAfterALargeAnswerAndNotAfterASmallOne() {
+  void throttlesAnUntrustedPeerOnlyAfterALargeResponse() {
     reader.sending(answer(100));
     assertThat(pauses).isEmpty();
     reader.sending(answer(Limits.PARAMETERS_BYTES));
@@ -61,7 +61,7 @@ class PeerReaderTest {
   }
 
   @Test
-  void whoConnectsAgainWaitsForWhatItOwes() {
+  void debtSurvivesAReconnection() {
     connection().route(List.of());
     assertThat(pauses).isEmpty();
     reader.sending(answer(Limits.PARAMETERS_BYTES));

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** TCP and TLS of a listening node, below its frames; no time-out of the node helps here. */
+/** Tests a listening node's TCP and TLS layers. The node's timeouts are too long to help. */
 @Tag("slow")
 class PeerSocketTest {
   private static final String HERE = "127.0.0.1";
@@ -115,10 +115,10 @@ class PeerSocketTest {
   @Test
   void aPeerThatReadsNoAnswerToItsUpdatesOfKeysIsNotReadOn() throws IOException {
     member.send(STATUS);
-    node.next(PeerConnection.Received.class).done(); // all recipients have heard of it
+    node.next(PeerConnection.Received.class).done(); // all recipients now know the connection
     fillTheSockets();
 
-    // A socket takes some bytes more before it says so, and may take the first answer.
+    // A full socket may still take a few bytes, including the first reply.
     for (int i = 0; i < 3; i++) {
       member.updateKeys();
       awaitRest();
@@ -144,7 +144,7 @@ class PeerSocketTest {
   }
 
   @Test
-  void whatTheSocketRefusesIsWrittenWhenItIsRead() throws IOException {
+  void resumesWritingWhenThePeerReads() throws IOException {
     PeerMessage file = fillTheSockets();
 
     for (int i = 0; i < 2; i++) {
@@ -164,7 +164,7 @@ class PeerSocketTest {
   }
 
   @Test
-  void aPeerThatIsNotReadCostsNoProcessorAndIsReadOnWhereItWas() throws IOException {
+  void pausedPeerUsesNoCpuAndResumesWithoutLoss() throws IOException {
     int count = 5 * ReadGate.WINDOW_MESSAGES;
     member.write(frames(count));
     member.endOutput();
@@ -178,9 +178,9 @@ class PeerSocketTest {
     }
   }
 
-  /** As a connection that writes a long answer does, piece by piece. */
+  /** A connection that writes a long response piece by piece behaves like this mailbox. */
   @Test
-  void aMailboxThatComesAgainAndAgainRunsOnceBetweenTwoLooksAtTheSockets() throws Exception {
+  void busyMailboxRunsOnceBetweenTwoSocketPolls() throws Exception {
     Pipe pipe = Pipe.open();
     AtomicInteger looks = new AtomicInteger();
     CompletableFuture<Integer> looksInTenRuns = new CompletableFuture<>();
@@ -214,7 +214,7 @@ class PeerSocketTest {
         .lookup(DispatcherSelector.fromConfig("adn-members-dispatcher"));
   }
 
-  /** Until the thread of the connection takes next to no time. */
+  /** Waits until the connection's thread is nearly idle. */
   private void awaitRest() {
     AtomicReference<Thread> loop = new AtomicReference<>();
     loop().execute(() -> loop.set(Thread.currentThread()));
@@ -234,11 +234,11 @@ class PeerSocketTest {
             });
   }
 
-  /** A machine of several starts its next node in the same process. */
+  /** A clustered machine starts its next node in the same process. */
   @Test
   void aNodeThatEndsLeavesNoConnectionAndFreesItsPort() throws IOException {
     List<Dialer> waiting = new ArrayList<>();
-    for (int i = 0; i < 2 * Handshakes.MOST_OF_A_KIND; i++) {
+    for (int i = 0; i < 2 * Handshakes.MAX_PER_KIND; i++) {
       waiting.add(Dialer.connected("127.0.1." + (1 + i), node.port));
     }
     Dialer.encrypted(HERE, node.port).close(); // all before it are accepted

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a chain hears of its sessions, and in which order. One probe is connection and chain. */
+/** Tests the order of connection events. One probe plays both the connection and the chain. */
 class PeersTest {
   private static final Committee MEMBERS = Actors.committee(4, 0);
   private static final GenesisPair PAIR = Pairs.testnet(MEMBERS, 1000);
@@ -74,7 +74,7 @@ class PeersTest {
     return connection;
   }
 
-  /** The chains hear of a connection before what its peer sends. */
+  /** Asserts that the chains learn of a connection before its messages are routed. */
   private void hearsOf(PeerConnection connection) {
     assertThat(all.receiveMessage(Life.PATIENCE)).isEqualTo(new PeerConnection.Opened(connection));
     assertThat(all.receiveMessage(Life.PATIENCE)).isInstanceOf(Peer.Route.class);
@@ -97,14 +97,14 @@ class PeersTest {
   }
 
   @Test
-  void aChainHearsOfASessionBeforeWhatTheSessionSays() {
+  void chainLearnsOfAConnectionBeforeItsMessages() {
     serve();
     PeerConnection connection = established();
     hearsOf(connection);
   }
 
   @Test
-  void aChainThatIsServedAgainHearsOfASessionOnce() {
+  void repeatedServeDoesNotRepeatOpened() {
     serve();
     PeerConnection connection = established();
     serve();
@@ -117,7 +117,7 @@ class PeersTest {
   }
 
   @Test
-  void aChainThatIsServedLaterHearsOfTheSessionsThatAreThere() {
+  void chainServedLaterLearnsOfExistingConnections() {
     PeerConnection connection = established();
     assertThat(all.receiveMessage(Life.PATIENCE)).isInstanceOf(Peer.Route.class);
     serve();
@@ -125,7 +125,7 @@ class PeersTest {
   }
 
   @Test
-  void whoIsServedLaterOfAPairHearsOfTheSessionsAndTheOthersDoNotHearAgain() {
+  void onlyNewRecipientsLearnOfExistingConnections() {
     serve();
     PeerConnection connection = established();
     hearsOf(connection);
@@ -142,7 +142,7 @@ class PeersTest {
    * A transaction or a vote would end the connection of a peer that catches up with an old chain.
    */
   @Test
-  void agreementAndMempoolNeverHearOfAPeerThatMayOnlyRead() {
+  void consensusAndMempoolNeverLearnOfAReadOnlyPeer() {
     TestProbe<PeerConnection.Event> refused = life.probe();
     peers.tell(
         new Peers.Serve(

@@ -21,7 +21,7 @@ class ReadGateTest {
   }
 
   @Test
-  void whatIsNotHandledClosesTheGateUntilItIs() {
+  void unhandledMessagesPauseReading() {
     long first = delivered(ONE, ReadGate.WINDOW_BYTES);
     assertThat(gate.isOpen()).isTrue();
     delivered(ONE, 1);
@@ -42,7 +42,7 @@ class ReadGateTest {
   }
 
   @Test
-  void whoHandlesAMessageTwiceOpensNothing() {
+  void repeatedAcknowledgementHasNoEffect() {
     long small = delivered(ONE, 1);
     delivered(ONE, ReadGate.WINDOW_BYTES + 1);
     gate.handled(small);
@@ -52,7 +52,7 @@ class ReadGateTest {
   }
 
   @Test
-  void aRecipientThatHasStoppedKeepsNoGateClosed() {
+  void stoppedRecipientDoesNotBlockReading() {
     delivered(ONE, ReadGate.WINDOW_BYTES + 1);
     delivered(OTHER, 1);
     gate.stopped(ONE);
@@ -71,9 +71,9 @@ class ReadGateTest {
     long first = gate.delivered(ONE, FrameKind.ATTESTATIONS, 1, lease);
     long second = gate.delivered(OTHER, FrameKind.ATTESTATIONS, 1, lease);
     gate.handled(first);
-    assertThat(memory.used(PeerMemory.Part.STRANGERS)).isEqualTo(700);
+    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isEqualTo(700);
     gate.handled(second);
-    assertThat(memory.used(PeerMemory.Part.STRANGERS)).isZero();
+    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isZero();
   }
 
   @Test

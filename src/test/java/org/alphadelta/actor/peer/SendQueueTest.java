@@ -46,7 +46,7 @@ class SendQueueTest {
   }
 
   @Test
-  void theUrgentLeavesBeforeProposalsAndProposalsBeforeTheRestWhateverCameFirst() {
+  void sendsLanesInOrderOfPriority() {
     for (WireMessage message : List.of(BULK, STATUS, URGENT, BULK)) {
       assertThat(put(message)).isTrue();
     }
@@ -54,7 +54,7 @@ class SendQueueTest {
   }
 
   @Test
-  void aFrameThatHasBegunIsCompletedBeforeWhatIsUrgent() {
+  void finishesAPartlyWrittenFrameBeforeAnUrgentFrame() {
     put(BULK);
     put(BULK);
     Bytes begun = Bytes.of(queue.take().bytes().toArray());
@@ -64,7 +64,7 @@ class SendQueueTest {
   }
 
   @Test
-  void whoeverWaitsIsToldWhenTheLastPieceOfItsFrameLeaves() {
+  void runsTheCallbackWithTheLastPieceOfItsFrame() {
     List<String> told = new ArrayList<>();
     queue.put(new SharedFrame(BULK), () -> told.add("bulk"));
     queue.put(new SharedFrame(URGENT), () -> told.add("urgent"));
@@ -100,7 +100,7 @@ class SendQueueTest {
   }
 
   @Test
-  void whatWasTakenMakesRoomAgain() {
+  void takingFramesFreesCapacity() {
     while (put(BULK)) {}
     drain();
     assertThat(put(BULK)).isTrue();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class StaleNodesTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
   private static final PublicKey SELF = Actors.v(9);
-  private static final long LATER = StaleNodes.PATIENCE_MILLIS;
+  private static final long LATER = StaleNodes.GRACE_MILLIS;
   private static final ActorTestKit KIT = ActorTestKit.create();
 
   private final PeerConnection member = peer(1, PeerClass.MEMBER);
@@ -43,13 +43,13 @@ class StaleNodesTest {
   }
 
   private List<String> look(long nowMillis) {
-    return log.news(
+    return log.newWarnings(
         new UpgradeAnnouncements(Optional.of(120L), PAIR.committee(), List.of(member, stranger)),
         nowMillis);
   }
 
   @Test
-  void aMemberThatStaysStaleIsLoggedOnceAndAStrangerNever() {
+  void logsAStaleMemberOnceAndNeverAnUntrustedPeer() {
     assertThat(look(0)).isEmpty();
     assertThat(look(LATER - 1)).isEmpty();
     assertThat(look(LATER))

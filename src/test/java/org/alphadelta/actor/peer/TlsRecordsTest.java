@@ -46,7 +46,7 @@ class TlsRecordsTest {
   }
 
   @Test
-  void whoSendsFewRecordsIsNotHeldUp() {
+  void doesNotThrottleAPeerWithFewRecords() {
     debt = Duration.ofHours(1);
     for (int i = 1; i < TlsRecords.PAID_TOGETHER; i++) {
       assertThat(records.add(SHORT)).isZero();
@@ -55,7 +55,7 @@ class TlsRecordsTest {
 
   @Test
   void aSenderInDebtWaitsFirstAndIsChargedThen() {
-    whoSendsFewRecordsIsNotHeldUp();
+    doesNotThrottleAPeerWithFewRecords();
 
     assertThat(records.add(SHORT)).isEqualTo(debt);
     assertThat(records.isPaused()).isTrue();
@@ -67,8 +67,7 @@ class TlsRecordsTest {
 
   @Tag("slow")
   @Test
-  void aStrangerWhoseRecordsHoldAByteEachIsReadAtThePaceOfItsShare(@TempDir Path home)
-      throws Exception {
+  void throttlesOneByteRecordsToTheUntrustedBudget(@TempDir Path home) throws Exception {
     HeapShare memory = new HeapShare(150L << 20, 40, 64);
     try (ListeningNode node = new ListeningNode(home, memory, ListeningNode.Patience.USUAL);
         Dialer stranger = Dialer.established("127.0.0.1", node.port, Optional.empty())) {

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Strangers that look for work or memory of a node that nobody pays for, over TLS on loopback. */
+/**
+ * Tests that untrusted peers cannot use CPU or memory without being charged, over TLS on loopback.
+ */
 @Tag("slow")
 class UnpaidWorkTest {
   private static final PeerMessage BLOCKS = new PeerMessage.BlocksRequest(ChainKind.ALPHA, 1, 1);
@@ -60,9 +62,7 @@ class UnpaidWorkTest {
     return new GenesisMessage.ParametersResponse(CID, Bytes.of(new byte[bytes]));
   }
 
-  /**
-   * The next message is not read before so much work is paid; a slow machine takes longer still.
-   */
+  /** Asserts that the next message is not read before this much work has been paid for. */
   private void isReadAfter(long startNanos, long workNanos) throws IOException {
     stranger.send(BLOCKS);
     node.next(PeerConnection.Received.class);
@@ -85,7 +85,7 @@ class UnpaidWorkTest {
     connection.send(file(Limits.PARAMETERS_BYTES));
     String ping = Frames.encode(new PeerMessage.Ping(1)).hex();
 
-    stranger.write(Bytes.ofHex(ping.repeat(4 * FrameWriter.MOST_FRAMES_OF_STRANGER)).toArray());
+    stranger.write(Bytes.ofHex(ping.repeat(4 * FrameWriter.MAX_UNTRUSTED_FRAMES)).toArray());
 
     node.next(PeerConnection.Closed.class);
   }

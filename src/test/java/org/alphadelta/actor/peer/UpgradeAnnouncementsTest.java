@@ -65,7 +65,7 @@ class UpgradeAnnouncementsTest {
   }
 
   @Test
-  void openConnectionsAndLaterHellosHearOfAnUpgradeAndWhoDoesNotKnowItIsStale() throws IOException {
+  void announcesAnUpgradeAndMarksUnawarePeersAsStale() throws IOException {
     try (Dialer knowing = member(1);
         Dialer behind = member(2)) {
       await(() -> connections().all().size() == 2);

@@ -12,17 +12,14 @@ import org.alphadelta.wire.PeerClass;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Everybody works as soon as it may, in pieces of a tenth of a millisecond. */
+/** Simulates peers that cause 0.1 ms of work as often as they are allowed to. */
 class WorkBudgetTest {
   private static final long WORK = 100_000;
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
   private final WorkBudget budget = new WorkBudget();
 
-  /**
-   * What each connection did until then, in milliseconds of work for each second; the names are
-   * those of their holders.
-   */
+  /** Runs the simulation and returns each connection's work in milliseconds per second. */
   private static double[] run(
       WorkBudget budget, PeerClass peerClass, List<CostAccount> connections, int seconds) {
     long[] next = new long[connections.size()];
@@ -43,7 +40,7 @@ class WorkBudgetTest {
   }
 
   @Test
-  void allStrangersTogetherGetTheirShareHoweverManyTheyAre() {
+  void untrustedPeersShareOneBudget() {
     for (int holders : new int[] {1, 10, 200}) {
       double all =
           Arrays.stream(run(new WorkBudget(), PeerClass.STRANGER, holders(holders), 10)).sum();
@@ -52,7 +49,7 @@ class WorkBudgetTest {
   }
 
   @Test
-  void addressesThatWantMoreThanThereIsGetTheSame() {
+  void busyAddressesGetEqualShares() {
     double[] each = run(budget, PeerClass.STRANGER, holders(10), 20);
     assertThat(Arrays.stream(each).min().orElseThrow())
         .isGreaterThan(Arrays.stream(each).max().orElseThrow() / 2);
@@ -69,7 +66,7 @@ class WorkBudgetTest {
   }
 
   @Test
-  void strangersCostAMemberNothingAndMembersEachOther() {
+  void eachMemberHasAnIndependentBudget() {
     run(budget, PeerClass.STRANGER, holders(50), 2);
     for (int i = 0; i < 1_000; i++) {
       budget.spend(PeerClass.MEMBER, CostAccount.single("hostile"), 10 * WORK, 2 * SECOND);
@@ -112,7 +109,7 @@ class WorkBudgetTest {
   /** Half a second of work at once, a long time after the last. */
   @Test
   @Tag("slow")
-  void whatIsNotUsedIsSavedForAMomentOnly() {
+  void unusedBudgetAccumulatesOnlyBriefly() {
     budget.spend(PeerClass.STRANGER, CostAccount.single("first"), WORK, 0);
     budget.spend(PeerClass.MEMBER, CostAccount.single("member"), WORK, 0);
     Duration stranger = Duration.ZERO;
