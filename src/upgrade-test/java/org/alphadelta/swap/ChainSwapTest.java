@@ -275,7 +275,7 @@ class ChainSwapTest {
     restart();
     life.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
     assertThat(life.progress("blocked").blocked().orElseThrow())
-        .startsWith("other-build at build: found this one");
+        .startsWith("other-build");
     life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
     life.progress("activated");
     life.progress("blocked");

@@ -169,10 +169,8 @@ public final class RecordedGovernance {
                     new Objection(
                         approval.at(),
                         "the proposal was approved although rule "
-                            + rule.name()
-                            + " "
-                            + rule.have()
-                            + ", needed "
+                            + rule.name() + " counted " + rule.have()
+                            + " and needs "
                             + rule.need())));
     if (approval.event().height() != proposal.terms().activationHeight()) {
       objections.add(

@@ -104,7 +104,7 @@ class JournalVerifierTest {
                         Histories.PUBLICS,
                         ProposalStatus.REJECTED))),
         told(
-            "with governors_yes 2, needed 3",
+            "governors_yes counted 2 and needs 3",
             "ratifier",
             h -> {
               h.governor.set(5, Histories.vote(3, Role.GOVERNOR, Ballot.NO, 12));
@@ -271,7 +271,7 @@ class JournalVerifierTest {
     }
     VerificationReport missing = VERIFIER.verify(RecordSource.of(spoiled.get(0)));
     assertThat(missing.findings().get(0).sentence())
-        .isEqualTo("wrong governor 6: found sequence 6, expected 5");
+        .isEqualTo("wrong governor 6: found sequence number 6, expected 5");
   }
 
   @Test
