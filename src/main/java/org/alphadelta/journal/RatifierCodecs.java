@@ -23,9 +23,9 @@ final class RatifierCodecs {
           ProposalApproved.CODEC,
           e ->
               sentence(e, "approved proposal ", "")
-                  + "; "
+                  + ". Validators remaining on the source chain: "
                   + e.stayers().size()
-                  + " validators remain on the source chain.");
+                  + ".");
 
   private static final EventCodec<ProposalClosed> CLOSED =
       new EventCodec<>(

@@ -274,8 +274,7 @@ class ChainSwapTest {
     build = BuildInfo.Kind.DEV;
     restart();
     life.swap.tell(new Prepare(WORLD.sourceId(), WORLD.proposal));
-    assertThat(life.progress("blocked").blocked().orElseThrow())
-        .startsWith("other-build");
+    assertThat(life.progress("blocked").blocked().orElseThrow()).startsWith("other-build");
     life.swap.tell(new Activate(WORLD.sourceId(), WORLD.certificate));
     life.progress("activated");
     life.progress("blocked");

@@ -76,7 +76,7 @@ class ForgedJournalTest {
             on(VoteRecorded.class, e -> vote(e, Ballot.NO))),
         told(
             "governor",
-            "no public of the committee",
+            "not a public member",
             on(
                 VoteRecorded.class,
                 e -> new VoteRecorded(e.chain(), e.proposal(), e.voter(), Role.PUBLIC, e.cast()))),

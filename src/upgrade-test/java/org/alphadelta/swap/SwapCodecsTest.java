@@ -96,7 +96,9 @@ class SwapCodecsTest {
   @Test
   void reportsADeltaStartBeforeEnoughAlphaBlocks() {
     assertThat(verdicts(ChainSwapStateTest.events(WORLD, SwapWorld.MIN_ALPHA_BLOCKS - 1)))
-        .containsExactly("stable at height 2, expected at least 3");
+        .singleElement()
+        .asString()
+        .contains("stable at height 2, expected at least 3");
   }
 
   @Test

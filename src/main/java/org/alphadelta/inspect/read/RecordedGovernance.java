@@ -169,7 +169,9 @@ public final class RecordedGovernance {
                     new Objection(
                         approval.at(),
                         "the proposal was approved although rule "
-                            + rule.name() + " counted " + rule.have()
+                            + rule.name()
+                            + " counted "
+                            + rule.have()
                             + " and needs "
                             + rule.need())));
     if (approval.event().height() != proposal.terms().activationHeight()) {

@@ -177,7 +177,7 @@ public final class Timeline {
 
     private long take(StoredEntry entry) {
       if (entry.sequence() > next && !isBeginning(entry)) {
-        skip(entry.sequence() - 1, "missing from the journal");
+        skip(entry.sequence() - 1, "the record is missing");
       }
       switch (entry) {
         case StoredEntry.Recorded(long sequence, JournalRecord record) -> {

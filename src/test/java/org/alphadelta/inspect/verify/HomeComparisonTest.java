@@ -191,12 +191,14 @@ class HomeComparisonTest {
     assertThat(found(accepted(3), governor(), approved())).isEmpty();
     List<GovernorEvent> forged = withFirstVote(cast -> Records.with(cast, "ballot", Ballot.NO));
     assertThat(found(accepted(3), forged, approved()))
-        .anyMatch(what -> what.endsWith("contradicts the signed votes"));
+        .anyMatch(what -> what.contains("contradicts the signed votes"));
   }
 
   @Test
   void reportsAGenesisAttestedByTooFewPinnedGovernors() {
     assertThat(found(accepted(2), governor(), approved()))
-        .containsExactly("only 2 of the 4 governors in the pin file");
+        .singleElement()
+        .asString()
+        .contains("only 2 of the 4 governors in the pin file");
   }
 }

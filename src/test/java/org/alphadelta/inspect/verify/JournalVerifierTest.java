@@ -125,7 +125,7 @@ class JournalVerifierTest {
             "governor",
             h -> h.governor.set(6, Histories.vote(4, Role.GOVERNOR, Ballot.YES, 12))),
         told(
-            "no governor of the committee",
+            "not a governor member",
             "governor",
             h -> h.governor.add(7, Histories.vote(6, Role.GOVERNOR, Ballot.ABSTAIN, 12))),
         told(

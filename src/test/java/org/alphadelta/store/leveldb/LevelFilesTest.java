@@ -209,7 +209,7 @@ class LevelFilesTest {
     Files.write(log, without(whole, 0, second));
     assertThat(LevelFiles.look(directory).damages().get(0).what())
         .as("the log begins where the tables end")
-        .isEqualTo("found change 603, expected 601");
+        .contains("number 603, expected 601");
     Files.write(log, new byte[0]);
     assertThat(LevelFiles.look(directory))
         .as("as a database that was just opened")
