@@ -1,12 +1,15 @@
 /**
- * Agreement on one chain's blocks: Tendermint (arXiv 1807.04938, Algorithm 1) as pure functions of
- * values, with the sign-state rule and the order of log, signature and send. Rule numbers in
- * comments refer to {@code docs/agreement-rules.md}, line numbers (L22) to the paper.
+ * Tendermint consensus (arXiv 1807.04938, Algorithm 1) for one chain, without threads, clocks,
+ * sockets or knowledge of block contents.
  *
- * <p>Must not know: what a block contains, clocks, randomness, threads, sockets, files. Read first:
- * {@link org.alphadelta.consensus.round.RoundState}, {@link
- * org.alphadelta.consensus.round.VoteKeeper}, {@link org.alphadelta.consensus.round.Driver}, then
- * {@link org.alphadelta.consensus.engine.Engine}, which surrounds them.
+ * <p>In comments, "consensus rule 19" refers to {@code docs/agreement-rules.md}, and "L22" or
+ * "paper line 22" refers to Algorithm 1. There are two additions to the paper: (a) a re-proposal
+ * carries the polka certificate of its valid round, and (b) validators broadcast polka
+ * certificates.
+ *
+ * <p>Read the subpackages in this order: {@code message} (votes, proposals and certificates),
+ * {@code round} (the state machine), {@code signing} (double-signing protection) and {@code engine}
+ * (write-ahead log and peer messages).
  */
 @NullMarked
 package org.alphadelta.consensus;

@@ -3,8 +3,8 @@ package org.alphadelta.core;
 import java.util.Optional;
 
 /**
- * Multibase base32: {@code b}, then RFC 4648 in lower case without padding. Each content has one
- * text.
+ * Encodes and decodes multibase base32: the letter {@code b}, then RFC 4648 in lower case without
+ * padding. Every byte string has exactly one encoding.
  */
 final class Base32 {
   private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
@@ -33,7 +33,7 @@ final class Base32 {
         : text.append(ALPHABET.charAt((held << (GROUP - bits)) & 31)).toString();
   }
 
-  /** Decodes a text; empty unless {@link #encode} writes exactly this text. */
+  /** Decodes a string. Returns empty unless it is exactly what {@link #encode} would write. */
   static Optional<Bytes> decode(String text) {
     if (text.isEmpty() || text.charAt(0) != BASE) {
       return Optional.empty();

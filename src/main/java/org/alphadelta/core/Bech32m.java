@@ -18,14 +18,16 @@ public final class Bech32m {
   private static final int GROUP = 31;
   private static final int[] REMAINDERS = remainders();
 
-  /** The group of each character of ASCII; -1 for those that have none. */
+  /** Maps each ASCII character to its 5-bit value, or to -1 if it is not in the character set. */
   private static final int[] GROUPS = IntStream.range(0, 128).map(CHARSET::indexOf).toArray();
 
   private Bech32m() {}
 
-  /** A decoded text: its human-readable part in lower case and its data as 5-bit groups. */
+  /**
+   * A decoded bech32m string: its human-readable prefix in lower case and its data as 5-bit groups.
+   */
   public record Decoded(String prefix, Bytes groups) {
-    /** The data as bytes, or empty when the padding is longer than four bits or not zero. */
+    /** Returns the data as bytes, or empty if the padding is longer than four bits or not zero. */
     public Optional<Bytes> toBytes() {
       return regroup(groups.toArray()).map(Bytes::of);
     }
@@ -60,7 +62,7 @@ public final class Bech32m {
     return text.toString();
   }
 
-  /** The decoded text, or empty when it is not valid bech32m. */
+  /** Decodes a string, or returns empty if it is not valid bech32m. */
   public static Optional<Decoded> decode(String text) {
     boolean lower = false;
     boolean upper = false;
@@ -121,7 +123,7 @@ public final class Bech32m {
     return (check & 0x1ffffff) << GROUP_BITS ^ value ^ REMAINDERS[check >>> 25];
   }
 
-  /** What each group that leaves the checksum adds to the rest. */
+  /** Precomputes the checksum's XOR mask for each 5-bit value that can be shifted out of it. */
   private static int[] remainders() {
     int[] all = new int[GROUP + 1];
     for (int group = 0; group <= GROUP; group++) {

@@ -20,12 +20,12 @@ public final class Bytes implements Comparable<Bytes> {
     return content.length == 0 ? EMPTY : new Bytes(content.clone());
   }
 
-  /** Takes over an array that nobody else keeps. */
+  /** Wraps an array without copying it. The caller must not keep a reference to the array. */
   static Bytes owned(byte[] content) {
     return content.length == 0 ? EMPTY : new Bytes(content);
   }
 
-  /** The UTF-8 bytes of a text. */
+  /** Returns the UTF-8 encoding of a string. */
   public static Bytes utf8(String text) {
     return new Bytes(text.getBytes(StandardCharsets.UTF_8));
   }
@@ -65,17 +65,17 @@ public final class Bytes implements Comparable<Bytes> {
     digest.update(content);
   }
 
-  /** Copies the first {@code length} bytes of a buffer that its owner goes on using. */
+  /** Copies the first {@code length} bytes of a buffer, so the caller may reuse the buffer. */
   public static Bytes first(byte[] buffer, int length) {
     return length == 0 ? EMPTY : new Bytes(Arrays.copyOf(buffer, length));
   }
 
-  /** Copies a range of a buffer that its owner goes on using. */
+  /** Copies a range of a buffer ({@code to} is exclusive), so the caller may reuse the buffer. */
   public static Bytes between(byte[] buffer, int from, int to) {
     return from == to ? EMPTY : new Bytes(Arrays.copyOfRange(buffer, from, to));
   }
 
-  /** All parts in order, copied once. */
+  /** Concatenates the parts in order. */
   public static Bytes join(List<Bytes> parts) {
     int length = 0;
     for (Bytes part : parts) {
@@ -90,7 +90,7 @@ public final class Bytes implements Comparable<Bytes> {
     return all.length == 0 ? EMPTY : new Bytes(all);
   }
 
-  /** The bytes from {@code from} (inclusive) to {@code to} (exclusive). */
+  /** Returns the bytes from {@code from} (inclusive) to {@code to} (exclusive). */
   public Bytes slice(int from, int to) {
     return between(content, from, to);
   }

@@ -3,8 +3,8 @@ package org.alphadelta.core;
 import java.util.Optional;
 
 /**
- * A content id: CIDv1, raw codec (0x55), sha2-256, one block; as text multibase base32 lower case
- * ("b...", RFC 4648 without padding).
+ * An IPFS content id: CIDv1 with the raw codec (0x55) and sha2-256, for a single block. Its text
+ * form is multibase base32 ("b...").
  */
 public record Cid(Hash digest) implements Comparable<Cid> {
   private static final Bytes PREFIX = Bytes.of((byte) 0x01, (byte) 0x55, (byte) 0x12, (byte) 0x20);
@@ -19,9 +19,9 @@ public record Cid(Hash digest) implements Comparable<Cid> {
   }
 
   /**
-   * Reads the text form.
+   * Parses the text form.
    *
-   * @throws IllegalArgumentException with what was found and what was expected
+   * @throws IllegalArgumentException if the text is not a content id of this kind
    */
   public static Cid parse(String text) {
     return Optional.of(text)

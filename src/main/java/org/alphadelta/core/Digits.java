@@ -3,8 +3,8 @@ package org.alphadelta.core;
 import java.util.regex.Pattern;
 
 /**
- * Whole numbers in text: ASCII digits, with a minus sign if negative. {@link Long#parseLong} takes
- * the digits of every script, so that two texts that look different would be one number.
+ * Parses integers written with ASCII digits and an optional minus sign. {@link Long#parseLong} is
+ * too lenient for untrusted input, because it also accepts the digits of other scripts.
  */
 public final class Digits {
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,19}");
@@ -12,9 +12,9 @@ public final class Digits {
   private Digits() {}
 
   /**
-   * Parses a number.
+   * Parses a 64-bit integer.
    *
-   * @throws IllegalArgumentException when the text is none, or none of 64 bits
+   * @throws IllegalArgumentException if the text is not an integer or is out of range
    */
   public static long toLong(String text) {
     if (!NUMBER.matcher(text).matches()) {
@@ -23,11 +23,12 @@ public final class Digits {
     return Long.parseLong(text);
   }
 
-  /** As {@link #toLong}, for 32 bits. */
+  /** Parses a 32-bit integer, with the same rules as {@link #toLong}. */
   public static int toInt(String text) {
     long number = toLong(text);
     if (number != (int) number) {
-      throw new IllegalArgumentException("found '" + text + "', expected a smaller number");
+      throw new IllegalArgumentException(
+          "found '" + text + "', expected a number that fits in 32 bits");
     }
     return (int) number;
   }

@@ -2,43 +2,43 @@ package org.alphadelta.core;
 
 /** Exit codes of the process, for scripts and systemd. Part of the public interface. */
 public final class ExitCode {
-  /** Success, or the check passes. */
+  /** The command succeeded, or the check passed. */
   public static final int DONE = 0;
 
-  /** Unexpected failure. */
+  /** The command failed unexpectedly. */
   public static final int FAILURE = 1;
 
-  /** Usage or configuration error; do not restart. */
+  /** The command line or the configuration is wrong. Restarting will not help. */
   public static final int USAGE = 2;
 
-  /** The check fails, or the chain refuses. */
+  /** The check failed, or the chain rejected the request. */
   public static final int NO = 3;
 
-  /** The check cannot be decided. */
+  /** The check had too little information to pass or fail. */
   public static final int CANNOT_TELL = 4;
 
-  /** Node unreachable. */
+  /** The command could not reach the node. */
   public static final int UNREACHABLE = 5;
 
-  /** Refused without confirmation. */
+  /** The command needs the operator's confirmation and did not get it. */
   public static final int NOT_CONFIRMED = 6;
 
-  /** Safety stop; never restart. */
+  /** The node stopped to avoid unsafe signing. It must not be restarted automatically. */
   public static final int SAFETY_STOP = 10;
 
-  /** Refused by this build. */
+  /** This build of adn does not support the requested network or operation. */
   public static final int WRONG_BUILD = 11;
 
-  /** No room on the disk; start again when there is. */
+  /** The disk is full. Free some space, then start the node again. */
   public static final int NO_ROOM = 12;
 
-  /** Start the other build. */
+  /** The node has finished an upgrade to mainnet. Start the mainnet build to continue. */
   public static final int OTHER_BUILD = 20;
 
-  /** Preflight failed. */
+  /** The preflight check of an upgrade failed. */
   public static final int PREFLIGHT_FAILS = 30;
 
-  /** Preflight is not possible yet. */
+  /** The preflight check of an upgrade cannot run yet. */
   public static final int PREFLIGHT_NOT_YET = 31;
 
   private ExitCode() {}

@@ -7,7 +7,7 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
   public Hash {
     if (bytes.length() != LENGTH) {
       throw new IllegalArgumentException(
-          "a hash has " + LENGTH + " bytes, found " + bytes.length());
+          "a hash must have " + LENGTH + " bytes, found " + bytes.length());
     }
   }
 
@@ -16,9 +16,9 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
   }
 
   /**
-   * Reads 64 hexadecimal digits.
+   * Parses 64 hexadecimal digits.
    *
-   * @throws IllegalArgumentException when the text is anything else
+   * @throws IllegalArgumentException if the text is anything else
    */
   public static Hash ofHex(String hex) {
     return new Hash(Bytes.ofHex(hex));
@@ -29,7 +29,8 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
   }
 
   /**
-   * The first eight hexadecimal digits: enough for people and directory names, never for decisions.
+   * Returns the first eight hexadecimal digits, for display and directory names. Never compare
+   * hashes by this prefix.
    */
   public String brief() {
     return bytes.hex().substring(0, 8);

@@ -5,19 +5,19 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A member of a closed family whose name files, routes and commands use. A test lists these names,
- * because to rename a member is to break a promise.
+ * An enum constant with a stable label, which appears in files, HTTP routes and commands. Renaming
+ * a constant changes the public interface, so a test pins all labels.
  */
 public interface Labeled {
-  /** The name in the source, which an enum has. */
+  /** Returns the name of the constant, as {@link Enum#name} does. */
   String name();
 
-  /** The stable name: lower case, with hyphens. */
+  /** Returns the stable label: the name in lower case, with hyphens. */
   default String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The member with this label. */
+  /** Returns the constant with this label, if there is one. */
   static <E extends Enum<E> & Labeled> Optional<E> of(Class<E> family, String label) {
     return Arrays.stream(family.getEnumConstants())
         .filter(e -> e.label().equals(label))

@@ -5,28 +5,31 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 
-/** Merkle tree hashes, inclusion proofs and their verification (RFC 6962, section 2.1). */
+/** Computes Merkle tree hashes (RFC 6962, section 2.1). */
 public final class MerkleTree {
   private static final Bytes LEAF = Bytes.of((byte) 0);
   private static final Bytes NODE = Bytes.of((byte) 1);
 
   private MerkleTree() {}
 
-  /** A tree that grows at its end, of which the roots of its perfect subtrees are in memory. */
+  /** An append-only Merkle tree that keeps only the roots of its perfect subtrees in memory. */
   public static final class Growing {
     private final Deque<Hash> smallestFirst = new ArrayDeque<>();
     private long size;
 
     /**
-     * A tree whose first leaves are gone.
+     * Restores a tree from the roots of its perfect subtrees, without its leaves.
      *
-     * @throws IllegalArgumentException when a tree of {@code size} leaves has another number of
-     *     perfect subtrees
+     * @throws IllegalArgumentException if the number of subtrees does not match {@code size}
      */
     public static Growing of(long size, List<Hash> subtrees) {
       if (subtrees.size() != Long.bitCount(size)) {
         throw new IllegalArgumentException(
-            "found " + subtrees.size() + " subtrees of " + size + " leaves");
+            "cannot restore a Merkle tree: "
+                + subtrees.size()
+                + " subtrees do not match "
+                + size
+                + " leaves");
       }
       Growing tree = new Growing();
       tree.smallestFirst.addAll(subtrees);
@@ -34,7 +37,7 @@ public final class MerkleTree {
       return tree;
     }
 
-    /** The roots of the perfect subtrees, the smallest first. */
+    /** Returns the roots of the perfect subtrees, smallest first. */
     public List<Hash> subtrees() {
       return List.copyOf(smallestFirst);
     }
@@ -52,7 +55,7 @@ public final class MerkleTree {
       return size;
     }
 
-    /** As {@link MerkleTree#root} of all leaves so far. */
+    /** Returns the {@link MerkleTree#root} of all leaves added so far. */
     public Hash root() {
       Iterator<Hash> subtrees = smallestFirst.iterator();
       if (!subtrees.hasNext()) {
@@ -70,7 +73,9 @@ public final class MerkleTree {
     return Sha256.plain(LEAF, content);
   }
 
-  /** MTH(D[n]); of no leaves, the hash of the empty string. */
+  /**
+   * Returns the root hash, MTH(D[n]) in the RFC. An empty tree has the hash of the empty string.
+   */
   public static Hash root(List<Hash> leaves) {
     int size = leaves.size();
     if (size == 0) {

@@ -1,20 +1,23 @@
 package org.alphadelta.core;
 
 /**
- * A clock for intervals, deadlines and ages: it never jumps, unlike the wall clock, which is only
- * for block times and for what people read. Its values mean nothing to another process.
+ * A clock for intervals and deadlines. Unlike the wall clock, it never jumps. Its values are
+ * meaningless outside this process.
  */
 @FunctionalInterface
 public interface MonotonicClock {
-  /** Nanoseconds since an arbitrary instant; may be negative, so compare differences only. */
+  /**
+   * Returns nanoseconds since an arbitrary origin. The value may be negative, so compare only
+   * differences.
+   */
   long nanos();
 
-  /** Milliseconds since the same instant. */
+  /** Returns milliseconds since the origin of {@link #nanos}. */
   default long millis() {
     return Math.floorDiv(nanos(), 1_000_000L);
   }
 
-  /** The clock of this machine. */
+  /** Returns the clock backed by {@link System#nanoTime}. */
   static MonotonicClock system() {
     return System::nanoTime;
   }

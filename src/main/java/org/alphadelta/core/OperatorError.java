@@ -2,7 +2,10 @@ package org.alphadelta.core;
 
 import java.util.List;
 
-/** Ends a command unsuccessfully: an exit code and one line per problem. */
+/**
+ * An error that the operator must fix. It ends the command with an exit code and prints one line
+ * per problem.
+ */
 public final class OperatorError extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -29,12 +32,12 @@ public final class OperatorError extends RuntimeException {
     return new OperatorError(ExitCode.NO, message);
   }
 
-  /** A mistake of the operator: {@code what: found ..., expected ...}, exit code 2. */
+  /** Returns a usage error (exit code 2) of the form {@code what: found ..., expected ...}. */
   public static OperatorError usage(String what, String found, String expected) {
     return new OperatorError(ExitCode.USAGE, sentence(what, found, expected));
   }
 
-  /** A check that failed: {@code what: found ..., expected ...}, exit code 3. */
+  /** Returns a failed check (exit code 3) of the form {@code what: found ..., expected ...}. */
   public static OperatorError no(String what, String found, String expected) {
     return new OperatorError(ExitCode.NO, sentence(what, found, expected));
   }

@@ -1,14 +1,13 @@
 package org.alphadelta.core;
 
 /**
- * Makes a text of anybody fit for one line of a log or a terminal: whatever would move the cursor,
- * end the line, colour, reorder or hide other text is written as a backslash, u and four digits.
- * Inside JSON the result means the same as before.
+ * Escapes untrusted text for one line of a log or terminal. Control, formatting and other invisible
+ * characters become a backslash, u and four hexadecimal digits, which is also a valid JSON escape.
  */
 public final class Printable {
   private Printable() {}
 
-  /** The text as one line; unchanged when all of it is visible. */
+  /** Returns the text with all invisible characters escaped. */
   public static String line(String text) {
     if (isPlainAscii(text) || text.codePoints().allMatch(Printable::isVisible)) {
       return text;

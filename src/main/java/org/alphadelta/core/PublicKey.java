@@ -1,8 +1,8 @@
 package org.alphadelta.core;
 
 /**
- * A raw Ed25519 public key: 32 bytes (RFC 8032, 5.1.5). {@code crypto} checks whether it is a point
- * of the curve.
+ * A raw Ed25519 public key of 32 bytes (RFC 8032, 5.1.5). This record does not check that it is a
+ * point on the curve; the {@code crypto} package does.
  */
 public record PublicKey(Bytes bytes) implements Comparable<PublicKey> {
   public static final int LENGTH = 32;
@@ -10,7 +10,7 @@ public record PublicKey(Bytes bytes) implements Comparable<PublicKey> {
   public PublicKey {
     if (bytes.length() != LENGTH) {
       throw new IllegalArgumentException(
-          "a public key has " + LENGTH + " bytes, found " + bytes.length());
+          "a public key must have " + LENGTH + " bytes, found " + bytes.length());
     }
   }
 

@@ -6,15 +6,20 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Iterator;
 
-/** SHA-256 by the JDK (FIPS 180-4), plain and with a length-prefixed purpose tag. */
+/**
+ * Computes SHA-256 hashes (FIPS 180-4) with the JDK, either plain or with a domain separation tag.
+ */
 public final class Sha256 {
-  /** A new digest costs more than a short hash, and a state tree takes millions of those. */
+  /**
+   * One digest per thread. Creating a digest costs more than a short hash, and a state tree needs
+   * millions of hashes.
+   */
   private static final ThreadLocal<MessageDigest> OF_THREAD =
       ThreadLocal.withInitial(Sha256::lookUp);
 
   private Sha256() {}
 
-  /** The plain hash of the concatenated parts. */
+  /** Returns the hash of the concatenated parts. */
   public static Hash plain(Bytes... parts) {
     MessageDigest digest = digest();
     for (Bytes part : parts) {
@@ -23,22 +28,23 @@ public final class Sha256 {
     return new Hash(Bytes.owned(digest.digest()));
   }
 
-  /** The plain hash of parts that are not in memory together. */
+  /** Returns the hash of a stream of parts, which need not fit in memory together. */
   public static Hash plain(Iterator<Bytes> parts) {
-    MessageDigest digest = lookUp(); // the iterator may hash, too
+    MessageDigest digest = lookUp(); // The iterator may be using this thread's digest.
 
     parts.forEachRemaining(part -> part.update(digest));
     return new Hash(Bytes.owned(digest.digest()));
   }
 
   /**
-   * {@code SHA-256(len(tag) as one byte || tag || for each part: len as 8 bytes big endian ||
-   * part)}: no two purposes and no two splits into parts share an input.
+   * Returns a domain-separated hash. The input is the tag's length (one byte), the tag, and each
+   * part preceded by its length (8 bytes, big endian). Different tags or part boundaries therefore
+   * never produce the same input.
    */
   public static Hash tagged(String tag, Bytes... parts) {
     byte[] name = tag.getBytes(StandardCharsets.US_ASCII);
     if (name.length > 255) {
-      throw new IllegalStateException("a tag has at most 255 bytes: " + tag);
+      throw new IllegalStateException("hash tag is longer than 255 bytes: " + tag);
     }
     MessageDigest digest = digest();
     digest.update((byte) name.length);
@@ -61,7 +67,7 @@ public final class Sha256 {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("this JDK does not provide SHA-256", e);
     }
   }
 }

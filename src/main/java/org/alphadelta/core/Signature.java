@@ -7,7 +7,7 @@ public record Signature(Bytes bytes) {
   public Signature {
     if (bytes.length() != LENGTH) {
       throw new IllegalArgumentException(
-          "a signature has " + LENGTH + " bytes, found " + bytes.length());
+          "a signature must have " + LENGTH + " bytes, found " + bytes.length());
     }
   }
 

@@ -1,8 +1,8 @@
 package org.alphadelta.core;
 
 /**
- * Port to one private key. Deterministic (RFC 8032): the same message always gives the same
- * signature.
+ * Signs with one private key. Signing is deterministic (RFC 8032): the same message always gives
+ * the same signature.
  */
 public interface Signer {
   PublicKey publicKey();

@@ -1,10 +1,9 @@
 /**
- * Values that every other package uses: hashes, keys, addresses, networks, committees, headers,
- * canonical bytes.
+ * Basic values that every other package uses: bytes, hashes, keys, signatures, quorum rules,
+ * rejections and exit codes.
  *
- * <p>Must not know: the mathematics of signatures, files, sockets, actors, clocks. JDK only. Read
- * first: {@link org.alphadelta.core.chain.Committee}, {@link org.alphadelta.core.Quorum}, {@link
- * org.alphadelta.core.codec.CanonicalWriter}.
+ * <p>This package depends only on the JDK and uses no files, sockets or actors. Read {@link
+ * org.alphadelta.core.Quorum} and {@link org.alphadelta.core.Rejection} first.
  */
 @NullMarked
 package org.alphadelta.core;

@@ -9,9 +9,9 @@ import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.tree.StateChunk;
 
 /**
- * Checks the accounts behind an {@link AccountsRoot}, chunk by chunk: each is an unused account of
- * the network, and together they are as many as the genesis says and hold less than 2^63 credits.
- * That the chunks belong to the root is proven before.
+ * Validates the accounts of an {@link AccountsRoot}, chunk by chunk. Each must have an address of
+ * the network and sequence number 0. Their count must match the genesis, and their total balance
+ * must be below 2^63. The caller verifies the chunks against the root first.
  */
 public final class AccountsCheck {
   private final NetworkId network;
@@ -24,7 +24,7 @@ public final class AccountsCheck {
     this.expected = expected;
   }
 
-  /** Why one of these is no account of a genesis. */
+  /** Validates the accounts of one chunk, and returns a rejection for the first invalid account. */
   public Optional<Rejection> add(StateChunk chunk) {
     for (StateChunk.Entry entry : chunk.entries()) {
       Optional<Rejection> wrong = add(entry);
@@ -44,16 +44,18 @@ public final class AccountsCheck {
     }
     if (!(Account.CODEC.decode(entry.value()) instanceof Decoded.Ok<Account>(Account account))
         || account.nextSequence() != 0) {
-      return impossible("account " + entry.key().utf8() + " with " + entry.value(), "a balance");
+      return impossible(
+          "account " + entry.key().utf8() + " with value " + entry.value(),
+          "a balance with sequence number 0");
     }
     if (account.balance() > Long.MAX_VALUE - supply) {
-      return impossible("balances of more than 2^63 - 1 together", "less");
+      return impossible("a total balance that overflows", "at most 2^63 - 1 credits");
     }
     supply += account.balance();
     return Optional.empty();
   }
 
-  /** After the last chunk. */
+  /** Checks the total number of accounts. Call it after the last chunk. */
   public Optional<Rejection> end() {
     return count == expected.count()
         ? Optional.empty()

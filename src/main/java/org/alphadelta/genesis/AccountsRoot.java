@@ -8,9 +8,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Accounts that are too many to stand in a genesis: the root of their {@link
- * org.alphadelta.ledger.tree.StateTree} and their number. They travel in chunks that the root
- * proves.
+ * Refers to genesis accounts that are too many to list in the parameter file, by their count and
+ * the root of their {@link org.alphadelta.ledger.tree.StateTree}. Nodes download them in chunks and
+ * verify these against the root.
  */
 public record AccountsRoot(Hash root, long count) implements Canonical {
   public static final Codec<AccountsRoot> CODEC =

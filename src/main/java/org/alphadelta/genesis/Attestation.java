@@ -11,12 +11,12 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A governor's statement: this pair, in these sizes and chunks, is the genesis of that network and
- * generation.
+ * A governor's statement that a genesis pair is the genesis of its network and generation. The
+ * manifests give the size and chunk hashes of both genesis files.
  */
 public record Attestation(GenesisPairId pair, Manifest alpha, Manifest delta, PublicKey governor)
     implements Canonical {
-  /** Room for the manifests of two of the largest genesis blocks. Bytes. */
+  /** The size limit in bytes, enough for the manifests of two genesis files of maximum size. */
   public static final int MAX_BYTES = 60 * 1024;
 
   public static final Codec<Attestation> CODEC =

@@ -17,9 +17,9 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.CanonicalWriter;
 
 /**
- * Counts attestations of a genesis. The pinned governors are the denominator, whoever sends the
- * attestations; each governor counts once, with its first attestation, and not at all once it has
- * signed two different ones.
+ * Counts the governors' attestations of a genesis, to decide whether 67 % of the governors in the
+ * pin file agree. Each governor counts once. A governor that signs two different attestations no
+ * longer counts. Immutable.
  */
 public final class AttestationTally {
   private final Pins pins;
@@ -39,7 +39,7 @@ public final class AttestationTally {
     return new AttestationTally(pins, new TreeMap<>(), new TreeMap<>());
   }
 
-  /** A count in which these governors, who have attested twice, never count. */
+  /** Creates a tally that already excludes the governors known to have attested twice. */
   public static AttestationTally of(Pins pins, List<DoubleAttestation> known) {
     SortedMap<PublicKey, SignedAttestation> first = new TreeMap<>();
     SortedMap<PublicKey, DoubleAttestation> conflicts = new TreeMap<>();
@@ -56,17 +56,22 @@ public final class AttestationTally {
   }
 
   /**
-   * Result of counting one more attestation: the agreement with it; why it does not count, if so;
-   * and the proof, if it contradicts an earlier one of its governor.
+   * The result of adding an attestation.
+   *
+   * @param tally the updated tally
+   * @param rejection the reason why the attestation does not count, if any
+   * @param evidence present if it conflicts with an earlier attestation of the same governor
    */
-  public record Heard(
-      AttestationTally agreement,
+  public record Added(
+      AttestationTally tally,
       Optional<Rejection> rejection,
       Optional<DoubleAttestation> evidence) {}
 
-  /** State of the agreement. */
+  /** The current result of the tally. */
   public sealed interface Result {
-    /** One pair satisfies the 67 % rule; the manifests tell what to download. */
+    /**
+     * At least 67 % of the governors attest this pair. The manifests list the chunks to download.
+     */
     record Agreed(
         GenesisPairId pair, Manifest alpha, Manifest delta, List<SignedAttestation> attestations)
         implements Result {
@@ -81,15 +86,15 @@ public final class AttestationTally {
         };
       }
 
-      /** Bytes of both genesis blocks. */
+      /** Returns the total size of both genesis files in bytes. */
       public long size() {
         return alpha.size() + delta.size();
       }
     }
 
     /**
-     * Too few. {@code have} counts the most attested answer; {@code answers} lists all, with their
-     * governors.
+     * No genesis has enough attestations yet. {@code have} is the count of the leading candidate,
+     * and {@code answers} lists all candidates.
      */
     @SuppressWarnings("JavaLangClash")
     record Short(long have, long needed, List<Answer> answers) implements Result {
@@ -97,13 +102,13 @@ public final class AttestationTally {
         answers = List.copyOf(answers);
       }
 
-      /** "4 of 5 needed". */
+      /** Returns the progress for display, such as "4 of 5 needed". */
       public String words() {
         return have + " of " + needed + " needed";
       }
     }
 
-    /** No answer can satisfy the rule any more, whatever the remaining governors attest. */
+    /** No genesis can reach 67 % any more, whatever the remaining governors attest. */
     record Disputed(long have, long needed, List<Answer> answers) implements Result {
       public Disputed {
         answers = List.copyOf(answers);
@@ -111,7 +116,7 @@ public final class AttestationTally {
     }
   }
 
-  /** One answer and the governors that attest it. */
+  /** One candidate genesis and the attestations for it. */
   public record Answer(
       GenesisPairId pair, Manifest alpha, Manifest delta, List<SignedAttestation> by) {
     public Answer {
@@ -124,8 +129,8 @@ public final class AttestationTally {
   }
 
   /**
-   * Whether an attestation may change the count, so that its signature is worth a check: it is of a
-   * pinned governor for the pinned generation, not known, and its governor has not attested twice.
+   * Returns whether an attestation could change the tally and is worth verifying. It must be new,
+   * for the pinned generation, and from a pinned governor that has not attested twice.
    */
   public boolean isNews(SignedAttestation signed) {
     Attestation attestation = signed.attestation();
@@ -138,14 +143,17 @@ public final class AttestationTally {
         && (before == null || !before.attestation().equals(attestation));
   }
 
-  /** Whether this attestation is one of those that count. */
+  /** Returns whether this attestation is counted. */
   public boolean counts(SignedAttestation signed) {
     return !conflicts.containsKey(signed.attestation().governor())
         && signed.equals(first.get(signed.attestation().governor()));
   }
 
-  /** Checks membership before the signature, so that attestations of unpinned keys cost nothing. */
-  public Heard with(SignedAttestation signed, SignatureVerifier verifier) {
+  /**
+   * Verifies and adds an attestation. The governor is checked before the signature, so attestations
+   * from unknown keys are cheap to reject.
+   */
+  public Added with(SignedAttestation signed, SignatureVerifier verifier) {
     Attestation attestation = signed.attestation();
     if (!pins.governors().contains(attestation.governor())) {
       return refused(GenesisRejections.notAGovernor(attestation.governor()));
@@ -158,13 +166,13 @@ public final class AttestationTally {
     }
     SignedAttestation before = first.get(attestation.governor());
     if (before != null && before.attestation().equals(attestation)) {
-      return new Heard(this, Optional.empty(), Optional.empty());
+      return new Added(this, Optional.empty(), Optional.empty());
     }
     if (!signed.verify(verifier)) {
       return refused(GenesisRejections.badSignature(attestation.governor()));
     }
     if (before == null) {
-      return new Heard(
+      return new Added(
           new AttestationTally(pins, put(first, attestation.governor(), signed), conflicts),
           Optional.empty(),
           Optional.empty());
@@ -172,24 +180,24 @@ public final class AttestationTally {
     DoubleAttestation conflict = new DoubleAttestation(before, signed);
     SortedMap<PublicKey, DoubleAttestation> kept = new TreeMap<>(conflicts);
     kept.putIfAbsent(attestation.governor(), conflict);
-    return new Heard(
+    return new Added(
         new AttestationTally(pins, first, kept),
         Optional.of(GenesisRejections.conflicting(conflict)),
         Optional.of(conflict));
   }
 
-  /** This agreement with all of these attestations that count. */
+  /** Returns this tally with the given attestations added. Invalid attestations are skipped. */
   public AttestationTally withAll(
       List<SignedAttestation> attestations, SignatureVerifier verifier) {
     expect(attestations, verifier);
     AttestationTally counting = this;
     for (SignedAttestation attestation : attestations) {
-      counting = counting.with(attestation, verifier).agreement();
+      counting = counting.with(attestation, verifier).tally();
     }
     return counting;
   }
 
-  /** Lets the verifier check together those of these that could count. */
+  /** Lets the verifier check, as a batch, the attestations that could count. */
   void expect(List<SignedAttestation> attestations, SignatureVerifier verifier) {
     verifier.expect(attestations.stream().filter(this::isNews).toList(), SignedAttestation::verify);
   }
@@ -198,12 +206,12 @@ public final class AttestationTally {
     return pins;
   }
 
-  /** Governors that attested twice, with the proof; they no longer count. */
+  /** Returns the evidence against each governor that attested twice and so no longer counts. */
   public SortedMap<PublicKey, DoubleAttestation> conflicts() {
     return Collections.unmodifiableSortedMap(conflicts);
   }
 
-  /** Every attestation that counts, by governor key, for storing and gossip. */
+  /** Returns the counted attestations, ordered by governor key, for storage and gossip. */
   public List<SignedAttestation> counted() {
     return first.entrySet().stream()
         .filter(e -> !conflicts.containsKey(e.getKey()))
@@ -227,7 +235,7 @@ public final class AttestationTally {
         : new Result.Disputed(have, pins.needed(), answers);
   }
 
-  /** The different answers, most attested first; manifests are part of an answer. */
+  /** Groups the attestations by pair and manifests, with the most attested group first. */
   private List<Answer> answers() {
     SortedMap<Bytes, List<SignedAttestation>> groups = new TreeMap<>();
     for (SignedAttestation one : counted()) {
@@ -251,8 +259,8 @@ public final class AttestationTally {
         .toBytes();
   }
 
-  private Heard refused(Rejection rejection) {
-    return new Heard(this, Optional.of(rejection), Optional.empty());
+  private Added refused(Rejection rejection) {
+    return new Added(this, Optional.of(rejection), Optional.empty());
   }
 
   private static <K, V> SortedMap<K, V> put(SortedMap<K, V> map, K key, V value) {

@@ -7,17 +7,21 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * Checks a cached pair: its own consistency, the governors of its generation, the certificate that
- * leads to it, and enough attestations unless it was imported.
+ * Verifies a genesis pair from the local cache. The pair must be consistent, have the expected
+ * governors and match the last upgrade certificate. It must also have enough attestations, unless
+ * the operator imported it.
  *
- * @param line the succession up to the pair's generation
+ * @param line the upgrades from the pinned generation to the pair's generation
  */
 public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifier) {
   public Pins pins() {
     return line.pins();
   }
 
-  /** Why the pair must not be accepted; {@code attestations} is empty for an imported one. */
+  /**
+   * Verifies the pair, and returns empty if it can be accepted. {@code attestations} is empty for
+   * an imported pair.
+   */
   public Optional<Rejection> check(GenesisPair pair, List<SignedAttestation> attestations) {
     Optional<Rejection> unsound =
         GenesisGenerator.check(pair, pins()).or(() -> notCertified(pair.id()));
@@ -39,13 +43,15 @@ public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifie
         .map(certified -> GenesisRejections.notCertified(pair, certified));
   }
 
-  /** The agreement of the attestations cached with a pair. */
+  /** Counts the attestations that were cached with a pair. */
   public AttestationTally agreement(List<SignedAttestation> attestations) {
     return AttestationTally.of(pins()).withAll(attestations, verifier);
   }
 
   private static Rejection tooFewAttestations(long have, long needed) {
     return Rejection.of(
-        "too-few-attestations", have + " of the pinned governors", needed + " for this pair");
+        "too-few-attestations",
+        have + " valid attestations from pinned governors",
+        needed + " for this pair");
   }
 }

@@ -14,37 +14,40 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides which peers are asked for which chunks of something that many of them have. It sends and
- * checks nothing.
+ * Schedules the download of chunks from many peers. It decides whom to ask for which chunk; the
+ * caller sends the requests and verifies the responses.
  *
- * <p>Until a peer has delivered, several are asked at once, each for one chunk, and more after each
- * time-out: among hundreds of silent peers the honest one is found in seconds. Then the fast ones
- * are asked for several chunks each, and new ones are tried beside them. A slow or silent peer
- * costs one time-out in all, and is asked again only when nobody else is left.
+ * <p>Until some peer has delivered, several peers are asked for one chunk each, and more are asked
+ * after each timeout. This finds an honest peer among hundreds of silent peers in seconds. After
+ * that, fast peers get several requests each, and new peers are tried alongside. A peer that timed
+ * out is asked again only if no fast peer is left.
  *
- * @param <P> a connection; a peer that reconnects is another one
- * @param <K> names a chunk
+ * @param <P> a connection; a peer that reconnects counts as a new peer
+ * @param <K> the identifier of a chunk
  */
 public final class ChunkRequests<P, K> {
   /**
-   * Time between two calls of {@link #tick}. Patience counts calls, not time, so that a node that
-   * is too busy to call does not blame its peers.
+   * The interval between calls of {@link #tick}. Timeouts count ticks instead of time, so that an
+   * overloaded node does not blame its peers.
    */
   public static final int TICK_MILLIS = 100;
 
-  /** A peer is late when it delivers nothing for so many ticks after a request. */
+  /** The number of ticks without a delivery after which a request times out. */
   public static final int PATIENCE_TICKS = 10;
 
-  /** Chunks that proven peers and new ones beside them are asked for at once. */
+  /** New peers are tried only while fewer than this many requests are pending. */
   private static final int MAX_FETCHING = 16;
 
-  /** Peers asked at once while none is proven, at first and at most. */
+  /**
+   * The number of peers asked at once while none has delivered. It grows after timeouts, up to the
+   * maximum below.
+   */
   private static final int FIRST_WIDTH = 8;
 
   private static final int MAX_WIDTH = 128;
   private static final int WIDENING = 4;
 
-  /** Request this chunk from this peer. */
+  /** A request to send to {@code peer} for the chunk {@code piece}. */
   public record Request<P, K>(P peer, K piece) {}
 
   private final Predicate<P> vouched;
@@ -54,18 +57,22 @@ public final class ChunkRequests<P, K> {
   private int turn;
   private long ticks;
 
-  /** {@code vouched}: whether a peer probably has the chunks. */
+  /**
+   * Creates a schedule for the missing chunks.
+   *
+   * @param vouched tests whether a peer probably has the chunks; such peers are asked first
+   */
   public ChunkRequests(Collection<K> missing, Predicate<P> vouched) {
     this.missing = new LinkedHashSet<>(missing);
     this.vouched = vouched;
   }
 
-  /** How many chunks are missing. */
+  /** Returns the number of missing chunks. */
   public int missing() {
     return missing.size();
   }
 
-  /** Advances time; returns what to ask for now. */
+  /** Advances time by one tick and returns the requests to send now. */
   public List<Request<P, K>> tick(List<P> peers) {
     ticks++;
     boolean late = false;
@@ -78,7 +85,7 @@ public final class ChunkRequests<P, K> {
     return request(peers);
   }
 
-  /** What to ask these peers for, beside what they have been asked for. */
+  /** Returns the requests to send to these peers in addition to those already pending. */
   public List<Request<P, K>> request(List<P> peers) {
     long best = peers.stream().map(this::source).mapToLong(ChunkSource::pace).min().orElse(0);
     List<P> fast = peers.stream().filter(p -> source(p).isFast(best)).toList();
@@ -86,8 +93,9 @@ public final class ChunkRequests<P, K> {
   }
 
   /**
-   * Asks idle peers for one chunk each, perhaps the same: first those that were late least often,
-   * but the others too, so that ever new silent peers do not crowd out an honest one.
+   * Asks idle peers for one chunk each, possibly the same chunk. Peers with the fewest timeouts
+   * come first. The others are asked too, so that a stream of new silent peers cannot crowd out an
+   * honest peer.
    */
   private List<Request<P, K>> race(List<P> peers) {
     List<Request<P, K>> requests = new ArrayList<>();
@@ -109,8 +117,8 @@ public final class ChunkRequests<P, K> {
   }
 
   /**
-   * Gives each chunk that nobody is fetching to a fast peer or a new one; and when those are used
-   * up, fast peers also those that new ones have not delivered yet.
+   * Assigns each unrequested chunk to a fast or new peer. If fast peers still have capacity, they
+   * also get the chunks that new peers have not delivered yet.
    */
   private List<Request<P, K>> spread(List<P> fast, List<P> peers) {
     List<Request<P, K>> requests = new ArrayList<>();
@@ -163,34 +171,36 @@ public final class ChunkRequests<P, K> {
     return sources.computeIfAbsent(peer, p -> new ChunkSource<>());
   }
 
-  /** Whether this peer was asked for a chunk, however long ago, and has not answered. */
+  /** Returns whether this peer has an unanswered request for the chunk, even one that timed out. */
   public boolean expects(P from, K piece) {
     ChunkSource<K> source = sources.get(from);
     return source != null && source.expects(piece);
   }
 
-  /** The peer does not have the chunk; it may get it later. */
+  /** Records that the peer does not have the chunk yet. */
   public void lacks(P from, K piece) {
     source(from).lacks(piece, ticks);
   }
 
-  /** The peer sent the right chunk; returns whether it was missing. */
+  /**
+   * Records that the peer delivered a verified chunk. Returns whether the chunk was still missing.
+   */
   public boolean delivered(P from, K piece) {
     source(from).delivered(piece, ticks);
     return missing.remove(piece);
   }
 
-  /** A stored chunk turned out to be damaged. */
+  /** Marks a chunk as missing again because its stored copy is damaged. */
   public void lost(K piece) {
     missing.add(piece);
   }
 
-  /** The peer is gone, or is not to be asked again. */
+  /** Drops the state of a peer that disconnected or must not be asked again. */
   public void forget(P connection) {
     sources.remove(connection);
   }
 
-  /** Whether every chunk has arrived. */
+  /** Returns whether every chunk has arrived. */
   public boolean complete() {
     return missing.isEmpty();
   }

@@ -4,23 +4,25 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * What one peer was asked for in a {@link ChunkRequests}, and how fast it answers. Time is in
+ * Tracks one peer's pending requests and speed for {@link ChunkRequests}. Time is measured in
  * ticks.
  */
 final class ChunkSource<K> {
-  /** Chunks that a proven peer is asked for at once. */
+  /** The maximum number of pending requests to a peer that has already delivered. */
   private static final int PIPELINE = 4;
 
-  /** The patience with a peer doubles with each time-out, up to this many times. */
+  /** A peer's timeout doubles each time it expires, up to this many times. */
   private static final int MOST_DOUBLINGS = 5;
 
-  /** A peer that needs no longer for a chunk is fast, however fast others are. */
+  /** A peer that delivers a chunk within this many ticks always counts as fast. */
   private static final long ALWAYS_FAST_TICKS = 5;
 
   private static final int SLOWER_THAN_BEST = 4;
   private static final long UNKNOWN = Long.MAX_VALUE;
 
-  /** Also after a time-out, so that a late chunk is still taken. */
+  /**
+   * The unanswered requests. They are kept after a timeout, so that a late chunk is still accepted.
+   */
   private final Set<K> asked = new LinkedHashSet<>();
 
   private long since;
@@ -41,7 +43,7 @@ final class ChunkSource<K> {
     return asked.contains(piece);
   }
 
-  /** Whether an answer about this piece is due and not late. */
+  /** Returns whether a request for this chunk is pending and has not timed out. */
   boolean isFetching(K piece) {
     return !late && asked.contains(piece);
   }
@@ -50,7 +52,7 @@ final class ChunkSource<K> {
     return late ? 0 : asked.size();
   }
 
-  /** Whether the peer has just become late: once, however many chunks it owes. */
+  /** Checks for a timeout. Returns true once per timeout, however many requests are pending. */
   boolean becomesLate(long now) {
     long patience = (long) ChunkRequests.PATIENCE_TICKS << Math.min(timeouts, MOST_DOUBLINGS);
     if (late || asked.isEmpty() || now - since < patience) {
@@ -69,14 +71,17 @@ final class ChunkSource<K> {
     timeouts = 0;
   }
 
-  /** The peer does not have the piece; it may get it later. */
+  /** Records that the peer does not have the chunk yet, and backs off from the peer. */
   void lacks(K piece, long now) {
     asked.remove(piece);
     timeouts++;
     restsUntil = now + ChunkRequests.PATIENCE_TICKS;
   }
 
-  /** Ticks that the last chunk took; of a peer that does not deliver now, the greatest number. */
+  /**
+   * Returns the ticks that the last chunk took, or the maximum value if the peer has not delivered
+   * or has failed since.
+   */
   long pace() {
     return timeouts == 0 ? pace : UNKNOWN;
   }
@@ -89,7 +94,7 @@ final class ChunkSource<K> {
     return fetching() < PIPELINE;
   }
 
-  /** Whether the peer may be asked for its first chunk, or again after a time-out. */
+  /** Returns whether the peer has no pending requests and is not in backoff. */
   boolean isIdle(long now) {
     return fetching() == 0 && now >= restsUntil;
   }

@@ -10,8 +10,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Two different attestations of one governor for one network and generation; no honest key signs
- * both. Their order means nothing.
+ * Evidence that a governor signed two different attestations for one network and generation, which
+ * no honest governor does. The order of the two is irrelevant.
  */
 public record DoubleAttestation(SignedAttestation first, SignedAttestation second)
     implements Canonical {
@@ -31,7 +31,10 @@ public record DoubleAttestation(SignedAttestation first, SignedAttestation secon
     return first.attestation().governor();
   }
 
-  /** Whether both attestations are of one governor and slot, differ, and are validly signed. */
+  /**
+   * Verifies the evidence: both attestations are from one governor, are for the same network and
+   * generation, differ, and have valid signatures.
+   */
   public boolean proves(SignatureVerifier verifier) {
     Attestation one = first.attestation();
     Attestation other = second.attestation();
@@ -42,7 +45,10 @@ public record DoubleAttestation(SignedAttestation first, SignedAttestation secon
         && second.verify(verifier);
   }
 
-  /** Whether a governor may attest only one of the two. */
+  /**
+   * Returns whether two pairs have the same network and generation, so that a governor may attest
+   * only one of them.
+   */
   public static boolean sameSlot(GenesisPairId one, GenesisPairId other) {
     return one.network() == other.network() && one.generation() == other.generation();
   }

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Governors that attested twice, each once per network and generation, in the order in which they
- * were found, up to a limit. {@link GenesisState} holds it; a node serves and shows that value.
+ * A bounded list of evidence against governors that attested twice, in order of discovery. A
+ * governor appears at most once per network and generation.
  */
 public record DoubleAttestations(List<DoubleAttestation> all) {
-  /** Most of them; an attestation is as long as its chunk lists. */
+  /** The maximum number of entries. Each can be large, because attestations list chunk hashes. */
   static final int MAX = 256;
 
   public static final DoubleAttestations NONE = new DoubleAttestations(List.of());
@@ -17,7 +17,9 @@ public record DoubleAttestations(List<DoubleAttestation> all) {
     all = List.copyOf(all);
   }
 
-  /** Whether the governor of this attestation counts for no pair of its generation. */
+  /**
+   * Returns whether this attestation's governor has attested twice for that network and generation.
+   */
   public boolean accuse(Attestation attestation) {
     return all.stream()
         .anyMatch(
@@ -27,7 +29,7 @@ public record DoubleAttestations(List<DoubleAttestation> all) {
                         known.first().attestation().pair(), attestation.pair()));
   }
 
-  /** Whether this one is new and there is room for it. */
+  /** Returns whether the evidence is new and the list has capacity for it. */
   boolean wants(DoubleAttestation found) {
     return all.size() < MAX && !accuse(found.first().attestation());
   }

@@ -9,27 +9,31 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 
 /**
- * The download of an agreed pair: {@link ChunkRequests} of its chunks, each of which is checked
- * against the attested hash. It sends and stores nothing.
+ * Tracks the download of an attested genesis pair. It schedules requests with {@link ChunkRequests}
+ * and verifies each chunk against its attested hash. The caller sends the requests and stores the
+ * chunks.
  *
- * @param <P> a connection; a peer that reconnects is another one
+ * @param <P> a connection; a peer that reconnects counts as a new peer
  */
 public final class Download<P> {
-  /** A chunk's place in the pair. */
+  /** Identifies a chunk by its chain and index. */
   public record Piece(ChainKind kind, int index) {}
 
-  /** Content that a peer sent as one chunk of the pair with this Alpha; empty: not available. */
+  /**
+   * A chunk that a peer sent for the pair with this Alpha genesis hash. Empty content means that
+   * the peer does not have it.
+   */
   public record Chunk(Hash alpha, Piece piece, Bytes content) {}
 
-  /** What a chunk is worth. */
+  /** The result of handling a received chunk. */
   public sealed interface Taken {
-    /** It was missing: store it under this hash. */
+    /** The chunk is valid and was missing. Store it under this hash. */
     record Kept(Hash hash) implements Taken {}
 
-    /** Nobody asked this peer for it, it is known, or the peer does not have it. */
+    /** The chunk was not requested from this peer, is already stored, or is empty. */
     record Ignored() implements Taken {}
 
-    /** The peer sent other bytes than were attested: never ask it again. */
+    /** The chunk does not match its attested hash. Do not ask this peer again. */
     record Wrong(Rejection why) implements Taken {}
   }
 
@@ -37,8 +41,10 @@ public final class Download<P> {
   private final ChunkRequests<P, Piece> requests;
 
   /**
-   * {@code vouched}: whether a peer has sent attestations of this pair, so that it probably has it.
-   * {@code held}: chunks that an earlier run of this node has stored.
+   * Starts a download.
+   *
+   * @param vouched tests whether a peer sent attestations of this pair, and so probably has it
+   * @param held tests whether a chunk is already stored from an earlier run
    */
   public Download(
       AttestationTally.Result.Agreed agreed, Predicate<P> vouched, Predicate<Hash> held) {
@@ -58,12 +64,15 @@ public final class Download<P> {
     return agreed;
   }
 
-  /** What to ask for, and what is missing. */
+  /** Returns the request scheduler of this download. */
   public ChunkRequests<P, Piece> requests() {
     return requests;
   }
 
-  /** Judges a chunk; it is taken from a peer that was asked for it, however late. */
+  /**
+   * Verifies a received chunk. It is accepted from any peer that was asked for it, even after a
+   * timeout.
+   */
   public Taken take(P from, Chunk chunk) {
     Piece piece = chunk.piece();
     if (!requests.expects(from, piece) || !chunk.alpha().equals(agreed.pair().alpha())) {

@@ -8,21 +8,21 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Which generation of a proven succession a node joins: the newest, but never past a chain that its
- * validator has to stay on or has to leave by its own upgrade.
+ * Decides which generation a node joins when certificates prove a series of upgrades. The node
+ * joins the newest generation. It stops earlier at a chain that its validator must stay on, or must
+ * leave by running the upgrade itself.
  *
- * @param follows whether the operator wants the newest generation at all ({@code
- *     adn.genesis.follow})
- * @param validator the validator of this node
- * @param runs the networks that this build runs
+ * @param follows whether the operator allows following upgrades ({@code adn.genesis.follow})
+ * @param validator this node's validator key, if any
+ * @param runs tests whether this build can run a network
  */
 public record FollowRule(
     boolean follows, Optional<PublicKey> validator, Predicate<NetworkId> runs) {
 
   /**
-   * The part of the line that leads to the generation to join.
+   * Returns the upgrades that lead to the generation to join.
    *
-   * @param works whether this validator may have signed for a pair already
+   * @param works tests whether this validator may already have signed on a chain pair
    */
   public Succession.Line joined(Succession.Line proven, Predicate<GenesisPairId> works) {
     List<UpgradeCertificate> upgrades = proven.certificates();
@@ -37,7 +37,10 @@ public record FollowRule(
     return proven.first(joined);
   }
 
-  /** Its own upgrade has done this step, and so has made sign-states for the successor. */
+  /**
+   * Returns whether this node has already run the upgrade itself, which created its signing states
+   * for the target chains.
+   */
   private boolean hasLeft(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
     return validator.filter(upgrade.stayers()::contains).isEmpty()
         && works.test(UpgradeCertificates.successor(upgrade.terms()));
@@ -45,7 +48,8 @@ public record FollowRule(
 
   private boolean leaves(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
     boolean stays = validator.filter(upgrade.stayers()::contains).isPresent();
-    // Its terminal marks have to be durable before it signs for a successor.
+    // A validator that signed on the source chain must run the upgrade itself, so that its
+    // terminal marks are durable before it signs on the target chain.
     boolean isLed =
         validator.filter(upgrade.committee()::contains).isPresent()
             && works.test(UpgradeCertificates.source(upgrade));

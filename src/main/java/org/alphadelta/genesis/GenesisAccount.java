@@ -7,7 +7,7 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** Initial credits of an account. */
+/** The initial balance of an account, in credits. */
 public record GenesisAccount(PublicKey owner, long balance) implements Canonical {
   public static final Codec<GenesisAccount> CODEC =
       Codec.of(
@@ -19,7 +19,7 @@ public record GenesisAccount(PublicKey owner, long balance) implements Canonical
 
   public GenesisAccount {
     if (balance < 0) {
-      throw new IllegalArgumentException("a balance is not negative, found " + balance);
+      throw new IllegalArgumentException("a balance must not be negative, found " + balance);
     }
   }
 

@@ -3,29 +3,32 @@ package org.alphadelta.genesis;
 import java.util.List;
 import org.alphadelta.core.Rejection;
 
-/** Commands of {@link GenesisState}. */
+/** The commands that {@link GenesisState#decide} handles. */
 public sealed interface GenesisCommand {
-  /** The operator imported a pair. */
+  /** Accepts a genesis pair that the operator imported. */
   record Import(GenesisPair pair, Pins pins) implements GenesisCommand {}
 
   /**
-   * The pinned governors agree and the pair was downloaded: {@code agreed} has their attestations,
-   * {@code pair} the content.
+   * Accepts a downloaded genesis pair. {@code agreed} holds the attestations of the pinned
+   * governors.
    */
   record Accept(GenesisPair pair, AttestationTally.Result.Agreed agreed, Pins pins)
       implements GenesisCommand {}
 
-  /** This governor signed its attestation; the attestation slot already holds it. */
+  /** Records this governor's own attestation, which is already signed and stored durably. */
   record Attest(SignedAttestation attestation) implements GenesisCommand {}
 
-  /** Governors signed two attestations each; all signatures were verified. */
+  /** Records verified evidence that governors signed two different attestations. */
   record Accuse(List<DoubleAttestation> evidence) implements GenesisCommand {
     public Accuse {
       evidence = List.copyOf(evidence);
     }
   }
 
-  /** Result of a command: events to persist, empty when nothing changes, or a refusal. */
+  /**
+   * The result of a command: a rejection, or the events to persist. The list is empty if nothing
+   * changes.
+   */
   sealed interface Decision {
     record Decided(List<GenesisEvent> events) implements Decision {
       public Decided {

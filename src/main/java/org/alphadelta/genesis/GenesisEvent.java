@@ -9,11 +9,14 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** Events about the genesis that this node accepts. Stream {@code genesis}. */
+/**
+ * The events of the {@code genesis} journal stream, which records the genesis pairs that this node
+ * accepts and attests.
+ */
 public sealed interface GenesisEvent extends Canonical {
   GenesisPairId pair();
 
-  /** The operator imported the pair; it agrees with the pins. */
+  /** The operator imported this pair, and it matches the pin file. */
   record GenesisImported(GenesisPairId pair) implements GenesisEvent {
     public static final Codec<GenesisImported> CODEC =
         Codec.of(
@@ -29,11 +32,12 @@ public sealed interface GenesisEvent extends Canonical {
   }
 
   /**
-   * Enough of the {@code pinned} governors attest the pair; {@code attestations} are those counted.
+   * Enough governors attested this pair. {@code pinned} is the number of governors in the pin file,
+   * and {@code attestations} are those that were counted.
    */
   record GenesisAccepted(GenesisPairId pair, int pinned, List<SignedAttestation> attestations)
       implements GenesisEvent {
-    /** Room for the attestations of a whole committee. Bytes. */
+    /** The size limit in bytes, enough for an attestation from every committee member. */
     public static final int MAX_BYTES = 8 * 1024 * 1024;
 
     public static final Codec<GenesisAccepted> CODEC =
@@ -60,7 +64,7 @@ public sealed interface GenesisEvent extends Canonical {
     }
   }
 
-  /** This governor attested the pair. */
+  /** This node attested the pair as a governor. */
   record GenesisAttested(GenesisPairId pair, SignedAttestation attestation)
       implements GenesisEvent {
     public static final Codec<GenesisAttested> CODEC =
@@ -81,7 +85,10 @@ public sealed interface GenesisEvent extends Canonical {
     }
   }
 
-  /** A governor attested two pairs: it counts for no pair of that generation any more. */
+  /**
+   * A governor attested two different pairs, so its attestations no longer count for that
+   * generation.
+   */
   record AttestedTwice(DoubleAttestation evidence) implements GenesisEvent {
     public static final Codec<AttestedTwice> CODEC =
         Codec.of(
@@ -102,7 +109,10 @@ public sealed interface GenesisEvent extends Canonical {
     }
   }
 
-  /** The cached pair failed its check at a start and was quarantined; it is fetched again. */
+  /**
+   * The cached pair failed verification at start-up and was moved to quarantine. The node fetches
+   * it again.
+   */
   record CacheQuarantined(GenesisPairId pair, String reason) implements GenesisEvent {
     public static final Codec<CacheQuarantined> CODEC =
         Codec.of(

@@ -24,16 +24,13 @@ import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 
-/**
- * Generates a genesis from parameters, a pure function of its arguments; and checks that two belong
- * together.
- */
+/** Generates genesis blocks deterministically from their parameters, and verifies genesis pairs. */
 public final class GenesisGenerator {
   private GenesisGenerator() {}
 
   /**
-   * Both genesis blocks of a network and generation. {@code predecessor}: the source chain's Alpha
-   * genesis hash.
+   * Generates both genesis blocks of a network and generation. {@code predecessor} is the source
+   * chain's Alpha genesis hash, if an upgrade creates the pair.
    */
   public static GenesisPair pair(
       GenesisParameters alpha, GenesisParameters delta, Optional<Hash> predecessor) {
@@ -45,7 +42,7 @@ public final class GenesisGenerator {
     return generate(expectKind(parameters, ChainKind.ALPHA), predecessor, Optional.empty());
   }
 
-  /** Delta's genesis, anchored at Alpha's. */
+  /** Generates Delta's genesis, anchored at Alpha's genesis. */
   public static Genesis delta(
       GenesisParameters parameters, Optional<Hash> predecessor, Hash alphaGenesis) {
     return generate(
@@ -54,14 +51,17 @@ public final class GenesisGenerator {
         Optional.of(new Anchor(0, alphaGenesis)));
   }
 
-  /** The origin of the chain of a genesis in which all accounts stand. */
+  /** Returns the chain origin for a genesis that lists all its accounts in its parameters. */
   public static ChainOrigin origin(Genesis genesis) {
     GenesisParameters parameters = genesis.parameters();
     return new ChainOrigin(
         genesis.header(), parameters.chain(), parameters.committee(), state(parameters));
   }
 
-  /** The roots of the trees at height 0, of which one is named by its hash alone. */
+  /**
+   * Returns the roots of the state trees at height 0. If the accounts are stored separately, their
+   * root is only a reference by hash.
+   */
   public static List<StateNode> roots(GenesisParameters parameters) {
     List<StateNode> roots =
         new ArrayList<>(
@@ -91,8 +91,8 @@ public final class GenesisGenerator {
   }
 
   /**
-   * Whether both blocks are generated from their parameters, are viable, and name each other;
-   * returns the first difference.
+   * Verifies that both genesis blocks follow from their parameters, can start a working chain, and
+   * belong together. Returns the first problem found.
    */
   public static Optional<Rejection> check(GenesisPair pair) {
     GenesisParameters alpha = pair.alpha().parameters();
@@ -121,8 +121,8 @@ public final class GenesisGenerator {
   }
 
   /**
-   * Like {@link #check(GenesisPair)}, and the pair must be of the pinned network and generation
-   * with exactly its governors.
+   * Verifies the pair as {@link #check(GenesisPair)} does, and checks that its network, generation
+   * and governors match the pin file.
    */
   public static Optional<Rejection> check(GenesisPair pair, Pins pins) {
     GenesisHeader alpha = pair.alpha().header();
@@ -141,7 +141,7 @@ public final class GenesisGenerator {
                             pair.committee().keys(Role.GOVERNOR), pins.governors())));
   }
 
-  /** The first field in which two headers differ; empty when they are equal. */
+  /** Returns the first field in which two headers differ, or empty if they are equal. */
   public static Optional<Rejection> firstDifference(GenesisHeader is, GenesisHeader wanted) {
     ChainKind kind = wanted.kind();
     return same(kind, "network", is.network(), wanted.network())
@@ -180,7 +180,7 @@ public final class GenesisGenerator {
   private static Optional<Rejection> checkParameters(GenesisParameters parameters) {
     ChainKind kind = parameters.kind();
     if (parameters.committee().keys(Role.GOVERNOR).isEmpty()) {
-      return impossible(kind, "no governor in the committee", "at least one");
+      return impossible(kind, "committee without a governor", "at least one governor");
     }
     if (parameters.deltaMinAlphaBlocks() > ProposalRules.MAX_DELTA_MIN_ALPHA_BLOCKS) {
       return impossible(
@@ -191,7 +191,8 @@ public final class GenesisGenerator {
     ChainParameters chain = parameters.chain();
     long least = chain.freeze() + parameters.committee().size();
     if (kind == ChainKind.ALPHA && chain.notice() < least) {
-      return impossible(kind, "notice " + chain.notice(), "at least freeze + |C| = " + least);
+      return impossible(
+          kind, "notice " + chain.notice(), "at least freeze + committee size = " + least);
     }
     return checkKeys(kind, parameters.committee().members())
         .or(() -> checkSupply(kind, parameters.accounts()));
@@ -209,7 +210,7 @@ public final class GenesisGenerator {
     long supply = 0;
     for (GenesisAccount account : accounts) {
       if (account.balance() > Long.MAX_VALUE - supply) {
-        return impossible(kind, "balances of more than 2^63 - 1 together", "less");
+        return impossible(kind, "total balance that overflows", "at most 2^63 - 1 credits");
       }
       supply += account.balance();
     }

@@ -10,11 +10,11 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The Alpha and Delta genesis of one network and generation. {@code GenesisGenerator} checks
- * whether they belong together.
+ * The Alpha and Delta genesis blocks of one network and generation. {@link GenesisGenerator}
+ * verifies that they belong together.
  */
 public record GenesisPair(Genesis alpha, Genesis delta) implements Canonical {
-  /** Each genesis has its own limit; this is that of an array. */
+  /** The pair is limited only by the maximum array size, because each genesis has its own limit. */
   public static final int MAX_BYTES = Integer.MAX_VALUE;
 
   public static final Codec<GenesisPair> CODEC =
@@ -37,7 +37,7 @@ public record GenesisPair(Genesis alpha, Genesis delta) implements Canonical {
     };
   }
 
-  /** The first committee of both chains. */
+  /** Returns the initial committee, which is the same for both chains. */
   public Committee committee() {
     return alpha.parameters().committee();
   }

@@ -17,11 +17,12 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * One chain's parameter file: the input of its genesis, except the links to other genesis blocks.
- * The file is its canonical bytes, named by {@link #cid}.
+ * The content of a chain's parameter file, from which its genesis is generated. The file holds the
+ * canonical encoding of this record and is identified by {@link #cid}.
  *
- * @param accounts those that stand here, sorted by owner, each owner once
- * @param stored those that do not; then none stands here
+ * @param accounts the accounts listed in the file, sorted by owner and without duplicates
+ * @param stored a reference to accounts that are stored separately; if present, {@code accounts} is
+ *     empty
  */
 public record GenesisParameters(
     NetworkId network,
@@ -33,7 +34,7 @@ public record GenesisParameters(
     List<GenesisAccount> accounts,
     Optional<AccountsRoot> stored)
     implements Canonical {
-  /** Most accounts that stand in the parameters, so many as a parameter file has room for. */
+  /** The maximum number of accounts that a parameter file can list. */
   public static final int MAX_ACCOUNTS = 200_000;
 
   public static final Codec<GenesisParameters> CODEC =
@@ -66,22 +67,22 @@ public record GenesisParameters(
 
   public GenesisParameters {
     GenesisHeader.requireNotNegative(generation, deltaMinAlphaBlocks);
-    Ascending.require("each account stands once", accounts, GenesisAccount::owner);
+    Ascending.require("each account must be listed once", accounts, GenesisAccount::owner);
     accounts = List.copyOf(accounts);
     if (stored.isPresent() && !accounts.isEmpty()) {
       throw new IllegalArgumentException(
           "found "
               + accounts.size()
-              + " accounts beside "
+              + " listed accounts as well as "
               + stored.get()
-              + ", expected one of both");
+              + ", expected either a list or a root");
     }
   }
 
   /**
-   * Sorts the accounts.
+   * Creates parameters from accounts in any order.
    *
-   * @throws IllegalArgumentException when an owner is named twice, or a number is impossible
+   * @throws IllegalArgumentException if an owner occurs twice or a number is out of range
    */
   public static GenesisParameters of(
       NetworkId network,
@@ -102,7 +103,10 @@ public record GenesisParameters(
         Optional.empty());
   }
 
-  /** The same parameters with accounts that do not stand in them. */
+  /**
+   * Returns these parameters with the account list replaced by a reference to separately stored
+   * accounts.
+   */
   public GenesisParameters with(AccountsRoot others) {
     Optional<AccountsRoot> root = Optional.of(others);
     return new GenesisParameters(

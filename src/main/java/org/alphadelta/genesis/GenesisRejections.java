@@ -10,13 +10,13 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Why a genesis pair, an attestation of one or an upgrade certificate is refused. The first field
- * that differs is a {@link GenesisDifference}.
+ * Creates the rejections of genesis pairs, attestations and upgrade certificates. A mismatch in a
+ * genesis field is reported as a {@link GenesisDifference} instead.
  */
 final class GenesisRejections {
   private GenesisRejections() {}
 
-  /** Parameters from which no viable chain follows. */
+  /** Rejects parameters that cannot start a working chain. */
   static Rejection impossibleParameters(ChainKind kind, String is, String wanted) {
     return Rejection.of("genesis-impossible-parameters", kind + " " + is, wanted);
   }
@@ -34,29 +34,37 @@ final class GenesisRejections {
         pinned.size() + " pinned governors " + briefs(pinned));
   }
 
-  /** This node holds another pair for the same network and generation: it stops and keeps both. */
+  /**
+   * Rejects a second, different pair for a network and generation. The node stops and keeps both.
+   */
   static Rejection otherPairAccepted(GenesisPairId is, GenesisPairId accepted) {
-    return Rejection.of("genesis-contradiction", is.toString(), accepted + ", accepted before");
+    return Rejection.of(
+        "genesis-contradiction", is.toString(), accepted + ", which this node accepted earlier");
   }
 
-  /** An upgrade certificate leads to another pair of this generation. */
+  /** Rejects a pair that differs from the target of this generation's upgrade certificate. */
   static Rejection notCertified(GenesisPairId is, GenesisPairId certified) {
-    return Rejection.of("genesis-not-certified", is.toString(), certified + ", as certified");
+    return Rejection.of(
+        "genesis-not-certified",
+        is.toString(),
+        certified + ", which the upgrade certificate names");
   }
 
   static Rejection notAGovernor(PublicKey key) {
     return Rejection.of(
-        "attestation-not-a-governor", "an attestation of " + key.hex(), "a pinned governor");
+        "attestation-not-a-governor",
+        "The attestation is from "
+            + key.hex()
+            + ", which is not a trusted governor of this generation.");
   }
 
   static Rejection badSignature(PublicKey key) {
     return Rejection.of(
         "attestation-bad-signature",
-        "a signature that does not verify",
-        "the signature of " + key.hex());
+        "The attestation has an invalid signature from governor " + key.hex() + ".");
   }
 
-  /** A peer sent other bytes than the governors attested. */
+  /** Rejects a chunk that does not match the hash that the governors attested. */
   static Rejection wrongChunk(Download.Piece piece, Hash is, Hash attested) {
     return Rejection.of(
         "genesis-wrong-chunk",
@@ -64,27 +72,39 @@ final class GenesisRejections {
         attested.brief() + ", which the governors attest");
   }
 
-  /** A governor signed two different attestations for one generation and no longer counts. */
+  /**
+   * Rejects a governor's second, different attestation for one generation. The governor no longer
+   * counts.
+   */
   static Rejection conflicting(DoubleAttestation evidence) {
     Attestation second = evidence.second().attestation();
     return Rejection.of(
         "attestation-conflicting",
-        second.pair() + " by " + second.governor().brief(),
-        evidence.first().attestation().pair() + ", its first attestation");
+        "Governor "
+            + second.governor().brief()
+            + " signed two different attestations, for "
+            + evidence.first().attestation().pair()
+            + " and for "
+            + second.pair()
+            + ". It no longer counts.");
   }
 
-  /** A part of an upgrade certificate that differs from its only possible value. */
+  /** Rejects an upgrade certificate in which a field does not have its required value. */
   static Rejection certificatePartDiffers(String part, String is, String wanted) {
     return Rejection.of("certificate-part-differs", part + " " + is, wanted);
   }
 
-  /** A part of an upgrade certificate that breaks a rule of another package. */
+  /**
+   * Rejects an upgrade certificate because a part of it, such as its commit certificate, was
+   * rejected.
+   */
   static Rejection certificatePartRefused(String part, Rejection why) {
     return Rejection.of(
-        "certificate-part-refused", part + ": " + why.code() + ", " + why.found(), why.expected());
+        "certificate-part-refused",
+        "invalid " + part + " in the upgrade certificate: " + why.sentence());
   }
 
-  /** Too few attestations or Yes votes of governors in an upgrade certificate. */
+  /** Rejects an upgrade certificate with too few attestations or Yes votes. */
   static Rejection certificateTooFew(String part, long have, long needed) {
     return Rejection.of("certificate-too-few", part + " " + have, "at least " + needed);
   }

@@ -14,9 +14,20 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisCommand.Decision;
 
 /**
- * State of the stream {@code genesis}: the pair this node accepted per network and generation and
- * the event that did, its own attestations, and governors that attested twice, each once and up to
- * a limit. An accepted pair is never replaced: another one is a contradiction.
+ * The state of the {@code genesis} journal stream: the accepted genesis pairs, this node's own
+ * attestations, and evidence against governors that attested twice.
+ *
+ * <p>These are the legal transitions for each network and generation:
+ *
+ * <ul>
+ *   <li>No pair to accepted: the operator imports a valid pair, or enough pinned governors attest
+ *       one.
+ *   <li>Not attested to attested: this node signs its attestation as a governor.
+ *   <li>A governor goes from counted to excluded: it signed two different attestations.
+ * </ul>
+ *
+ * <p>All three are final. Repeating a command changes nothing, and a different pair or attestation
+ * is rejected. Quarantining a damaged cache does not undo the acceptance.
  */
 public final class GenesisState {
   public static final GenesisState EMPTY =
@@ -49,19 +60,19 @@ public final class GenesisState {
     this.contradictions = contradictions;
   }
 
-  /** The event by which this node accepted the pair of a network and generation. */
+  /** Returns the event with which this node accepted the pair of a network and generation. */
   public Optional<GenesisEvent> believed(NetworkId network, int generation) {
     return Optional.ofNullable(believed.get(new Slot(network, generation)));
   }
 
-  /** Whether this pair is the accepted one of its network and generation. */
+  /** Returns whether this node has accepted this pair. */
   public boolean believes(GenesisPairId pair) {
     return believed(pair.network(), pair.generation())
         .filter(event -> event.pair().equals(pair))
         .isPresent();
   }
 
-  /** This governor's attestation for a network and generation. */
+  /** Returns this node's own attestation for a network and generation. */
   public Optional<SignedAttestation> attested(NetworkId network, int generation) {
     return Optional.ofNullable(attested.get(new Slot(network, generation)));
   }
@@ -73,12 +84,12 @@ public final class GenesisState {
   public Decision decide(GenesisCommand command) {
     return switch (command) {
       case GenesisCommand.Import c ->
-          believe(
+          accept(
               c.pair().id(),
               GenesisGenerator.check(c.pair(), c.pins()),
               new GenesisEvent.GenesisImported(c.pair().id()));
       case GenesisCommand.Accept c ->
-          believe(
+          accept(
               c.pair().id(),
               checkAccepted(c),
               new GenesisEvent.GenesisAccepted(
@@ -88,7 +99,10 @@ public final class GenesisState {
     };
   }
 
-  /** The cached pair of the pinned generation was damaged: an event when it was believed. */
+  /**
+   * Returns the event that records a damaged cache for the pinned generation. There is none if no
+   * pair was accepted.
+   */
   public List<GenesisEvent> quarantine(Pins pins, String reason) {
     return believed(pins.network(), pins.generation()).stream()
         .<GenesisEvent>map(b -> new GenesisEvent.CacheQuarantined(b.pair(), reason))
@@ -110,7 +124,7 @@ public final class GenesisState {
     };
   }
 
-  private Decision believe(GenesisPairId pair, Optional<Rejection> broken, GenesisEvent event) {
+  private Decision accept(GenesisPairId pair, Optional<Rejection> broken, GenesisEvent event) {
     if (broken.isPresent()) {
       return new Decision.Refused(broken.get());
     }
@@ -135,7 +149,7 @@ public final class GenesisState {
             GenesisRejections.conflicting(new DoubleAttestation(before, signed)));
   }
 
-  /** Once per governor and slot, whichever two attestations and in whichever order. */
+  /** Returns one event for each newly caught governor, network and generation. */
   private List<GenesisEvent> accuse(List<DoubleAttestation> found) {
     List<GenesisEvent> events = new ArrayList<>();
     GenesisState state = this;

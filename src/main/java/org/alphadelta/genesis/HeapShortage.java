@@ -4,28 +4,36 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * This machine's fault, not a peer's: a genesis for which the process has too little heap, beside
- * what peers may hold of it. Sizes are in bytes.
+ * Reports that the Java heap is too small for a genesis. This is a local problem, not a peer's
+ * fault. All sizes are in bytes.
  */
 public record HeapShortage(long genesis, long found, long needed) {
   private static final long MIB = 1L << 20;
 
-  /** What a node needs without accounts. */
+  /** The heap that a node needs without any accounts. */
   private static final long BASE = 32 * MIB;
 
-  /** What a start needs for each byte of the genesis, which it generates again and compares. */
+  /**
+   * The heap needed at start-up per byte of genesis, because the node regenerates and compares it.
+   */
   private static final long AT_START = 16;
 
-  /** What a running node goes on to hold for each byte of its genesis. */
+  /** The heap that a running node keeps per byte of genesis. */
   private static final long RUNNING = 6;
 
-  /** Peers come after the start, and may hold this part of the heap, in percent, at most. */
+  /** The maximum share of the heap, in percent, that peers may use once the node has started. */
   public static final int MOST_FOR_PEERS = 50;
 
-  /** The JVM keeps a thirtieth of its heap for the collector; that much more is to be ordered. */
+  /**
+   * The recommended heap is a twentieth larger than needed, because the JVM reserves a thirtieth
+   * for the garbage collector.
+   */
   private static final long RESERVE = 20;
 
-  /** Whether a pair of this size, both genesis blocks together, is too large for this heap. */
+  /**
+   * Returns the shortage if the heap is too small for a pair whose two genesis files total {@code
+   * genesis} bytes.
+   */
   public static Optional<HeapShortage> of(long genesis, long heap) {
     long running = (BASE + RUNNING * genesis) * 100 / (100 - MOST_FOR_PEERS);
     long needed = Math.max(BASE + AT_START * genesis, running);

@@ -11,13 +11,16 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A genesis file's size in bytes and the hashes of its chunks of {@link #CHUNK_BYTES}, the last one
- * shorter.
+ * The size of a genesis file in bytes and the hashes of its chunks. Every chunk but the last has
+ * {@link #CHUNK_BYTES}.
  */
 public record Manifest(long size, List<Hash> chunks) implements Canonical {
   public static final int CHUNK_BYTES = 256 * 1024;
 
-  /** A larger genesis is refused: so an attestation fits a frame that anybody may send unasked. */
+  /**
+   * The maximum size of a genesis file. The limit keeps an attestation small enough to be gossiped
+   * without a request.
+   */
   public static final long MAX_SIZE = 200L << 20;
 
   public static final int MAX_CHUNKS = (int) (MAX_SIZE / CHUNK_BYTES);
@@ -36,7 +39,7 @@ public record Manifest(long size, List<Hash> chunks) implements Canonical {
       throw new IllegalArgumentException(
           "a manifest of "
               + size
-              + " bytes lists one hash per "
+              + " bytes must list one hash per "
               + CHUNK_BYTES
               + " bytes, found "
               + chunks.size());
@@ -51,7 +54,7 @@ public record Manifest(long size, List<Hash> chunks) implements Canonical {
     return new Manifest(content.length(), chunks);
   }
 
-  /** Bytes of a chunk; only the last one is shorter than the others. */
+  /** Returns the size of a chunk in bytes. Only the last chunk may be shorter than the others. */
   public int length(int index) {
     return (int) Math.min(CHUNK_BYTES, size - (long) index * CHUNK_BYTES);
   }

@@ -8,23 +8,23 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * The root of a joiner's trust: the governors of one network and generation. The only denominator
- * of the 67 % rule.
+ * The content of a pin file: the governors that the operator trusts for one network and generation.
+ * A joining node accepts a genesis only if 67 % of them attest it.
  */
 public record Pins(NetworkId network, int generation, SortedSet<PublicKey> governors) {
   public Pins {
     if (governors.isEmpty()) {
-      throw new IllegalArgumentException("a pin file names at least one governor, found none");
+      throw new IllegalArgumentException("a pin file must name at least one governor");
     }
     governors = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(governors));
   }
 
-  /** Whether a pair is of the network and generation whose governors these are. */
+  /** Returns whether a pair has the pinned network and generation. */
   public boolean areOf(GenesisPairId pair) {
     return pair.network() == network && pair.generation() == generation;
   }
 
-  /** How many governors must attest one pair. */
+  /** Returns the number of governors that must attest the same pair. */
   public long needed() {
     return Quorum.governanceNeeded(governors.size());
   }

@@ -8,7 +8,9 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** An attestation with a signature, not verified yet. */
+/**
+ * An attestation with its governor's signature. Creating this record does not verify the signature.
+ */
 public record SignedAttestation(Attestation attestation, Signature signature) implements Canonical {
   public static final Codec<SignedAttestation> CODEC =
       Codec.of(

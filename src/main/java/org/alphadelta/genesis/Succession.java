@@ -12,41 +12,45 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ProposalTerms;
 
 /**
- * The line of upgrades from the pinned governors to the newest generation that certificates prove.
- * It never chooses between two.
+ * The series of upgrades that certificates prove, starting at the pinned governors. If two valid
+ * certificates conflict, the result is a {@link Contradiction}; the node never chooses between
+ * them.
  */
 public sealed interface Succession {
   /**
-   * Most upgrades that are followed from one pin file. Governors of an old generation whose keys
-   * leaked can certify successors without end; later generations need newer pins.
+   * The maximum number of upgrades followed from one pin file. Leaked keys of old governors could
+   * otherwise certify an endless series. Later generations need a newer pin file.
    */
   int MAX_UPGRADES = 64;
 
   /**
-   * Each certificate proves the next generation's governors; the first one is proven by the pinned
-   * ones.
+   * A verified series of upgrades. The pinned governors vouch for the first certificate, and each
+   * certificate names the governors that vouch for the next.
    */
   record Line(Pins pinned, List<UpgradeCertificate> certificates) implements Succession {
     public Line {
       certificates = List.copyOf(certificates);
     }
 
-    /** The successor of the last certificate; empty when there is none for the pins. */
+    /** Returns the target pair of the last certificate, or empty if there are no certificates. */
     public Optional<GenesisPairId> newest() {
       return last().map(certificate -> UpgradeCertificates.successor(certificate.terms()));
     }
 
-    /** The governors of the newest generation. */
+    /** Returns the governors of the newest generation. */
     public Pins pins() {
       return last().map(certificate -> successors(certificate.terms())).orElse(pinned);
     }
 
-    /** The first upgrades of this line, so many of them. */
+    /** Returns the series cut to its first {@code upgrades} certificates. */
     public Line first(int upgrades) {
       return new Line(pinned, certificates.subList(0, upgrades));
     }
 
-    /** The part of this line that ends with the generation of a pair, if that is on it. */
+    /**
+     * Returns the part of the series that ends at the pair's generation, or empty if the series
+     * does not reach it.
+     */
     public Optional<Line> until(GenesisPairId pair) {
       return IntStream.rangeClosed(0, certificates.size())
           .mapToObj(this::first)
@@ -59,9 +63,15 @@ public sealed interface Succession {
     }
   }
 
-  /** Two valid certificates of one chain name different blocks: stop, keep both. */
+  /**
+   * Two valid certificates prove different upgrades of one generation. The node must stop and keep
+   * both.
+   */
   record Contradiction(UpgradeCertificate one, UpgradeCertificate other) implements Succession {
-    /** For the operator: whose upgrade, and both blocks. */
+    /**
+     * Describes the contradiction for the operator, naming the source pair and both activation
+     * blocks.
+     */
     public String sentence() {
       return "two valid upgrade certificates of "
           + UpgradeCertificates.source(one)
@@ -73,8 +83,8 @@ public sealed interface Succession {
   }
 
   /**
-   * The longest line among unordered certificates, up to {@link #MAX_UPGRADES}. Those that verify
-   * nowhere on it are skipped.
+   * Builds the longest verified series from unordered certificates, up to {@link #MAX_UPGRADES}.
+   * Certificates that do not fit anywhere are skipped.
    *
    * @param source the pair of the pinned generation, if it is known
    */
@@ -109,9 +119,9 @@ public sealed interface Succession {
   }
 
   /**
-   * Certificates in the order of their generations, beginning with the first that nodes of {@code
-   * pair} lack: there may be room for one alone. The one that led to their generation, which may
-   * contradict theirs, is the second.
+   * Orders certificates for a peer that runs {@code pair}, most useful first, because a message may
+   * fit only one. The upgrade from the peer's generation is first. The upgrade that led to that
+   * generation is second, because it may contradict the peer's. Later upgrades follow.
    */
   static List<UpgradeCertificate> from(
       GenesisPairId pair, Collection<UpgradeCertificate> certificates) {
@@ -134,7 +144,7 @@ public sealed interface Succession {
     return from;
   }
 
-  /** The governors that the terms of an upgrade name. */
+  /** Returns the governors of an upgrade's target committee, as pins for the target generation. */
   static Pins successors(ProposalTerms terms) {
     return new Pins(
         terms.targetNetwork(), terms.targetGeneration(), terms.successor().keys(Role.GOVERNOR));

@@ -17,9 +17,9 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Proof, from a source chain's governors alone, that the chain approved one successor: verifiable
- * offline. The terms carry both new genesis headers and N. Attestations and Yes votes ascend by
- * key. {@code UpgradeCertificates} verifies it.
+ * Proof that a source chain approved an upgrade. It can be verified offline by anyone who trusts
+ * the source chain's governors; see {@link UpgradeCertificates}. The terms contain both new genesis
+ * headers and the target committee. Attestations and Yes votes are sorted by key.
  */
 public record UpgradeCertificate(
     GenesisHeader source,
@@ -34,7 +34,7 @@ public record UpgradeCertificate(
     Header activation,
     CommitCertificate commit)
     implements Canonical {
-  /** Cap in a refusal, a response and a file. Bytes. */
+  /** The size limit of an encoded certificate, in bytes. */
   public static final int MAX_BYTES = 8 * 1024 * 1024;
 
   public static final Codec<UpgradeCertificate> CODEC =

@@ -26,17 +26,18 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Assembles and verifies upgrade certificates offline, trusting given governors only. Public
- * validators alone can never make one: the 67 % rule over governors is part of it, twice.
+ * Assembles and verifies upgrade certificates offline, trusting only the given governors. Public
+ * validators alone cannot create a certificate, because it needs both attestations and Yes votes
+ * from 67 % of the governors.
  */
 public final class UpgradeCertificates {
   private UpgradeCertificates() {}
 
   /**
-   * Puts the parts in their canonical order, unverified, and no more attestations than a verifier
-   * needs.
+   * Assembles a certificate without verifying it. It sorts the parts and keeps only as many
+   * attestations as a verifier needs.
    *
-   * @throws IllegalArgumentException when a governor or a voter occurs twice
+   * @throws IllegalArgumentException if a governor or a voter occurs twice
    */
   public static UpgradeCertificate assemble(
       GenesisHeader source,
@@ -69,8 +70,8 @@ public final class UpgradeCertificates {
   }
 
   /**
-   * Assembles the certificate of an approved proposal from its Alpha chain: {@code store} holds the
-   * blocks up to {@code head}. Empty until block H is one of them.
+   * Assembles the certificate of an approved proposal from the Alpha chain's blocks up to {@code
+   * head}. Returns empty until the activation block is stored.
    */
   public static Optional<UpgradeCertificate> ofChain(
       ChainHead head, BlockStore store, Hash approved, List<SignedAttestation> attestations) {
@@ -113,8 +114,8 @@ public final class UpgradeCertificates {
   }
 
   /**
-   * Like {@link #verify(UpgradeCertificate, Pins, SignatureVerifier)}, and the source must be this
-   * pair.
+   * Verifies a certificate against the trusted governors. If {@code source} is present, the
+   * certificate must also be from that pair.
    */
   public static UpgradeVerdict verify(
       UpgradeCertificate certificate,
@@ -129,8 +130,8 @@ public final class UpgradeCertificates {
   }
 
   /**
-   * Whether two valid certificates lead from one generation to different blocks at H or different
-   * successors. Different sources contradict each other too: the same governors attested both.
+   * Returns whether two valid certificates for the same network and generation differ in their
+   * source genesis, proposal or activation block.
    */
   public static boolean contradict(UpgradeCertificate one, UpgradeCertificate other) {
     return one.source().network() == other.source().network()
@@ -138,14 +139,14 @@ public final class UpgradeCertificates {
         && !isSame(one, other);
   }
 
-  /** Whether two certificates prove the same upgrade, perhaps by different signers. */
+  /** Returns whether two certificates prove the same upgrade, possibly with different signers. */
   public static boolean isSame(UpgradeCertificate one, UpgradeCertificate other) {
     return one.source().equals(other.source())
         && one.proposal().equals(other.proposal())
         && one.activation().hash().equals(other.activation().hash());
   }
 
-  /** Two of these certificates that contradict each other, though all are valid. */
+  /** Finds two certificates that contradict each other. All given certificates must be valid. */
   public static Optional<Succession.Contradiction> contradiction(List<UpgradeCertificate> held) {
     for (UpgradeCertificate one : held) {
       for (UpgradeCertificate other : held) {
@@ -157,7 +158,7 @@ public final class UpgradeCertificates {
     return Optional.empty();
   }
 
-  /** The pair that approved the upgrade, as its governors attest it. */
+  /** Returns the pair that approved the upgrade, as its governors attested it. */
   public static GenesisPairId source(UpgradeCertificate certificate) {
     return certificate.attestations().getFirst().attestation().pair();
   }
@@ -169,7 +170,7 @@ public final class UpgradeCertificates {
         Succession.successors(certificate.terms()));
   }
 
-  /** The pair that the terms name. */
+  /** Returns the target pair that the terms name. */
   public static GenesisPairId successor(ProposalTerms terms) {
     return new GenesisPairId(
         terms.targetNetwork(),

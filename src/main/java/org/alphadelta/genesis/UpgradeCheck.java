@@ -23,8 +23,9 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * Verifies one certificate, in the order source, attestations, proposal, votes, block H, commit.
- * Every byte is covered: altering any is a refusal.
+ * Verifies one upgrade certificate in this order: source, attestations, proposal, votes, approval
+ * rules, activation block and commit certificate. Changing any byte of a certificate makes it
+ * invalid.
  */
 final class UpgradeCheck {
   private final UpgradeCertificate certificate;
@@ -66,17 +67,17 @@ final class UpgradeCheck {
   }
 
   private Optional<Rejection> checkAttestations() {
-    AttestationTally agreement = AttestationTally.of(trusted);
-    agreement.expect(certificate.attestations(), verifier);
+    AttestationTally tally = AttestationTally.of(trusted);
+    tally.expect(certificate.attestations(), verifier);
     for (SignedAttestation one : certificate.attestations()) {
-      AttestationTally.Heard heard = agreement.with(one, verifier);
-      if (heard.rejection().isPresent()) {
+      AttestationTally.Added added = tally.with(one, verifier);
+      if (added.rejection().isPresent()) {
         return Optional.of(
-            GenesisRejections.certificatePartRefused("attestation", heard.rejection().get()));
+            GenesisRejections.certificatePartRefused("attestation", added.rejection().get()));
       }
-      agreement = heard.agreement();
+      tally = added.tally();
     }
-    return switch (agreement.result()) {
+    return switch (tally.result()) {
       case AttestationTally.Result.Short few ->
           Optional.of(
               GenesisRejections.certificateTooFew("equal attestations", few.have(), few.needed()));
@@ -145,8 +146,8 @@ final class UpgradeCheck {
   }
 
   /**
-   * Checks what the votes can show: the rules hold if all Yes voters of N were ready. Block H
-   * proves that they were.
+   * Checks the approval rules, assuming that all Yes voters in the target committee were ready. The
+   * certificate has no readiness data; the certified activation block proves readiness instead.
    */
   private Optional<Rejection> checkApproval() {
     SortedSet<PublicKey> yes = voters();

@@ -3,11 +3,11 @@ package org.alphadelta.genesis;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.GenesisPairId;
 
-/** Result of verifying an upgrade certificate with certain trusted governors. */
+/** The result of verifying an upgrade certificate against a set of trusted governors. */
 public sealed interface UpgradeVerdict {
   /**
-   * {@code source} approved {@code successor}; {@code pins} are the governors of the new
-   * generation.
+   * The {@code source} pair approved the upgrade to {@code successor}. {@code pins} holds the
+   * governors of the new generation.
    */
   record Verified(GenesisPairId source, GenesisPairId successor, Pins pins)
       implements UpgradeVerdict {}

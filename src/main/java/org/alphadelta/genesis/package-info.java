@@ -1,12 +1,11 @@
 /**
- * The start of a chain: parameters, the deterministic genesis generated from them, governors'
- * attestations of it, agreement on one, and the upgrade certificate that ties a chain to its
- * predecessor.
+ * How a chain starts: parameter files, the genesis generated from them, the governors' attestations
+ * of that genesis, and the upgrade certificates that link a chain to its predecessor.
  *
- * <p>Must not know: files, sockets, actors. Read first: {@link
+ * <p>This package uses no files, sockets or actors. Read {@link
  * org.alphadelta.genesis.GenesisParameters}, {@link org.alphadelta.genesis.GenesisGenerator},
- * {@link org.alphadelta.genesis.AttestationTally}, {@link
- * org.alphadelta.genesis.UpgradeCertificate}.
+ * {@link org.alphadelta.genesis.AttestationTally} and {@link
+ * org.alphadelta.genesis.UpgradeCertificate} first.
  */
 @NullMarked
 package org.alphadelta.genesis;

@@ -16,9 +16,14 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Whether a proposal is approved, rule by rule ({@code docs/governance.md}), from the chain's state
- * alone. The electorates are those of C, the committee before the activation height; N is the new
- * committee.
+ * Evaluates the approval rules for an upgrade proposal from chain state alone ({@code
+ * docs/governance.md}). The voters are the source committee, which runs the chain before the
+ * activation height.
+ *
+ * @param rules each rule, with the number needed and the number reached
+ * @param yes the validators that voted Yes
+ * @param committed the Yes voters that are in the target committee and, if the proposal requires
+ *     it, have attested readiness
  */
 public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<PublicKey> committed) {
   public Approval {
@@ -27,9 +32,12 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     committed = Collections.unmodifiableSortedSet(new TreeSet<>(committed));
   }
 
-  /** One condition: the number needed and the number counted. */
+  /** One approval rule, with the number of validators needed and the number reached. */
   public record Rule(String name, long need, long have) implements Canonical {
-    /** {@code ok} follows from the numbers, and is written for readers that do not count. */
+    /**
+     * The {@code ok} field is redundant. It is encoded so that readers need not compare the
+     * numbers.
+     */
     public static final Codec<Rule> CODEC =
         Codec.of(
             "rule",
@@ -43,7 +51,8 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     private static Rule of(String name, long need, long have, boolean ok) {
       Rule rule = new Rule(name, need, have);
       if (rule.ok() != ok) {
-        throw new IllegalArgumentException(name + ": " + have + " of " + need + " is not " + ok);
+        throw new IllegalArgumentException(
+            name + ": " + have + " of " + need + " contradicts ok=" + ok);
       }
       return rule;
     }
@@ -62,13 +71,15 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     return rules.stream().allMatch(Rule::ok);
   }
 
-  /** Evaluates the present state. */
+  /** Evaluates the proposal against the votes in {@code state}. */
   public static Approval evaluate(Proposal proposal, GovernanceState state, Committee committee) {
     SortedSet<PublicKey> yes = state.yesVoters(proposal.id());
     return of(proposal.terms(), committee, yes, committed(proposal, state, yes));
   }
 
-  /** Evaluates the best case: every member of C votes Yes and is ready. */
+  /**
+   * Evaluates the best case, in which every member of the source committee votes Yes and is ready.
+   */
   static Approval best(ProposalTerms terms, Committee committee) {
     SortedSet<PublicKey> all = new TreeSet<>(committee.keys());
     SortedSet<PublicKey> joining = new TreeSet<>(all);
@@ -76,7 +87,7 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     return of(terms, committee, all, joining);
   }
 
-  /** Evaluates these Yes voters and committed members. */
+  /** Evaluates the rules for the given Yes voters and committed validators. */
   public static Approval of(
       ProposalTerms terms,
       Committee committee,
@@ -109,8 +120,8 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
   }
 
   /**
-   * Yes voters that are members of N and, if the proposal requires it, attested the expected
-   * hashes.
+   * Returns the Yes voters that are in the target committee and, if the proposal requires it,
+   * attested the expected genesis hashes.
    */
   private static SortedSet<PublicKey> committed(
       Proposal proposal, GovernanceState state, SortedSet<PublicKey> yes) {
@@ -129,7 +140,7 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
         .isPresent();
   }
 
-  /** Yes voters that attested other hashes than the expected ones: they are not committed. */
+  /** Returns the Yes voters that attested unexpected genesis hashes. */
   public static SortedSet<PublicKey> divergent(Proposal proposal, GovernanceState state) {
     SortedSet<PublicKey> divergent = new TreeSet<>();
     for (PublicKey key : state.yesVoters(proposal.id())) {
@@ -141,14 +152,15 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     return divergent;
   }
 
-  /** Whether somebody computed the expected hashes. */
+  /** Returns whether a readiness attestation has the genesis hashes that the proposal expects. */
   public static boolean matches(ProposalTerms terms, Readiness attested) {
     Hash alpha = terms.alphaExpectedHash();
     return attested.alpha().equals(alpha) && attested.delta().equals(terms.deltaExpectedHash());
   }
 
   /**
-   * The count that the 67 % rule needs; at least one, so that an empty electorate approves nothing.
+   * Returns the number of votes needed for 67 %. It is at least one, so that an empty electorate
+   * approves nothing.
    */
   private static long needed(long total) {
     return Math.max(1, Quorum.governanceNeeded(total));

@@ -5,13 +5,16 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
-/** A validator's vote on a proposal. Yes is final; the others may become Yes until voting ends. */
+/**
+ * A validator's vote on an upgrade proposal. Yes is final. No and Abstain can be changed until
+ * voting ends.
+ */
 public enum Ballot implements Numbered, Labeled {
   YES,
   NO,
   ABSTAIN;
 
-  /** As a field of a value. */
+  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<Ballot> TYPE = Numbered.type("ballot", Ballot.class);
 
   public static Optional<Ballot> ofLabel(String label) {

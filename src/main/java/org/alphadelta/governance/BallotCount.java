@@ -6,7 +6,7 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** Counts of the votes of one electorate on one proposal. */
+/** The vote counts of one electorate (governors or public validators) on one proposal. */
 public record BallotCount(int yes, int no, int abstain) implements Canonical {
   public static final Codec<BallotCount> CODEC =
       Codec.of(
@@ -22,16 +22,16 @@ public record BallotCount(int yes, int no, int abstain) implements Canonical {
   public BallotCount {
     if (yes < 0 || no < 0 || abstain < 0) {
       throw new IllegalArgumentException(
-          "a count is not negative, found " + yes + "/" + no + "/" + abstain);
+          "vote counts must not be negative, found " + yes + "/" + no + "/" + abstain);
     }
   }
 
-  /** This count with one more ballot. */
+  /** Returns these counts with one ballot added. */
   public BallotCount plus(Ballot ballot) {
     return add(ballot, 1);
   }
 
-  /** This count with one ballot less. */
+  /** Returns these counts with one ballot removed. */
   public BallotCount minus(Ballot ballot) {
     return add(ballot, -1);
   }

@@ -7,7 +7,10 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** A counted vote: the ballot, the height that included it and the id of its transaction. */
+/**
+ * A vote recorded on chain: the ballot, the height of the block that included it, and its
+ * transaction id.
+ */
 public record CastBallot(Ballot ballot, long height, Hash transaction) implements Canonical {
   public static final Codec<CastBallot> CODEC =
       Codec.of(

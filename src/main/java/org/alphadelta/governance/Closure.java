@@ -6,7 +6,7 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** The height at which a proposal ceased to be open. */
+/** The height at which a proposal was closed. */
 public record Closure(long height) implements Canonical {
   public static final Codec<Closure> CODEC =
       Codec.of(

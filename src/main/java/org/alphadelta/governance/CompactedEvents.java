@@ -12,8 +12,8 @@ import org.alphadelta.governance.GovernorEvent.StatusRecorded;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 
 /**
- * One event for each entry of a {@link GovernorState}. What the state does not keep, a voter's role
- * and the chain of a parameter file, is filled in with a constant.
+ * Converts a {@link GovernorState} back into events, one per entry. The state does not keep a
+ * voter's role or the chain of a parameter file, so the events carry placeholders for these.
  */
 final class CompactedEvents {
   private static final Hash NO_CHAIN = Hash.of(new byte[Hash.LENGTH]);

@@ -9,8 +9,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * How a proposal stood when it was closed: each rule of {@link Approval}, the size of the committee
- * that voted, and how many of it were committed.
+ * The tally of a proposal when it was closed: the size of the committee that voted, the number of
+ * committed validators, and the result of each {@link Approval} rule.
  */
 public record Decision(int committee, int committed, List<Approval.Rule> rules)
     implements Canonical {

@@ -12,25 +12,31 @@ import org.alphadelta.governance.GovernanceOutcome.Accepted;
 import org.alphadelta.governance.GovernanceOutcome.Refused;
 
 /**
- * The rules of proposals, votes, readiness and withdrawal, and the outcome of proposals at their
- * height ({@code docs/governance.md}). Pure. The caller checks sequence numbers and signatures of
- * transactions.
+ * The on-chain rules for submitting, voting on, attesting and withdrawing upgrade proposals ({@code
+ * docs/governance.md}). All methods are pure. The caller verifies the signatures and sequence
+ * numbers of transactions.
  *
- * <p>A proposal is {@code OPEN} until it is {@code WITHDRAWN} by its proposer, or its height H
- * comes: then it is {@code APPROVED} or {@code REJECTED}. When one is approved, every other open
- * one is {@code LAPSED}. All four are final.
+ * <p>A submitted proposal is {@code OPEN}. These are the legal transitions, and every other status
+ * is final:
+ *
+ * <ul>
+ *   <li>OPEN to WITHDRAWN: its proposer withdraws it before voting ends.
+ *   <li>OPEN to APPROVED: every {@link Approval} rule holds at its activation height.
+ *   <li>OPEN to REJECTED: a rule fails at its activation height.
+ *   <li>OPEN to LAPSED: another proposal is approved first.
+ * </ul>
  */
 public final class Governance {
-  /** The order of evaluation at one height. */
+  /** The order in which proposals with the same activation height are evaluated. */
   static final Comparator<Proposal> FIRST_COME =
       Comparator.comparingLong(Proposal::createdAtHeight).thenComparing(Proposal::id);
 
   private Governance() {}
 
-  /** The state after the start of a block, and the proposal approved there. */
+  /** The result of {@link #closeAt}: the new state, and the id of the approved proposal, if any. */
   public record Closed(GovernanceState state, Optional<Hash> approved) {}
 
-  /** Submits a proposal; its id is that of the terms with this proposer and sequence number. */
+  /** Submits a proposal. Its id is derived from the terms, the proposer and the sequence number. */
   public static GovernanceOutcome submit(
       GovernanceContext context,
       GovernanceState state,
@@ -66,7 +72,10 @@ public final class Governance {
                 ProposalStatus.OPEN)));
   }
 
-  /** Counts a ballot, up to and including the height at which voting ends. Yes is final. */
+  /**
+   * Records a vote. Votes are accepted up to and including the last voting height, and a Yes cannot
+   * be changed.
+   */
   public static GovernanceOutcome vote(
       GovernanceContext context,
       GovernanceState state,
@@ -98,9 +107,9 @@ public final class Governance {
   }
 
   /**
-   * Records the genesis hashes that a Yes voter computed, up to and including the freeze. Hashes
-   * that differ from the expected ones are recorded too: they do not count, and everybody can see
-   * them.
+   * Records the genesis hashes that a Yes voter computed, up to and including the freeze height.
+   * Unexpected hashes are recorded too, so that everybody can see them, but they do not count as
+   * readiness.
    */
   public static GovernanceOutcome attest(
       GovernanceContext context,
@@ -128,7 +137,7 @@ public final class Governance {
         state.with(new VoteKey(id, voter), new Readiness(alpha, delta, context.height())));
   }
 
-  /** Withdraws a proposal, by its proposer and while votes still count. */
+  /** Withdraws a proposal. Only its proposer may do so, and only until voting ends. */
   public static GovernanceOutcome withdraw(
       GovernanceContext context, GovernanceState state, PublicKey sender, Hash id) {
     Optional<Rejection> refused = checkOpen(context, state, sender, id);
@@ -147,9 +156,9 @@ public final class Governance {
   }
 
   /**
-   * Starts block {@code context.height()}, before its transactions: proposals with this activation
-   * height are evaluated by creation height, then id; the first approved one makes all other open
-   * ones lapse.
+   * Closes the proposals whose activation height is {@code context.height()}. This runs before the
+   * block's transactions. Proposals are evaluated by creation height, then by id. Once one is
+   * approved, all other open proposals lapse.
    */
   public static Closed closeAt(GovernanceContext context, GovernanceState state) {
     List<Proposal> due =

@@ -5,8 +5,8 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Context of a governance transaction: the Alpha chain, its parameters, the block's height and
- * committee, and the chain's own {@code delta_min_alpha_blocks}.
+ * The context in which a governance transaction executes: the Alpha chain, its parameters and
+ * {@code delta_min_alpha_blocks}, and the height and committee of the block.
  */
 public record GovernanceContext(
     ChainId chain,

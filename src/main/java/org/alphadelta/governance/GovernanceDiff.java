@@ -9,10 +9,11 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.GovernorCommand.Observe;
 
 /**
- * Difference between a chain's state and the journal, as events in the order in which they
- * happened: proposals by creation, votes and readiness by height, then counters, then closed
- * proposals. Nothing is added to a proposal whose end is journaled: an operator may have deleted
- * the votes that led to it.
+ * Computes the events that bring the journal up to date with a chain's governance state. The order
+ * is new proposals, votes, readiness, vote counts, and then closed proposals.
+ *
+ * <p>Votes and readiness are not added to a proposal that the journal already has as closed,
+ * because the operator may have pruned them.
  */
 final class GovernanceDiff {
   private final GovernanceState known;
@@ -37,10 +38,7 @@ final class GovernanceDiff {
     return diff.events;
   }
 
-  /**
-   * A new proposal is recorded as submitted, open and without votes; events for later changes
-   * follow.
-   */
+  /** Records each new proposal as open and without votes. Later changes get their own events. */
   private void proposals() {
     now.state().proposals().values().stream()
         .filter(p -> known.proposal(p.id()).isEmpty())
@@ -110,7 +108,10 @@ final class GovernanceDiff {
     return now.state()
         .proposal(id)
         .map(Proposal::status)
-        .orElseThrow(() -> new IllegalStateException("a closure without its proposal: " + id));
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "governance state has a closing height for unknown proposal " + id));
   }
 
   private Role role(PublicKey voter) {
@@ -119,6 +120,8 @@ final class GovernanceDiff {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "a vote of " + voter + ", who is not of the committee before the split"));
+                    "governance state has a vote from "
+                        + voter
+                        + ", which is not in the source committee"));
   }
 }

@@ -2,7 +2,7 @@ package org.alphadelta.governance;
 
 import org.alphadelta.core.Rejection;
 
-/** Result of a governance transaction: the new state or a refusal. */
+/** The result of a governance transaction: the new state or a rejection. */
 public sealed interface GovernanceOutcome {
   record Accepted(GovernanceState state) implements GovernanceOutcome {}
 

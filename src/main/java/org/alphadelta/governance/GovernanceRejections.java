@@ -8,8 +8,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Why governance refuses: rules of the chain, and this node's own refusals to sign. The codes of
- * refusals that depend on the present state are constants, for callers that tell them apart.
+ * Creates the rejections of governance: violations of the chain's rules, and this node's own
+ * refusals to sign. The codes that callers test for are constants.
  */
 public final class GovernanceRejections {
   public static final String UPGRADE_APPROVED = "upgrade-approved";
@@ -30,38 +30,50 @@ public final class GovernanceRejections {
 
   private GovernanceRejections() {}
 
-  // Common to all commands.
+  // Rejections of any governance transaction.
 
   static Rejection notAMember(PublicKey key) {
-    return Rejection.of("not-a-member", key.hex(), "a member of the committee");
+    return Rejection.of(
+        "not-a-member",
+        "Key "
+            + key.hex()
+            + " is not in the committee. Only committee members can take part in governance.");
   }
 
   static Rejection upgradeApproved(Hash approved) {
     return Rejection.of(
         UPGRADE_APPROVED,
-        "approved upgrade " + approved,
-        "a chain that has approved none (one per chain, ever)");
+        "This chain has already approved upgrade "
+            + approved
+            + " and cannot approve another. Submit the proposal on the target chain.");
   }
 
   static Rejection notAlpha(ChainKind kind) {
-    return Rejection.of("not-alpha", "chain " + kind, "chain alpha");
+    return Rejection.of(
+        "not-alpha", "Chain " + kind + " has no governance. Send the transaction to chain alpha.");
   }
 
   static Rejection unknownProposal(Hash id) {
-    return Rejection.of("unknown-proposal", "proposal " + id, "a proposal of this chain");
+    return Rejection.of(
+        "unknown-proposal",
+        "This chain has no proposal " + id + ". Run `adn proposal list` to see its proposals.");
   }
 
   static Rejection notOpen(Hash id, ProposalStatus status) {
-    return Rejection.of(NOT_OPEN, "proposal " + id + " " + status, "an open proposal");
+    return Rejection.of(
+        NOT_OPEN, "Proposal " + id + " is no longer open; its status is " + status + ".");
   }
 
-  // Why a proposal is refused.
+  // Rejections of a new proposal.
 
   static Rejection tooEarly(long height, long deltaMinAlphaBlocks) {
     return Rejection.of(
         TOO_EARLY,
-        "height " + height,
-        "a height above delta_min_alpha_blocks " + deltaMinAlphaBlocks);
+        "The chain is at height "
+            + height
+            + " and accepts proposals only above height "
+            + deltaMinAlphaBlocks
+            + " (delta_min_alpha_blocks). Try again then.");
   }
 
   static Rejection wrongSource(NetworkId source, NetworkId chain) {
@@ -72,11 +84,20 @@ public final class GovernanceRejections {
       NetworkId source, int generation, NetworkId target, int targetGeneration) {
     return Rejection.of(
         "forbidden-target",
-        target + " g" + targetGeneration + " from " + source + " g" + generation,
-        Progression.allowed(source, generation));
+        "An upgrade from "
+            + source
+            + " g"
+            + generation
+            + " to "
+            + target
+            + " g"
+            + targetGeneration
+            + " is not allowed. Allowed targets: "
+            + Progression.allowed(source, generation)
+            + ".");
   }
 
-  /** {@code what} names the height or period that is out of range. */
+  /** Rejects a height or period that is out of range. {@code what} is its name. */
   static Rejection impossibleHeights(String what, long found, String expected) {
     return Rejection.of("impossible-heights", what + " " + found, expected);
   }
@@ -85,7 +106,10 @@ public final class GovernanceRejections {
     return Rejection.of("too-large", what + " of " + size, "at most " + limit);
   }
 
-  /** {@code field} is the first in which a new genesis header contradicts the terms. */
+  /**
+   * Rejects a genesis header that contradicts the proposal's terms, naming the first {@code field}
+   * that differs.
+   */
   static Rejection headerDiffers(ChainKind kind, String field, String value, String wanted) {
     return Rejection.of("header-differs", kind + " " + field + " " + value, wanted);
   }
@@ -95,79 +119,131 @@ public final class GovernanceRejections {
   }
 
   static Rejection invalidKey(PublicKey key) {
-    return Rejection.of("invalid-key", key.hex(), "a valid Ed25519 public key");
+    return Rejection.of(
+        "invalid-key",
+        "Key " + key.hex() + " in the target committee is not a valid Ed25519 public key.");
   }
 
-  /** This rule fails even with every member's Yes and readiness. */
+  /** Rejects a proposal that would fail this rule even if every member voted Yes and was ready. */
   static Rejection canNeverPass(Approval.Rule rule) {
     return Rejection.of(
-        "can-never-pass", rule.name() + " " + rule.have() + " at best", "at least " + rule.need());
+        "can-never-pass",
+        "The proposal cannot pass even if every member votes Yes: it reaches "
+            + rule.name()
+            + " "
+            + rule.have()
+            + " but needs "
+            + rule.need()
+            + ". Change the target committee or the minimums.");
   }
 
   static Rejection proposalExists(Hash id, ProposalStatus status) {
     return Rejection.of(
-        PROPOSAL_EXISTS, "proposal " + id + " (" + status + ")", "an id that is not taken");
+        PROPOSAL_EXISTS,
+        "Proposal " + id + " has already been submitted; its status is " + status + ".");
   }
 
   static Rejection openProposal(PublicKey proposer, Hash open) {
     return Rejection.of(
         OPEN_PROPOSAL,
-        "open proposal " + open + " of " + proposer.brief(),
-        "no open proposal of that proposer");
+        "Proposer "
+            + proposer.brief()
+            + " already has the open proposal "
+            + open
+            + ". Withdraw it or wait until it closes.");
   }
 
-  /** A proposer may not submit for some time after its last proposal closed. */
+  /** Rejects a proposal that comes too soon after the proposer's previous proposal closed. */
   static Rejection pausing(long height, long notBefore) {
-    return Rejection.of(PAUSING, "height " + height, "height " + notBefore + " or later");
+    return Rejection.of(
+        PAUSING,
+        "The proposer's previous proposal closed too recently. Submit again at height "
+            + notBefore
+            + " or later; the chain is at height "
+            + height
+            + ".");
   }
 
-  // Why a vote, a readiness attestation or a withdrawal does not count, though the proposal is
-  // open.
+  // Rejections of a vote, a readiness attestation or a withdrawal on an open proposal.
 
   static Rejection votingOver(long height, long votingEnds) {
-    return Rejection.of(VOTING_OVER, "height " + height, "height " + votingEnds + " or earlier");
+    return Rejection.of(
+        VOTING_OVER,
+        "Voting ended at height "
+            + votingEnds
+            + ", and the chain is now at height "
+            + height
+            + ".");
   }
 
   static Rejection yesIsFinal(Ballot ballot) {
-    return Rejection.of(YES_IS_FINAL, ballot + " after yes", "no further vote");
+    return Rejection.of(
+        YES_IS_FINAL,
+        "This validator has already voted yes. That vote is final, so it cannot vote "
+            + ballot
+            + " now.");
   }
 
   static Rejection sameBallot(Ballot ballot) {
-    return Rejection.of(SAME_BALLOT, ballot + " after " + ballot, "a different ballot");
+    return Rejection.of(
+        SAME_BALLOT,
+        "This validator's vote is already " + ballot + ". There is nothing to change.");
   }
 
   static Rejection notTheProposer(PublicKey key, PublicKey proposer) {
-    return Rejection.of("not-the-proposer", key.hex(), proposer.hex());
+    return Rejection.of(
+        "not-the-proposer",
+        "Only the proposer "
+            + proposer.hex()
+            + " can withdraw this proposal, but the sender is "
+            + key.hex()
+            + ".");
   }
 
   static Rejection readinessWithoutYes(PublicKey key) {
     return Rejection.of(
-        READINESS_WITHOUT_YES, "no yes vote of " + key.brief(), "a yes vote before readiness");
+        READINESS_WITHOUT_YES,
+        "Validator " + key.brief() + " must vote yes before it can attest readiness.");
   }
 
   static Rejection frozen(long height, long freeze) {
-    return Rejection.of(FROZEN, "height " + height, "height " + freeze + " or earlier");
+    return Rejection.of(
+        FROZEN,
+        "Readiness was accepted until the freeze height "
+            + freeze
+            + ", and the chain is now at height "
+            + height
+            + ".");
   }
 
   static Rejection alreadyAttested(PublicKey key, long height) {
     return Rejection.of(
         ALREADY_ATTESTED,
-        "readiness of " + key.brief() + " at height " + height,
-        "one attestation a validator and proposal");
+        "Validator "
+            + key.brief()
+            + " already attested readiness for this proposal at height "
+            + height
+            + ".");
   }
 
-  // Why this node does not sign, although the chain would accept.
+  // Reasons why this node refuses to sign a transaction that the chain would accept.
 
   static Rejection parametersNotPinned(ChainKind kind, Cid cid) {
     return Rejection.of(
-        PARAMETERS_NOT_PINNED, "no local copy of the " + kind + " parameters", cid.toString());
+        PARAMETERS_NOT_PINNED,
+        "This node has no copy of the "
+            + kind
+            + " parameter file "
+            + cid
+            + ". It requests the file from its peers; vote again once it has arrived.");
   }
 
   static Rejection genesisNotRebuilt(Hash proposal) {
     return Rejection.of(
         GENESIS_NOT_REBUILT,
-        "no genesis rebuilt for proposal " + proposal,
-        "both genesis blocks rebuilt from the pinned parameters");
+        "This node has not rebuilt the genesis blocks of proposal "
+            + proposal
+            + ". Check its parameter files with `adn proposal verify`, then try again.");
   }
 
   static Rejection genesisDiffers(Hash alpha, Hash delta, Hash alphaExpected, Hash deltaExpected) {
@@ -177,8 +253,17 @@ public final class GovernanceRejections {
         "alpha " + alphaExpected + ", delta " + deltaExpected);
   }
 
-  /** This validator already decided on that ballot; its transaction has been sent. */
+  /**
+   * Rejects a repeated request. This validator has already journaled the decision and sent its
+   * transaction.
+   */
   static Rejection alreadyDecided(Hash proposal, String decision) {
-    return Rejection.of(ALREADY_DECIDED, decision + " on proposal " + proposal, "one decision");
+    return Rejection.of(
+        ALREADY_DECIDED,
+        "This validator has already sent its decision ("
+            + decision
+            + ") on proposal "
+            + proposal
+            + ". Wait for a block to include it.");
   }
 }

@@ -9,8 +9,11 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * The part of an Alpha chain after its newest block that governance needs: the state, C, the
- * committee of the next height, and the blocks in which proposals were closed, by height.
+ * The governance view of an Alpha chain after its latest block.
+ *
+ * @param source the source committee, which runs the chain until an upgrade activates
+ * @param next the committee of the next height
+ * @param closingBlocks the hashes of the blocks in which proposals were closed, by height
  */
 public record GovernanceSnapshot(
     GenesisPairId pair,
@@ -25,12 +28,14 @@ public record GovernanceSnapshot(
     closingBlocks = new TreeMap<>(closingBlocks);
   }
 
-  /** Alpha's genesis hash. */
+  /** Returns Alpha's genesis hash. */
   public Hash chain() {
     return pair.alpha();
   }
 
-  /** The earliest context of a transaction sent now. */
+  /**
+   * Returns the context of the next block, the earliest that can include a transaction sent now.
+   */
   public GovernanceContext nextBlock() {
     return new GovernanceContext(
         pair.chain(ChainKind.ALPHA), parameters, next, height + 1, deltaMinAlphaBlocks);

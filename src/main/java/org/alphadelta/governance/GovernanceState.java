@@ -11,9 +11,9 @@ import org.alphadelta.core.PublicKey;
 import org.pcollections.TreePMap;
 
 /**
- * A chain's governance state, immutable: proposals, votes, readiness and when proposals were
- * closed. {@link Governance} decides what may be added. Adding a value costs a copy of its map; the
- * other maps are shared.
+ * The immutable governance state of a chain: proposals, votes, readiness attestations and closing
+ * heights. {@link Governance} decides which changes are allowed. An update takes logarithmic time,
+ * because the maps share structure.
  */
 public final class GovernanceState {
   public static final GovernanceState EMPTY =
@@ -35,7 +35,7 @@ public final class GovernanceState {
     this.closures = closures;
   }
 
-  /** A state of stored values. The maps are copied. */
+  /** Creates a state from copies of the given maps. */
   public static GovernanceState of(
       SortedMap<Hash, Proposal> proposals,
       SortedMap<VoteKey, CastBallot> votes,
@@ -80,21 +80,21 @@ public final class GovernanceState {
     return Optional.ofNullable(closures.get(proposal));
   }
 
-  /** The one upgrade that this chain approved. */
+  /** Returns the approved proposal, if any. A chain approves at most one. */
   public Optional<Proposal> approved() {
     return proposals.values().stream()
         .filter(p -> p.status() == ProposalStatus.APPROVED)
         .findFirst();
   }
 
-  /** The open proposal of a proposer, if any. */
+  /** Returns the proposer's open proposal, if any. */
   public Optional<Proposal> openOf(PublicKey proposer) {
     return proposals.values().stream()
         .filter(p -> p.status() == ProposalStatus.OPEN && p.proposer().equals(proposer))
         .findFirst();
   }
 
-  /** The height at which the last proposal of a proposer was closed. */
+  /** Returns the height at which the proposer's most recent proposal was closed. */
   public Optional<Long> lastClosedOf(PublicKey proposer) {
     return proposals.values().stream()
         .filter(p -> p.proposer().equals(proposer))
@@ -103,7 +103,7 @@ public final class GovernanceState {
         .max(Long::compare);
   }
 
-  /** The members that voted Yes on a proposal. */
+  /** Returns the validators that voted Yes on a proposal. */
   public SortedSet<PublicKey> yesVoters(Hash proposal) {
     SortedSet<PublicKey> voters = new TreeSet<>();
     votesOn(proposal)
@@ -116,7 +116,7 @@ public final class GovernanceState {
     return voters;
   }
 
-  /** All votes on one proposal, by the voters' keys. The cost is linear in their number. */
+  /** Returns all votes on a proposal, sorted by voter. The cost is linear in their number. */
   public SortedMap<VoteKey, CastBallot> votesOn(Hash proposal) {
     return of(votes, proposal);
   }
@@ -144,7 +144,7 @@ public final class GovernanceState {
     return new GovernanceState(proposals, votes, readiness.plus(key, attested), closures);
   }
 
-  /** This state without the votes and the readiness on a proposal. */
+  /** Returns this state without the votes and readiness attestations of a proposal. */
   GovernanceState withoutVotes(Hash proposal) {
     return new GovernanceState(
         proposals,
@@ -153,7 +153,7 @@ public final class GovernanceState {
         closures);
   }
 
-  /** This state with a proposal in a final status, reached at {@code height}. */
+  /** Returns this state with the proposal closed at {@code height} in the given status. */
   public GovernanceState closed(Proposal proposal, ProposalStatus status, long height) {
     return new GovernanceState(
         proposals.plus(proposal.id(), proposal.withStatus(status)),

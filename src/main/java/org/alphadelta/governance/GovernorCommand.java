@@ -7,19 +7,21 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 
-/** Commands of {@link GovernorState}. */
+/** The commands that {@link GovernorState#decide} handles. */
 public sealed interface GovernorCommand {
   /**
-   * The chain {@code chain} (Alpha's genesis hash) has this state after block {@code height}; C
-   * determines the roles.
+   * Reports the governance state after block {@code height}. {@code chain} is Alpha's genesis hash,
+   * and {@code committee} is the source committee, which determines the voters' roles.
    */
   record Observe(Hash chain, long height, GovernanceState state, Committee committee)
       implements GovernorCommand {}
 
   /**
-   * The operator asks this validator to vote. {@code context.height} is the earliest height that
-   * can include it. {@code rebuilt} is the genesis that the parameter files on this machine lead to
-   * at this moment, which only a Yes needs: the journal remembers files that a disk may have lost.
+   * Asks this validator to vote, on behalf of the operator.
+   *
+   * @param context the earliest block that can include the vote
+   * @param rebuilt the genesis just computed from the local parameter files. Only a Yes needs it.
+   *     The journaled result is not enough, because the files may have been lost since.
    */
   record CastVote(
       GovernanceContext context,
@@ -31,17 +33,20 @@ public sealed interface GovernorCommand {
       implements GovernorCommand {}
 
   /**
-   * Attest the hashes that this validator computed. {@code context.height} is the earliest height
-   * that can include it.
+   * Asks this validator to attest the genesis hashes that it computed. {@code context} is the
+   * earliest block that can include the attestation.
    */
   record AttestReadiness(
       GovernanceContext context, GovernanceState state, PublicKey self, Hash proposal)
       implements GovernorCommand {}
 
-  /** The local store has a parameter file of {@code size} bytes with this content id. */
+  /**
+   * Reports that the local store holds a parameter file with this content id and {@code size}
+   * bytes.
+   */
   record PinParameters(Hash chain, Cid cid, long size) implements GovernorCommand {}
 
-  /** Both genesis blocks were rebuilt from pinned parameters, with these hashes. */
+  /** Reports the hashes of both genesis blocks, rebuilt from the locally stored parameter files. */
   record RecordRebuild(Hash chain, Hash proposal, Hash alpha, Hash delta)
       implements GovernorCommand {}
 }

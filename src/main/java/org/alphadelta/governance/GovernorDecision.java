@@ -4,8 +4,8 @@ import java.util.List;
 import org.alphadelta.core.Rejection;
 
 /**
- * Result of a governor's command: events to persist in this order (empty when nothing changes), or
- * a refusal.
+ * The result of a {@link GovernorCommand}: a rejection, or the events to persist in order. The list
+ * is empty if nothing changes.
  */
 public sealed interface GovernorDecision {
   record Decided(List<GovernorEvent> events) implements GovernorDecision {

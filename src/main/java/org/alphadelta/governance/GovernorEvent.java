@@ -11,14 +11,17 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** Observations and decisions of this validator's governor. Stream {@code governor}. */
+/**
+ * The events of the {@code governor} journal stream: governance activity observed on chain, and
+ * this validator's own decisions.
+ */
 public sealed interface GovernorEvent extends Canonical {
-  /** Alpha's genesis hash: the chain of this event. */
+  /** Returns the Alpha genesis hash of the chain that this event belongs to. */
   Hash chain();
 
   /**
-   * What this validator did itself. Journals of different validators differ in it, and the chain
-   * shows of it what it has counted.
+   * An action of this validator itself. These events differ between the journals of different
+   * validators.
    */
   sealed interface Own extends GovernorEvent {}
 
@@ -38,7 +41,7 @@ public sealed interface GovernorEvent extends Canonical {
     }
   }
 
-  /** The chain counted a vote; a later one of the same voter replaces it. */
+  /** The chain counted a vote. A later vote from the same voter replaces it. */
   record VoteRecorded(Hash chain, Hash proposal, PublicKey voter, Role role, CastBallot cast)
       implements GovernorEvent {
     public static final Codec<VoteRecorded> CODEC =
@@ -78,7 +81,7 @@ public sealed interface GovernorEvent extends Canonical {
     }
   }
 
-  /** The counters of a proposal after a block that changed them. */
+  /** A block changed the vote counts of a proposal. */
   record TallyRecorded(
       Hash chain, Hash proposal, long height, BallotCount governors, BallotCount publics)
       implements GovernorEvent {
@@ -119,7 +122,7 @@ public sealed interface GovernorEvent extends Canonical {
     }
   }
 
-  /** A parameter file is in the local store, verified against its content id. */
+  /** A parameter file was verified against its content id and saved in the local store. */
   record ParametersPinned(Hash chain, Cid cid, long size) implements Own {
     public static final Codec<ParametersPinned> CODEC =
         Codec.of(
@@ -137,8 +140,8 @@ public sealed interface GovernorEvent extends Canonical {
   }
 
   /**
-   * Both genesis blocks were rebuilt from the pinned parameters; {@code matches}: they have the
-   * expected hashes.
+   * Both genesis blocks were rebuilt from the stored parameter files. {@code matches} is true if
+   * they have the hashes that the proposal expects.
    */
   record GenesisRebuilt(Hash chain, Hash proposal, Hash alpha, Hash delta, boolean matches)
       implements Own {
@@ -159,7 +162,7 @@ public sealed interface GovernorEvent extends Canonical {
     }
   }
 
-  /** This validator decided to vote; the transaction follows. */
+  /** This validator decided to vote. The transaction is sent after this event is journaled. */
   record VoteCast(Hash chain, Hash proposal, Ballot ballot) implements Own {
     public static final Codec<VoteCast> CODEC =
         Codec.of(
@@ -176,7 +179,10 @@ public sealed interface GovernorEvent extends Canonical {
     }
   }
 
-  /** This validator decided to attest that it is ready; the transaction follows. */
+  /**
+   * This validator decided to attest readiness. The transaction is sent after this event is
+   * journaled.
+   */
   record ReadinessAttested(Hash chain, Hash proposal, Hash alpha, Hash delta) implements Own {
     public static final Codec<ReadinessAttested> CODEC =
         Codec.of(

@@ -20,15 +20,21 @@ import org.alphadelta.governance.GovernorEvent.VoteCast;
 import org.pcollections.TreePMap;
 
 /**
- * State of the stream {@code governor}: what each chain recorded, as journaled by this validator,
- * and its own decisions.
+ * The state of the {@code governor} journal stream: the governance activity that this validator has
+ * journaled for each chain, and its own decisions.
  *
- * <p>Of a proposal that ended without approval it keeps no votes, because nothing follows from
- * them.
+ * <p>Observed chain state is compared with the journal, so a repeated block or a restart never
+ * produces an event twice. Votes on proposals that closed without approval are dropped.
  *
- * <p>Observing compares with the journal, so the same block twice, or a restart, gives no event
- * twice. A Yes is decided only when both parameter files are pinned and both genesis blocks were
- * rebuilt to the expected hashes.
+ * <p>This validator's own part in a proposal advances as follows:
+ *
+ * <ul>
+ *   <li>No vote, No or Abstain to a different ballot: the operator votes before voting ends.
+ *   <li>To Yes: only if both parameter files are stored locally and both rebuilt genesis blocks
+ *       have the expected hashes. Yes is final.
+ *   <li>Yes to readiness attested: the Yes is on chain and the freeze height has not passed. This
+ *       happens once.
+ * </ul>
  */
 public final class GovernorState {
   public static final GovernorState EMPTY =
@@ -54,7 +60,7 @@ public final class GovernorState {
     this.attested = attested;
   }
 
-  /** Governance of a chain as journaled so far. */
+  /** Returns the governance state of a chain as journaled so far. */
   public GovernanceState journaled(Hash chain) {
     return chains.getOrDefault(chain, GovernanceState.EMPTY);
   }
@@ -67,12 +73,15 @@ public final class GovernorState {
     return Optional.ofNullable(rebuilt.get(proposal));
   }
 
-  /** This validator's newest decision on a proposal. */
+  /** Returns this validator's latest vote on a proposal. */
   public Optional<VoteCast> ownVote(Hash proposal) {
     return Optional.ofNullable(votes.get(proposal));
   }
 
-  /** Few events that lead from {@link #EMPTY} to this state; they are not its history. */
+  /**
+   * Returns a short list of events that rebuilds this state from {@link #EMPTY}. It is not the
+   * original history.
+   */
   public Stream<GovernorEvent> compacted() {
     return Stream.<Stream<? extends GovernorEvent>>of(
             CompactedEvents.of(chains, pinned),
@@ -93,7 +102,7 @@ public final class GovernorState {
     };
   }
 
-  /** Applies an event without checking any rule, because journaled events have happened. */
+  /** Applies an event. No rule is checked, because a journaled event has already happened. */
   public GovernorState after(GovernorEvent event) {
     Hash chain = event.chain();
     return switch (event) {
@@ -118,8 +127,8 @@ public final class GovernorState {
   }
 
   /**
-   * Own decided votes that the chain's state does not have yet: to be sent, again after a restart.
-   * {@code height} is the earliest that can include them.
+   * Returns this validator's journaled votes that are not on chain yet and must be sent, also after
+   * a restart. {@code height} is the earliest height that can include them.
    */
   public List<VoteCast> votesToSend(
       Hash chain, GovernanceState state, PublicKey self, long height) {
@@ -131,7 +140,7 @@ public final class GovernorState {
         .toList();
   }
 
-  /** Own decided readiness that the chain's state does not have yet. */
+  /** Returns this validator's journaled readiness attestations that are not on chain yet. */
   public List<ReadinessAttested> readinessToSend(
       Hash chain, GovernanceState state, PublicKey self, long height, long freeze) {
     return attested.values().stream()
@@ -142,8 +151,8 @@ public final class GovernorState {
   }
 
   /**
-   * Proposals for which this validator should attest readiness now: its Yes is on the chain, it has
-   * rebuilt both genesis blocks, F is not passed.
+   * Returns the proposals for which this validator should attest readiness now: its Yes is on
+   * chain, it has rebuilt both genesis blocks, and the freeze height has not passed.
    */
   public List<Hash> readinessDue(GovernanceState state, PublicKey self, long height, long freeze) {
     return rebuilt.keySet().stream()
@@ -176,7 +185,8 @@ public final class GovernorState {
       if (unprepared.isPresent()) {
         return new Refused(unprepared.get());
       }
-      // Readiness attests what is journaled, and an earlier build may have computed something else.
+      // Readiness will attest the journaled hashes, so replace them if an earlier build computed
+      // different ones.
       GenesisPairId now = c.rebuilt().orElseThrow();
       GenesisRebuilt own = new GenesisRebuilt(chain, c.proposal(), now.alpha(), now.delta(), true);
       if (!rebuilt(c.proposal()).equals(Optional.of(own))) {

@@ -5,8 +5,8 @@ import java.util.stream.Collectors;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Allowed targets of an upgrade ({@code docs/governance.md}): a lower network id at generation 0,
- * or the same non-mainnet network with the next generation. Mainnet is terminal.
+ * Defines the allowed targets of an upgrade ({@code docs/governance.md}): generation 0 of a network
+ * closer to production, or the next generation of the same network. Mainnet cannot be upgraded.
  */
 public final class Progression {
   private Progression() {}
@@ -21,10 +21,10 @@ public final class Progression {
         && (long) targetGeneration == generation + 1L;
   }
 
-  /** Every allowed target, for error messages. */
+  /** Lists the allowed targets, for error messages. */
   static String allowed(NetworkId source, int generation) {
     if (source == NetworkId.MAINNET) {
-      return "no target: mainnet is terminal";
+      return "none, because mainnet cannot be upgraded";
     }
     String lower =
         Arrays.stream(NetworkId.values())

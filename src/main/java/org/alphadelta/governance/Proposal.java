@@ -11,7 +11,7 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A proposal as the chain stores it: its terms, proposer and creation height, the counters and the
+ * An upgrade proposal as stored in chain state: its terms, proposer, heights, vote counts and
  * status.
  */
 public record Proposal(
@@ -58,7 +58,7 @@ public record Proposal(
         status);
   }
 
-  /** F: the last height at which readiness counts. */
+  /** Returns the freeze height, the last height at which readiness can be attested. */
   public long freezeHeight(ChainParameters parameters) {
     return terms.activationHeight() - parameters.freeze();
   }

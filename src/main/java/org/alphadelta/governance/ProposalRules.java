@@ -15,18 +15,21 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.crypto.Ed25519;
 
 /**
- * Rules for a proposal's terms when they are submitted ({@code docs/governance.md}). {@link
- * Governance} has those that depend on the chain's state, such as one open proposal per proposer.
+ * Validates the terms of a submitted proposal ({@code docs/governance.md}). Rules that depend on
+ * chain state, such as one open proposal per proposer, are in {@link Governance}.
  */
 public final class ProposalRules {
-  /** A Delta that waits for more Alpha blocks than this would never start. */
+  /**
+   * The upper limit for {@code delta_min_alpha_blocks}. With a higher value, Delta would in
+   * practice never start.
+   */
   public static final long MAX_DELTA_MIN_ALPHA_BLOCKS = 1_000_000;
 
   private ProposalRules() {}
 
   /**
-   * Checks everything that depends on the terms and the source chain alone; a certificate's
-   * verifier uses it too.
+   * Checks the rules that depend only on the terms and the source chain. Upgrade certificates are
+   * verified with the same rules.
    */
   public static Optional<Rejection> checkTerms(
       ProposalTerms terms, ChainId source, Committee committee) {
@@ -52,16 +55,17 @@ public final class ProposalRules {
   }
 
   /**
-   * Checks the heights of a proposal included at {@code created}: {@code voting_ends + notice <= H
-   * <= created + horizon} and {@code notice >= freeze + |C|}. Sums that do not fit 63 bits are
-   * refused too.
+   * Checks the heights of a proposal included at height {@code created}. It requires {@code
+   * voting_ends + notice <= activation <= created + horizon} and {@code notice >= freeze +
+   * members}. Sums that overflow are rejected.
    */
   public static Optional<Rejection> checkHeights(
       long activation, long created, ChainParameters parameters, int members) {
     try {
       long least = Math.addExact(parameters.freeze(), members);
       if (parameters.notice() < least) {
-        return impossible("notice", parameters.notice(), "at least freeze + |C| = " + least);
+        return impossible(
+            "notice", parameters.notice(), "at least freeze + committee size = " + least);
       }
       long ends = Math.addExact(created, parameters.votingPeriod());
       long earliest = Math.addExact(ends, parameters.notice());
@@ -72,7 +76,7 @@ public final class ProposalRules {
       }
       return Optional.empty();
     } catch (ArithmeticException tooLarge) {
-      return impossible("height", created, "heights that fit 63 bits");
+      return impossible("height", created, "heights that fit in 63 bits");
     }
   }
 

@@ -4,7 +4,10 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
-/** Status of a proposal on its chain. {@code LAPSED}: another one was approved first. */
+/**
+ * The status of an upgrade proposal. {@code LAPSED} means that another proposal was approved first.
+ * {@link Governance} lists the legal transitions.
+ */
 public enum ProposalStatus implements Numbered, Labeled {
   OPEN,
   WITHDRAWN,
@@ -12,7 +15,7 @@ public enum ProposalStatus implements Numbered, Labeled {
   LAPSED,
   APPROVED;
 
-  /** As a field of a value. */
+  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<ProposalStatus> TYPE =
       Numbered.type("proposal status", ProposalStatus.class);
 

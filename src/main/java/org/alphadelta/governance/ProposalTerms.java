@@ -16,8 +16,11 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The immutable part of a network upgrade proposal, as submitted. {@code alphaParams} and {@code
- * deltaParams} are the content ids of the two parameter files, {@code successor} is N.
+ * The immutable terms of a network upgrade proposal, as submitted.
+ *
+ * @param alphaParams the content id of the target Alpha chain's parameter file
+ * @param deltaParams the content id of the target Delta chain's parameter file
+ * @param successor the target committee, which will run the new chains
  */
 public record ProposalTerms(
     NetworkId sourceNetwork,
@@ -78,12 +81,14 @@ public record ProposalTerms(
         || minGovernorValidators < 0
         || minPublicValidators < 0) {
       throw new IllegalArgumentException(
-          "a proposal's numbers are not negative, found " + activationHeight);
+          "the generation, heights and minimums of a proposal must not be negative; its "
+              + "activation height is "
+              + activationHeight);
     }
   }
 
   /**
-   * The proposal's id: commits to the source chain, all submitted fields, proposer and sequence
+   * Returns the proposal id: a hash of the source chain, all terms, the proposer and the sequence
    * number.
    */
   public Hash id(ChainId source, PublicKey proposer, long sequence) {

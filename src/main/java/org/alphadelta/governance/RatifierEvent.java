@@ -10,16 +10,16 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Decisions at the activation height. Stream {@code ratifier}; one event per proposal, ever. Events
- * of earlier versions have no {@link Decision}.
+ * The events of the {@code ratifier} journal stream, which records the final outcome of each
+ * proposal exactly once. Events written by earlier versions have no {@link Decision}.
  */
 public sealed interface RatifierEvent extends Canonical {
-  /** Alpha's genesis hash: the chain of this event. */
+  /** Returns the Alpha genesis hash of the chain that this event belongs to. */
   Hash chain();
 
   Hash proposal();
 
-  /** The height at which the proposal was closed, and the block there. */
+  /** Returns the height at which the proposal was closed. */
   long height();
 
   Hash block();
@@ -29,8 +29,8 @@ public sealed interface RatifierEvent extends Canonical {
   BallotCount publics();
 
   /**
-   * Approved in block {@code block} at {@code height}; {@code stayers} is the committee of the next
-   * height.
+   * The proposal was approved in {@code block} at {@code height}. {@code stayers} are the remaining
+   * validators, which form the committee of the next height.
    */
   record ProposalApproved(
       Hash chain,
@@ -58,7 +58,7 @@ public sealed interface RatifierEvent extends Canonical {
                 8, "decision", FieldType.message(Decision.CODEC), ProposalApproved::decision),
             ProposalApproved::new);
 
-    /** As earlier versions recorded it. */
+    /** Creates the event without a {@link Decision}, as earlier versions recorded it. */
     public ProposalApproved(
         Hash chain,
         Hash proposal,
@@ -76,7 +76,7 @@ public sealed interface RatifierEvent extends Canonical {
     }
   }
 
-  /** Not approved; {@code status} says whether it failed, lapsed or was withdrawn. */
+  /** The proposal was closed without approval. {@code status} is rejected, lapsed or withdrawn. */
   record ProposalClosed(
       Hash chain,
       Hash proposal,
@@ -103,7 +103,7 @@ public sealed interface RatifierEvent extends Canonical {
                 8, "decision", FieldType.message(Decision.CODEC), ProposalClosed::decision),
             ProposalClosed::new);
 
-    /** As earlier versions recorded it. */
+    /** Creates the event without a {@link Decision}, as earlier versions recorded it. */
     public ProposalClosed(
         Hash chain,
         Hash proposal,

@@ -11,8 +11,9 @@ import org.alphadelta.core.chain.Committee;
 import org.pcollections.TreePMap;
 
 /**
- * State of the stream {@code ratifier}: one decision per proposal, ever. The chain decided in the
- * block that closed the proposal; the event carries that block's height, however late it is read.
+ * The state of the {@code ratifier} journal stream: the final outcome of each proposal. An event
+ * carries the height of the block that closed the proposal, even if this node processes that block
+ * much later.
  */
 public final class RatifierState {
   public static final RatifierState EMPTY = new RatifierState(TreePMap.empty());
@@ -27,7 +28,7 @@ public final class RatifierState {
     return decisions;
   }
 
-  /** The approved upgrade of a chain, by Alpha's genesis hash. */
+  /** Returns the approved upgrade of the chain with this Alpha genesis hash, if any. */
   public Optional<RatifierEvent.ProposalApproved> approved(Hash chain) {
     return decisions.values().stream()
         .filter(d -> d.chain().equals(chain))
@@ -37,13 +38,13 @@ public final class RatifierState {
   }
 
   /**
-   * The decisions in a chain's state that are not journaled yet, by height. Nothing is said of
-   * proposals that were closed below the snapshot with which the chain began here.
+   * Returns the outcomes in a chain's state that are not journaled yet, ordered by height.
+   * Proposals that closed before this node's initial state snapshot are skipped.
    *
    * @param chain Alpha's genesis hash
-   * @param committee C, the committee before the split
-   * @param blockAt hash of the executed block at a height, if it is here; called only for heights
-   *     at or below the state's
+   * @param committee the source committee
+   * @param blockAt returns the hash of the block at a height, if this node has it; called only for
+   *     heights up to that of {@code state}
    */
   public List<RatifierEvent> decide(
       Hash chain,
@@ -75,7 +76,10 @@ public final class RatifierState {
     Proposal proposal =
         state
             .proposal(id)
-            .orElseThrow(() -> new IllegalStateException("a closure without its proposal: " + id));
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "governance state has a closing height for unknown proposal " + id));
     Optional<Decision> decided =
         Optional.of(Decision.of(Approval.evaluate(proposal, state, committee), committee));
     BallotCount governors = proposal.governors();
@@ -94,7 +98,9 @@ public final class RatifierState {
       case WITHDRAWN, REJECTED, LAPSED ->
           new RatifierEvent.ProposalClosed(
               chain, id, height, block, governors, publics, proposal.status(), decided);
-      case OPEN -> throw new IllegalStateException("a closed proposal that is open: " + id);
+      case OPEN ->
+          throw new IllegalStateException(
+              "governance state has a closing height for open proposal " + id);
     };
   }
 }

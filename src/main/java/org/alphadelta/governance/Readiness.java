@@ -8,8 +8,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The genesis hashes that a Yes voter computed itself, and the height that included its
- * attestation. Never retracted.
+ * A readiness attestation: the genesis hashes that a Yes voter computed on its own machine, and the
+ * height that included them. It cannot be retracted.
  */
 public record Readiness(Hash alpha, Hash delta, long height) implements Canonical {
   public static final Codec<Readiness> CODEC =

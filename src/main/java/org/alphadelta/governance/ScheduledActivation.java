@@ -6,18 +6,24 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * The height at which a chain activates its upgrade, as soon as nothing can change that any more:
- * votes are over, and from the freeze on readiness does not count.
+ * Determines the activation height of an upgrade as soon as its approval is certain. That is the
+ * case from the freeze height on, when neither votes nor readiness can change.
  */
 public final class ScheduledActivation {
   private ScheduledActivation() {}
 
-  /** Height of the upgrade; empty while none is certain, and present for good once it is. */
+  /**
+   * Returns the activation height, or empty while no upgrade is certain. Once present, it never
+   * changes.
+   */
   public static Optional<Long> of(GovernanceSnapshot chain) {
     return of(chain.state(), chain.parameters(), chain.next(), chain.height());
   }
 
-  /** {@code committee}: of the next height; {@code height}: of the newest block. */
+  /**
+   * Returns the activation height, given the latest block's {@code height} and the next height's
+   * {@code committee}.
+   */
   static Optional<Long> of(
       GovernanceState state, ChainParameters parameters, Committee committee, long height) {
     return state
@@ -27,8 +33,8 @@ public final class ScheduledActivation {
   }
 
   /**
-   * The open proposal that the chain will approve. Of several it is the first to be evaluated, and
-   * all others will lapse.
+   * Returns the open proposal that the chain is certain to approve. If several pass, the first to
+   * be evaluated wins and the others will lapse.
    */
   static Optional<Proposal> certain(
       GovernanceState state, Committee committee, long freeze, long height) {

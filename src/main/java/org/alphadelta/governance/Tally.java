@@ -11,18 +11,17 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Role;
 
 /**
- * State of a proposal for people: a pure function of the chain's state at one height. {@link
- * Approval} decides.
+ * The progress of a proposal at one height, for display. It is computed from chain state and does
+ * not affect approval, which {@link Approval} decides.
  *
- * @param height of the newest executed block
- * @param needed governors' Yes votes that the 67 % rule needs
- * @param missing how many of those are still missing
- * @param canStillPass whether votes and attestations that are still possible could satisfy every
- *     rule
- * @param rules each condition with the number needed and the number counted
- * @param committed Yes voters of N that are ready, if readiness is required
- * @param divergent Yes voters whose attested hashes are not the expected ones; they do not count
- * @param stayersSeen those of the stayers from whom this node has received something lately
+ * @param height the height of the latest executed block
+ * @param needed the number of governors that must vote Yes to reach 67 %
+ * @param missing how many of those votes are still missing
+ * @param canStillPass whether future votes and attestations could still satisfy every rule
+ * @param rules each approval rule, with the number needed and the number reached
+ * @param committed the Yes voters in the target committee that are ready, if readiness is required
+ * @param divergent the Yes voters that attested unexpected genesis hashes
+ * @param stayersSeen the remaining validators from which this node has recently received a message
  */
 public record Tally(
     Hash proposal,
@@ -47,14 +46,14 @@ public record Tally(
     stayersSeen = frozen(stayersSeen);
   }
 
-  /** One electorate: its size and its votes. */
+  /** The size and the vote counts of one electorate (governors or public validators). */
   public record Electorate(int total, BallotCount votes) {
     public int silent() {
       return total - votes.total();
     }
   }
 
-  /** How many Byzantine members a committee tolerates. */
+  /** The size of a committee and the number of Byzantine members that it tolerates. */
   public record Tolerance(int members, int faults) {
     static Tolerance of(Committee committee) {
       return new Tolerance(committee.size(), committee.tolerates());
@@ -62,10 +61,10 @@ public record Tally(
   }
 
   /**
-   * The tally after block {@code height}.
+   * Computes the tally after block {@code height}.
    *
-   * @param committee C: the committee before the split, which on Alpha is the genesis committee
-   * @param freeze blocks before activation after which readiness no longer counts
+   * @param committee the source committee, which on Alpha is the genesis committee
+   * @param freeze the number of blocks before activation in which readiness is no longer accepted
    */
   public static Tally of(
       Proposal proposal,
@@ -98,9 +97,9 @@ public record Tally(
   }
 
   /**
-   * Whether the proposal would be approved with every vote and attestation that may still be
-   * included above {@code height}, and no other is certain to come first. Once it would not, it
-   * never will.
+   * Returns whether the proposal can still be approved, assuming the best case for every vote and
+   * attestation after {@code height}. It is false if another proposal is certain to be approved
+   * first. Once false, it stays false.
    */
   public static boolean canStillPass(
       Proposal proposal, GovernanceState state, Committee committee, long freeze, long height) {

@@ -3,12 +3,12 @@ package org.alphadelta.governance;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 
-/** Key of a validator's vote and readiness on one proposal. */
+/** The map key for one validator's vote or readiness on one proposal. */
 public record VoteKey(Hash proposal, PublicKey voter) implements Comparable<VoteKey> {
 
   private static final PublicKey LOWEST = PublicKey.of(new byte[PublicKey.LENGTH]);
 
-  /** The lowest key of a proposal, at which its votes begin in a sorted map. */
+  /** Returns the lowest key of a proposal, where its votes start in a sorted map. */
   static VoteKey first(Hash proposal) {
     return new VoteKey(proposal, LOWEST);
   }

@@ -1,10 +1,10 @@
 /**
- * The rules of a network upgrade as pure functions of values: valid proposals, counting of votes
- * and readiness, approval, and the split.
+ * The rules of network upgrades as pure functions: valid proposals, vote and readiness counting,
+ * approval, and the resulting committee split.
  *
- * <p>Must not know: blocks, transactions, storage, actors. Read first: {@link
- * org.alphadelta.governance.ProposalTerms}, {@link org.alphadelta.governance.Governance}, {@link
- * org.alphadelta.governance.Approval}, then {@link org.alphadelta.governance.GovernorState}.
+ * <p>This package does not depend on blocks, transactions, storage or actors. Read {@link
+ * org.alphadelta.governance.ProposalTerms}, {@link org.alphadelta.governance.Governance} and {@link
+ * org.alphadelta.governance.Approval} first, then {@link org.alphadelta.governance.GovernorState}.
  */
 @NullMarked
 package org.alphadelta.governance;

@@ -6,7 +6,9 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** An account's credits and the sequence number its next transaction must carry. */
+/**
+ * An account's balance in credits, and the sequence number that its next transaction must carry.
+ */
 public record Account(long balance, long nextSequence) implements Canonical {
   public static final Codec<Account> CODEC =
       Codec.of(
@@ -21,7 +23,10 @@ public record Account(long balance, long nextSequence) implements Canonical {
   public Account {
     if (balance < 0 || nextSequence < 0) {
       throw new IllegalArgumentException(
-          "an account's numbers are not negative, found " + balance + ", " + nextSequence);
+          "an account's balance and sequence number must not be negative, found "
+              + balance
+              + ", "
+              + nextSequence);
     }
   }
 

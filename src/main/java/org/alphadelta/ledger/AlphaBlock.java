@@ -6,8 +6,8 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * The part of an executed Alpha block (height 0: Alpha's genesis) that Delta needs: its hash, the
- * committee of the next height, the approved upgrade.
+ * The facts about an executed Alpha block that Delta needs: its hash, the committee of the next
+ * height, and the upgrade approved in it, if any. Height 0 is Alpha's genesis.
  */
 public record AlphaBlock(long height, Hash hash, Committee nextCommittee, Optional<Hash> upgrade) {
   public Anchor anchor() {

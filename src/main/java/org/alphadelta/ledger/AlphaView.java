@@ -4,21 +4,21 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Port to the Alpha chain for Delta: executed (so final) blocks only. Reads may block. An answer
- * never changes, except that {@link #newest} and {@link #activation} advance.
+ * Gives the Delta chain read access to the executed, final blocks of the Alpha chain. Reads may
+ * block. Results never change, except that {@link #newest} and {@link #activation} advance.
  */
 public interface AlphaView {
-  /** The executed block at a height, the genesis at 0; empty above {@link #newest}. */
+  /** Returns the executed block at a height (the genesis at 0), or empty above {@link #newest}. */
   Optional<AlphaBlock> at(long height);
 
   AlphaBlock newest();
 
   /**
-   * This chain as it is now: Alpha goes on while a block of Delta is judged, and one judgement must
-   * not see two states of it.
+   * Returns a view frozen at Alpha's current height. Alpha keeps advancing, but the validation of a
+   * Delta block must see a single state.
    */
   AlphaView snapshot();
 
-  /** H: the height at which Alpha approved its upgrade, once that block is executed. */
+  /** Returns the height at which Alpha activated its upgrade, once that block is executed. */
   OptionalLong activation();
 }

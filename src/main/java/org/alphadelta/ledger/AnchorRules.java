@@ -7,9 +7,14 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Header;
 
 /**
- * Rules for the Alpha block that anchors a Delta block. Anchors never fall and may repeat; none
- * passes an approved H before a block anchored exactly at H is final; block 1 is anchored at or
- * above the gate of Delta's genesis. Freshness is never required.
+ * Checks and chooses the anchor of a Delta block, which is the Alpha block that it refers to.
+ *
+ * <ul>
+ *   <li>The anchor height never decreases. It may repeat, and it need not be recent.
+ *   <li>Block 1 is anchored at or above {@code delta_min_alpha_blocks}.
+ *   <li>No anchor passes the activation height of an upgrade until a Delta block anchored exactly
+ *       there is final.
+ * </ul>
  */
 final class AnchorRules {
   private AnchorRules() {}
@@ -47,7 +52,8 @@ final class AnchorRules {
   }
 
   /**
-   * The anchor a proposer chooses: the newest executed block, capped at H; empty before the gate.
+   * Chooses the anchor for a new block: the newest executed Alpha block that the rules allow.
+   * Returns empty while Alpha has not reached the lowest allowed height.
    */
   static Optional<AlphaBlock> choose(ChainHead head, AlphaView alpha) {
     Anchor parent = head.anchor().orElseThrow();

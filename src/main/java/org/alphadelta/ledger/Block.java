@@ -10,9 +10,12 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** A header with its transactions. */
+/** A block: a header and its transactions. */
 public record Block(Header header, List<SignedTransaction> transactions) implements Canonical {
-  /** Longer bytes are not decoded as a block; {@link BlockLimits} has the limits of valid ones. */
+  /**
+   * The size limit for decoding a block, in bytes. {@link BlockLimits} has the stricter limits for
+   * a valid block.
+   */
   public static final int MAX_BYTES = 4 * 1024 * 1024;
 
   public static final Codec<Block> CODEC =
@@ -40,14 +43,14 @@ public record Block(Header header, List<SignedTransaction> transactions) impleme
     return header.height();
   }
 
-  /** RFC 6962 root over the signed transactions' canonical bytes. */
+  /** Returns the Merkle root (RFC 6962) over the canonical bytes of the signed transactions. */
   public static Hash transactionRoot(List<SignedTransaction> transactions) {
     return MerkleTree.root(transactions.stream().map(t -> MerkleTree.leaf(t.canonical())).toList());
   }
 
   /**
-   * Whether {@code body} is the one block whose hash is {@code value}; a header commits to its
-   * transactions by their root.
+   * Returns whether {@code body} encodes the block with hash {@code value}, including the
+   * transactions that its header commits to.
    */
   public static boolean isNamed(Hash value, Bytes body) {
     return CODEC

@@ -13,8 +13,8 @@ public final class BlockBuilder {
   private BlockBuilder() {}
 
   /**
-   * The next block, with those candidates that apply, in their order. Its time is {@code
-   * nowMillis}, or one millisecond after the parent's when the clock is behind.
+   * Builds the next block from the valid candidates, in their order. The block's time is {@code
+   * nowMillis}, or one millisecond after its parent's if the clock is behind.
    */
   public static BuiltBlock build(
       ChainHead head,

@@ -8,8 +8,8 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.GovernanceContext;
 
 /**
- * Context of a block's execution: its chain with parameters and {@code delta_min_alpha_blocks}, its
- * height and committee, and for Delta the Alpha block it is anchored at.
+ * The context in which a block executes: its chain and parameters, its height and committee, and
+ * for Delta the Alpha block that it is anchored at.
  */
 public record BlockContext(
     ChainId chain,
@@ -20,7 +20,9 @@ public record BlockContext(
     Optional<AlphaBlock> anchor) {
   public BlockContext {
     if (anchor.isPresent() != (chain.kind() == ChainKind.DELTA)) {
-      throw new IllegalArgumentException("an anchor belongs to delta alone, found " + chain.kind());
+      throw new IllegalArgumentException(
+          "a Delta block must have an anchor and an Alpha block must not; wrong for "
+              + chain.kind());
     }
   }
 

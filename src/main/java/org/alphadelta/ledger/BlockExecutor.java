@@ -14,22 +14,22 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.codec.Decoded;
 
 /**
- * Builds and validates candidates for the next block, and caches their executions so that the
- * decided one is not executed again. Time comes in as an argument.
+ * Builds and validates candidates for the next block. It caches their execution results, so the
+ * decided block is not executed twice. The caller passes in the time.
  */
 public final class BlockExecutor {
-  /** How far a fresh block's time may be ahead of this machine's clock. */
+  /** The maximum amount by which a new block's timestamp may be ahead of the local clock. */
   public static final long MAX_DRIFT_MILLIS = 10_000;
 
   private static final int MAX_WAITING = 8;
   private static final int MAX_CHECKED = 64;
 
   /**
-   * A proposed block, as bytes.
+   * A proposed block, still encoded.
    *
-   * @param fresh whether no quorum has voted for it yet. A block's time is compared with this
-   *     machine's clock only while it is: validators may be locked on a block whose time was right
-   *     by their clocks then, and without it the chain would wait until every clock is there.
+   * @param fresh whether no quorum has voted for it yet. Only then is its timestamp checked against
+   *     the local clock. Otherwise one slow clock could stall validators that are locked on the
+   *     block.
    */
   public record Candidate(long height, Hash id, Bytes body, boolean fresh) {}
 
@@ -38,7 +38,7 @@ public final class BlockExecutor {
 
     record Invalid(Rejection reason) implements Verdict {}
 
-    /** Cannot be validated yet; the candidate is among {@link #held} from now on. */
+    /** The candidate cannot be validated yet. {@link #held} will return it for another attempt. */
     record Later() implements Verdict {}
   }
 
@@ -54,7 +54,7 @@ public final class BlockExecutor {
     this.verifier = verifier;
   }
 
-  /** Validates a candidate for the head's next height. */
+  /** Decodes and validates a candidate for the height after {@code head}. */
   public Verdict judge(Candidate candidate, ChainHead head, long nowMillis) {
     return switch (Block.CODEC.decode(candidate.body())) {
       case Decoded.Malformed<Block> malformed -> new Verdict.Invalid(malformed.rejection());
@@ -62,15 +62,15 @@ public final class BlockExecutor {
     };
   }
 
-  /** Like the other, of a candidate whose body was decoded to {@code block}. */
+  /** Validates a candidate whose body is already decoded as {@code block}. */
   public Verdict judge(Candidate candidate, Block block, ChainHead head, long nowMillis) {
     waiting.removeIf(held -> held.id().equals(candidate.id()));
-    long least = head.timeMillis() + 1; // valid whatever the clock says
+    long least = head.timeMillis() + 1; // always accepted, whatever the clock shows
     if (candidate.fresh()
         && block.header().timeMillis() != least
         && BlockRules.checkDrift(block.header(), nowMillis, MAX_DRIFT_MILLIS).isPresent()) {
-      // Validity never depends on a clock: a block from the future is only validated later, when
-      // its round may be over.
+      // Validity must not depend on a clock, so a block from the future is postponed, not
+      // rejected.
       return later(candidate);
     }
     return switch (BlockRules.check(head, block, alpha.snapshot(), verifier)) {
@@ -85,7 +85,7 @@ public final class BlockExecutor {
 
   private Verdict later(Candidate candidate) {
     if (waiting.size() >= MAX_WAITING) {
-      waiting.removeFirst(); // agreement asks for it again when its round comes
+      waiting.removeFirst(); // consensus requests it again when it is needed
     }
     waiting.add(candidate);
     return new Verdict.Later();
@@ -97,7 +97,7 @@ public final class BlockExecutor {
     }
   }
 
-  /** Removes and returns the waiting candidates, to be validated again. */
+  /** Removes and returns the postponed candidates, so that they can be validated again. */
   public List<Candidate> held() {
     List<Candidate> held = List.copyOf(waiting);
     waiting.clear();
@@ -114,13 +114,13 @@ public final class BlockExecutor {
     return result;
   }
 
-  /** The step to a decided block, if its execution is cached. */
+  /** Applies a decided block from the cache, or returns empty if its execution is not cached. */
   public Optional<LedgerStep.Applied> known(ChainHead head, CommitCertificate certificate) {
     return Optional.ofNullable(checked.get(certificate.value()))
         .map(c -> Ledger.applied(head, new CertifiedBlock(c.block(), certificate), c.executed()));
   }
 
-  /** Another block is final: drops everything about the height before. */
+  /** Drops the cached results and the outdated candidates after a block becomes final. */
   public void advanced(ChainHead head) {
     checked.clear();
     waiting.removeIf(c -> c.height() < head.nextHeight());

@@ -10,8 +10,8 @@ import org.alphadelta.ledger.BlockVerdict.Valid;
 import org.alphadelta.ledger.BlockVerdict.Waits;
 
 /**
- * Validity of a block on its parent. A function of the parent, the block and executed Alpha blocks:
- * never of a round, of freshness or of a clock.
+ * Validates a block against its parent. The result depends only on the parent, the block and
+ * executed Alpha blocks, never on the consensus round or a clock.
  */
 public final class BlockRules {
   private BlockRules() {}
@@ -35,7 +35,8 @@ public final class BlockRules {
   }
 
   /**
-   * For a fresh proposal only: its time may not be further ahead of the local clock than the drift.
+   * Checks that a newly proposed block's timestamp is at most {@code maxDriftMillis} ahead of the
+   * local clock. This check is not part of block validity.
    */
   public static Optional<Rejection> checkDrift(Header header, long nowMillis, long maxDriftMillis) {
     long latest = Math.addExact(nowMillis, maxDriftMillis);

@@ -9,8 +9,8 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 
 /**
- * Port to one chain's final blocks and its newest state. Every call may block on a disk. Reads may
- * run while one thread appends, and see the state before or after an append, never between.
+ * Stores the final blocks and the latest state of one chain. Every call may block on the disk.
+ * Reads may run while one thread appends, and never see a partial append.
  */
 public interface BlockStore {
   /**
@@ -20,38 +20,38 @@ public interface BlockStore {
   int RESPONSE_BYTES = 256 * 1024;
 
   /**
-   * Stores the state and the committee of the genesis. Durable, atomic, and idempotent for the same
-   * origin.
+   * Stores the genesis state and committee. The call is durable, atomic and idempotent.
    *
-   * @return the same origin; this store reads its state when it is needed
-   * @throws IllegalStateException when the store belongs to another genesis
+   * @return the same origin, with its state read lazily from this store
+   * @throws IllegalStateException if the store belongs to another genesis
    */
   ChainOrigin initialize(ChainOrigin origin);
 
   /**
-   * Appends the block after the head with the state after it: atomic, and durable on return.
-   * Repeating the newest block changes nothing.
+   * Appends the next block and the state after it, atomically and durably. Appending the latest
+   * block again changes nothing.
    *
-   * @param next the committee of the next height, from then on found by its hash
-   * @param state made from the state that this store returned for the block before
-   * @return the same state; this store reads it when it is needed
-   * @throws IllegalStateException when the block is not the one after the head, or the disk failed:
-   *     the caller stops
+   * @param next the committee of the next height, which {@link #committee} can then find
+   * @param state the new state, derived from the state that this store returned for the previous
+   *     block
+   * @return the same state, read lazily from this store
+   * @throws IllegalStateException if the block is not the next one or the disk fails; the caller
+   *     must stop
    */
   ChainState append(CertifiedBlock block, Committee next, ChainState state);
 
-  /** The newest block's height; 0 when only the genesis is stored. */
+  /** Returns the height of the latest block, or 0 if only the genesis is stored. */
   long height();
 
-  /** The block at a height from 1 to {@link #height}. */
+  /** Returns the block at a height from 1 to {@link #height}. */
   Optional<CertifiedBlock> block(long height);
 
-  /** The canonical bytes of {@link #block(long)}, as they are stored. */
+  /** Returns the block at a height as its stored canonical bytes, without decoding it. */
   Optional<Bytes> encoded(long height);
 
   /**
-   * Blocks from a height on, in order, for one answer to a peer: at most {@code count}, and none
-   * after those that reach {@link #RESPONSE_BYTES} together. Reads no more than it returns.
+   * Returns consecutive encoded blocks for one block sync response. It stops after {@code count}
+   * blocks, or once their total size reaches {@link #RESPONSE_BYTES}.
    */
   default List<Bytes> answer(long from, int count) {
     List<Bytes> blocks = new ArrayList<>();
@@ -68,31 +68,36 @@ public interface BlockStore {
     return List.copyOf(blocks);
   }
 
-  /** Like {@link #block(long)}, but cheap: without the transactions. */
+  /** Returns the header at a height. This is cheaper than {@link #block(long)}. */
   Optional<Header> header(long height);
 
   Optional<CertifiedBlock> block(Hash hash);
 
-  /** The place of a transaction in a block, by its id. */
+  /** Returns the block height and index of the transaction with this id. */
   Optional<TransactionLocation> transaction(Hash id);
 
   /**
-   * The state after the newest block, which must exist.
+   * Returns the state after the latest block. At least one block must be stored.
    *
-   * @throws IllegalArgumentException when it cannot be decoded
+   * @throws IllegalArgumentException if the state cannot be decoded
    */
   ChainState state();
 
-  /** The state after the block at a height from 1 on; empty when it is not kept. */
+  /**
+   * Returns the state after the block at a height, or empty if the store does not keep that state.
+   */
   default Optional<ChainState> state(long height) {
     return Optional.empty();
   }
 
-  /** The block that changed the committee; empty before it, and where no proof of it is kept. */
+  /**
+   * Returns the proof of the block that changed the committee. It is empty before that block, or if
+   * the store keeps no proof.
+   */
   default Optional<SplitProof> split() {
     return Optional.empty();
   }
 
-  /** A committee that the genesis or a block names, by its hash. */
+  /** Returns the committee with this hash, if the genesis or a stored block refers to it. */
   Optional<Committee> committee(Hash hash);
 }

@@ -8,7 +8,7 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** A final block with its certificate, as stored and served. */
+/** A final block with its commit certificate, as it is stored and served to peers. */
 public record CertifiedBlock(Block block, CommitCertificate certificate) implements Canonical {
   public static final int MAX_BYTES = Block.MAX_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
 

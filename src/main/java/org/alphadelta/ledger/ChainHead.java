@@ -14,15 +14,15 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 
 /**
- * State of a chain after its newest final block (height 0: the genesis), against which the next
- * block is validated.
+ * The state of a chain after its latest final block, against which the next block is validated.
+ * Height 0 is the genesis.
  *
- * @param hash of the newest block, at height 0 of the genesis header
- * @param timeMillis of the newest block, 0 at the genesis
- * @param committee of the next height; empty when the chain is concluded
- * @param anchor of the newest block, for Delta only; at the genesis Alpha's
- * @param split height of the last block of the old committee once it is final: H on Alpha, D on
- *     Delta
+ * @param hash the hash of the latest block, or of the genesis header
+ * @param timeMillis the timestamp of the latest block, or 0 at the genesis
+ * @param committee the committee of the next height; empty if the chain has concluded
+ * @param anchor the anchor of the latest block; present only for Delta
+ * @param split the last height of the source committee, once that block is final: the activation
+ *     height on Alpha, or the height of the closing block on Delta
  */
 public record ChainHead(
     ChainOrigin origin,
@@ -46,10 +46,10 @@ public record ChainHead(
   }
 
   /**
-   * The head of a store.
+   * Restores the head from a block store.
    *
-   * @throws IllegalArgumentException when the store is damaged: entries cannot be decoded or do not
-   *     lead to the newest header's state root, or a committee is missing
+   * @throws IllegalArgumentException if the store is damaged: an entry cannot be decoded, the state
+   *     does not match the latest header, or a committee is missing
    */
   public static ChainHead restore(ChainOrigin origin, BlockStore store) {
     if (store.height() == 0) {
@@ -59,7 +59,7 @@ public record ChainHead(
     ChainState state = store.state();
     if (!state.root().equals(header.stateRoot())) {
       throw new IllegalArgumentException(
-          "expected state root "
+          "the block store is damaged: expected state root "
               + header.stateRoot()
               + " at height "
               + header.height()
@@ -77,7 +77,7 @@ public record ChainHead(
         StoredAlphaView.split(origin.founders().hash(), store, store.height()));
   }
 
-  /** The head after a block that was validated here, and its execution. */
+  /** Returns the head after a block that this node has validated and executed. */
   public ChainHead after(Header header, Executed executed) {
     boolean splits = split.isEmpty() && !executed.nextCommittee().equals(origin.founders());
     return new ChainHead(
@@ -91,7 +91,7 @@ public record ChainHead(
         splits ? OptionalLong.of(header.height()) : split);
   }
 
-  /** The same head, whose state a store now keeps. */
+  /** Returns the same head with its state backed by the store. */
   ChainHead in(ChainState stored) {
     return new ChainHead(origin, height, hash, timeMillis, stored, committee, anchor, split);
   }
@@ -112,24 +112,24 @@ public record ChainHead(
     return height + 1;
   }
 
-  /** Whether nobody stayed: there is no next block. */
+  /** Returns whether the chain has ended because all its validators left in an upgrade. */
   public boolean concluded() {
     return committee.isEmpty();
   }
 
-  /** Keys of the old committee that are not in the new one; empty before the split. */
+  /** Returns the keys that left the committee in an upgrade. The set is empty before that. */
   public SortedSet<PublicKey> departed() {
     SortedSet<PublicKey> departed = new TreeSet<>(origin.founders().keys());
     departed.removeIf(key -> !departed(key));
     return departed;
   }
 
-  /** Whether a key was in the old committee and is not in the new one. */
+  /** Returns whether a key left the committee in an upgrade. */
   public boolean departed(PublicKey key) {
     return split.isPresent() && origin.founders().contains(key) && !committee.contains(key);
   }
 
-  /** Context of the next block; Delta's needs the Alpha block it is anchored at. */
+  /** Returns the context of the next block. For Delta, {@code alpha} is the block's anchor. */
   public BlockContext next(Optional<AlphaBlock> alpha) {
     return new BlockContext(
         chain(),
@@ -143,6 +143,7 @@ public record ChainHead(
   private static Header header(BlockStore store, long height) {
     return store
         .header(height)
-        .orElseThrow(() -> new IllegalArgumentException("expected a block at height " + height));
+        .orElseThrow(
+            () -> new IllegalArgumentException("the block store has no block at height " + height));
   }
 }

@@ -6,15 +6,15 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 
 /**
- * Start of a chain: its genesis header, its parameters, its first committee (C, until a split) and
- * its state at height 0. The constructor checks that these belong together.
+ * The starting point of a chain: its genesis header, parameters, first committee and state at
+ * height 0. The constructor checks the committee and the state against the header.
  */
 public record ChainOrigin(
     GenesisHeader genesis, ChainParameters parameters, Committee founders, ChainState state) {
   public ChainOrigin {
     if (!genesis.committee().equals(founders.hash()) || !genesis.stateRoot().equals(state.root())) {
       throw new IllegalArgumentException(
-          "expected committee "
+          "the genesis header does not match its content: expected committee "
               + genesis.committee()
               + " and state "
               + genesis.stateRoot()
@@ -25,7 +25,7 @@ public record ChainOrigin(
     }
   }
 
-  /** The same origin, whose state a store now keeps. */
+  /** Returns the same origin with its state backed by the store. */
   public ChainOrigin in(ChainState stored) {
     return new ChainOrigin(genesis, parameters, founders, stored);
   }

@@ -22,9 +22,9 @@ import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 
 /**
- * A chain's whole state, immutable: one {@link StateTree} per mapping. {@link Execution} changes
- * it. What governance decides with is in memory, too; accounts may all be on a disk, so the cost of
- * a change does not depend on how many there are.
+ * The immutable state of a chain, with one {@link StateTree} per mapping. {@link Execution} derives
+ * new states from it. Governance data is also held in memory. Accounts are read from the store on
+ * demand, so they need not fit in memory.
  */
 public final class ChainState {
   private final NetworkId network;
@@ -42,7 +42,7 @@ public final class ChainState {
     this.root = Mappings.root(Mappings.program(kind), roots());
   }
 
-  /** The root of each tree, in the order of {@link Mappings#of}. */
+  /** Returns the root hash of each tree, in the order of {@link Mappings#of}. */
   List<Hash> roots() {
     return trees.stream().map(tree -> tree.root().hash()).toList();
   }
@@ -52,7 +52,9 @@ public final class ChainState {
     return new ChainState(network, kind, trees, GovernanceState.EMPTY);
   }
 
-  /** The root of a state that has only accounts, by that of their tree. */
+  /**
+   * Returns the state root of a state that has only accounts, given the root of the accounts tree.
+   */
   public static Hash root(ChainKind kind, Hash accounts) {
     return Mappings.root(
         Mappings.program(kind),
@@ -61,17 +63,17 @@ public final class ChainState {
             .toList());
   }
 
-  /** A state of these accounts, without governance. */
+  /** Creates a state with these accounts and no governance data. */
   public static ChainState of(
       NetworkId network, ChainKind kind, SortedMap<PublicKey, Account> accounts) {
     return empty(network, kind).with(accounts, GovernanceState.EMPTY);
   }
 
   /**
-   * The state that a store keeps in these trees, in the order of {@link Mappings#of}. Reads what
-   * governance decided, and no account.
+   * Creates a state from stored trees, in the order of {@link Mappings#of}. It loads the governance
+   * entries but no accounts.
    *
-   * @throws IllegalArgumentException when an entry cannot be decoded
+   * @throws IllegalArgumentException if an entry cannot be decoded
    */
   public static ChainState of(NetworkId network, ChainKind kind, List<StateTree> trees) {
     GovernanceReader reader = new GovernanceReader(network);
@@ -85,7 +87,7 @@ public final class ChainState {
     return new ChainState(network, kind, trees, reader.state());
   }
 
-  /** The same state, which a store now keeps in these trees. */
+  /** Returns the same state, backed by these stored trees. */
   public ChainState in(List<StateTree> stored) {
     ChainState same = new ChainState(network, kind, stored, governance);
     if (!same.equals(this)) {
@@ -94,7 +96,7 @@ public final class ChainState {
     return same;
   }
 
-  /** One tree for each mapping, in the order of {@link Mappings#of}. */
+  /** Returns one tree per mapping, in the order of {@link Mappings#of}. */
   public List<StateTree> trees() {
     return trees;
   }
@@ -107,12 +109,12 @@ public final class ChainState {
     return kind;
   }
 
-  /** The account of a key; an unused one is empty. */
+  /** Returns the account of a key, or {@link Account#EMPTY} if it has none. */
   public Account account(PublicKey owner) {
     return existing(owner).orElse(Account.EMPTY);
   }
 
-  /** The account of a key that was used. */
+  /** Returns the account of a key, or empty if it has none. */
   public Optional<Account> existing(PublicKey owner) {
     return trees
         .getFirst()
@@ -124,7 +126,10 @@ public final class ChainState {
     return governance;
   }
 
-  /** See {@link StateProof}. */
+  /**
+   * Returns the state root, which block headers commit to and a {@link StateProof} is verified
+   * against.
+   */
   public Hash root() {
     return root;
   }
@@ -141,8 +146,8 @@ public final class ChainState {
   }
 
   /**
-   * Proves which value is at a key, or that there is none. Empty when this chain has no such
-   * mapping.
+   * Creates a proof of the value at a key, or of its absence. Returns empty if this chain has no
+   * such mapping.
    */
   public Optional<StateProof> prove(StateKey at) {
     return tree(at).map(tree -> prove(at, tree));
@@ -160,7 +165,7 @@ public final class ChainState {
     return new StateProof(at, end, way.siblings(), roots());
   }
 
-  /** The state with some accounts replaced and with this governance. */
+  /** Returns the state with the changed accounts and the new governance state. */
   public ChainState with(SortedMap<PublicKey, Account> changed, GovernanceState next) {
     SortedMap<Bytes, Bytes> accounts = new TreeMap<>();
     changed.forEach(
@@ -188,7 +193,7 @@ public final class ChainState {
 
   private void putGovernance(GovernanceState next, Map<String, SortedMap<Bytes, Bytes>> changes) {
     if (kind != ChainKind.ALPHA) {
-      throw new IllegalStateException("governance belongs to alpha alone, found it on " + kind);
+      throw new IllegalStateException("only Alpha has governance state, but it changed on " + kind);
     }
     put(governance.proposals(), next.proposals(), id -> Mappings.proposal(kind, id), changes);
     Function<VoteKey, StateKey> ballot = key -> Mappings.ballot(network, kind, key);

@@ -5,7 +5,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Result of executing a block: the next state, the committee of the next height, the upgrade
- * approved in it.
+ * The result of executing a block: the new state, the committee of the next height, and the upgrade
+ * approved in the block, if any.
  */
 public record Executed(ChainState state, Committee nextCommittee, Optional<Hash> upgrade) {}

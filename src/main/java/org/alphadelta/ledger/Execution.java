@@ -10,8 +10,9 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 
 /**
- * Executes a block on a chain's state: first proposals whose height has come are evaluated (Alpha),
- * then its transactions in order. Pure. One invalid transaction makes the whole block invalid.
+ * Executes blocks, as pure functions. On Alpha, proposals that reach their activation height are
+ * evaluated first. Then the transactions are applied in order. One invalid transaction makes the
+ * whole block invalid.
  */
 public final class Execution {
   private Execution() {}
@@ -43,8 +44,8 @@ public final class Execution {
   }
 
   /**
-   * Selects from the candidates, in their order, each that applies after those selected before,
-   * within the limits. A candidate that does not apply is left out and costs the block nothing.
+   * Selects the transactions for a new block. It tries the candidates in order, and skips those
+   * that are invalid at that point or do not fit.
    */
   public static Selection select(
       ChainState before,

@@ -2,7 +2,7 @@ package org.alphadelta.ledger;
 
 import org.alphadelta.core.Rejection;
 
-/** Result of a block's transactions: the execution, or the first refusal. */
+/** The result of executing a block's transactions: the outcome, or the first rejection. */
 public sealed interface ExecutionResult {
   record Done(Executed executed) implements ExecutionResult {}
 

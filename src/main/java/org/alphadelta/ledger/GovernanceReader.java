@@ -12,7 +12,7 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Readiness;
 import org.alphadelta.governance.VoteKey;
 
-/** Collects the entries of governance that a chain's state holds. */
+/** Rebuilds a {@link GovernanceState} from the entries of a chain's state trees. */
 final class GovernanceReader {
   private final NetworkId network;
   private final SortedMap<Hash, Proposal> proposals = new TreeMap<>();
@@ -25,9 +25,9 @@ final class GovernanceReader {
   }
 
   /**
-   * Takes an entry of a mapping.
+   * Decodes and adds one entry of a governance mapping.
    *
-   * @throws IllegalArgumentException when it cannot be decoded
+   * @throws IllegalArgumentException if the entry cannot be decoded
    */
   void read(String mapping, String key, Bytes value) {
     switch (mapping) {
@@ -41,7 +41,7 @@ final class GovernanceReader {
           closures.put(Hash.ofHex(key), Closure.CODEC.decode(value).orThrow());
       default ->
           throw new IllegalArgumentException(
-              "found mapping " + mapping + ", expected one of governance");
+              "found mapping " + mapping + ", expected a governance mapping");
     }
   }
 

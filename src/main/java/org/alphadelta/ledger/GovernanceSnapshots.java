@@ -6,11 +6,13 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.GovernanceSnapshot;
 
-/** Makes governance snapshots of an Alpha chain. */
+/** Creates the {@link GovernanceSnapshot} of an Alpha chain. */
 public final class GovernanceSnapshots {
   private GovernanceSnapshots() {}
 
-  /** The snapshot at {@code head}; {@code store} holds the blocks up to it. */
+  /**
+   * Returns the snapshot at {@code head}. The {@code store} must hold the blocks up to that head.
+   */
   public static GovernanceSnapshot of(GenesisPairId pair, ChainHead head, BlockStore store) {
     SortedMap<Long, Hash> closing = new TreeMap<>();
     head.state()

@@ -4,7 +4,10 @@ import java.util.Optional;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 
-/** Applies a certified block to a head. Pure; the caller stores the result. */
+/**
+ * Verifies a certified block and applies it to a chain head. It has no side effects; the caller
+ * stores the result.
+ */
 public final class Ledger {
   private Ledger() {}
 
@@ -23,7 +26,7 @@ public final class Ledger {
   }
 
   /**
-   * For a block that was validated on this head here and then decided here: nothing is checked
+   * Applies a decided block that this node has already validated on this head. Nothing is checked
    * again.
    */
   public static LedgerStep.Applied applied(

@@ -7,8 +7,8 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * Why a ledger refuses a transaction in a given state, a block on its parent, or a block that a
- * peer served as final. Governance has reasons of its own, consensus those of certificates.
+ * Creates the ledger's rejections of transactions, of proposed blocks, and of blocks received
+ * through block sync.
  */
 public final class LedgerRejections {
   public static final String WRONG_SEQUENCE = "wrong-sequence";
@@ -19,80 +19,123 @@ public final class LedgerRejections {
 
   private LedgerRejections() {}
 
-  // Transactions.
+  // Invalid transactions.
 
   static Rejection wrongChain(ChainId is, ChainId wanted) {
-    return Rejection.of("wrong-chain", "a transaction for " + is, wanted.toString());
+    return Rejection.of("wrong-chain", "a transaction for chain " + is, "chain " + wanted);
   }
 
   static Rejection wrongSequence(PublicKey sender, long is, long wanted) {
     return Rejection.of(
-        WRONG_SEQUENCE, "sequence " + is, "sequence " + wanted + " of " + sender.brief());
+        WRONG_SEQUENCE,
+        "sequence " + is,
+        "sequence " + wanted + ", the next for sender " + sender.brief());
   }
 
-  /** The sender of a transaction did not sign it. */
+  /** Rejects a transaction whose signature is not its sender's. */
   public static Rejection badSignature(PublicKey sender) {
     return Rejection.of(
-        "bad-signature", "a signature that does not verify", "the signature of " + sender.hex());
+        "bad-signature",
+        "The transaction's signature is not valid for sender "
+            + sender.hex()
+            + ". Sign it again with that key.");
   }
 
   static Rejection transactionTooLarge(long size) {
     return Rejection.of(
-        "transaction-too-large", size + " bytes", "at most " + BlockLimits.MAX_TRANSACTION_BYTES);
+        "transaction-too-large",
+        "a transaction of " + size + " bytes",
+        "at most " + BlockLimits.MAX_TRANSACTION_BYTES);
   }
 
   static Rejection insufficientBalance(long balance, long amount, long fee) {
     return Rejection.of(
-        INSUFFICIENT_BALANCE, "balance " + balance, "amount " + amount + " and fee " + fee);
+        INSUFFICIENT_BALANCE,
+        "The sender's available balance "
+            + balance
+            + " does not cover amount "
+            + amount
+            + " plus fee "
+            + fee
+            + ". Send less, or fund the account first.");
   }
 
   static Rejection balanceOverflow(long balance, long amount) {
     return Rejection.of(
-        "balance-overflow", "amount " + amount + " to balance " + balance, "a balance below 2^63");
+        "balance-overflow",
+        "Adding "
+            + amount
+            + " to the recipient's balance "
+            + balance
+            + " would exceed the maximum of 2^63 - 1. Send less.");
   }
 
   static Rejection sequenceExhausted(PublicKey sender) {
     return Rejection.of(
         SEQUENCE_EXHAUSTED,
-        "the last sequence number of " + sender.brief(),
-        "a sequence number below 2^63 - 1");
+        "Sender "
+            + sender.brief()
+            + " has used all its sequence numbers and cannot send more transactions.");
   }
 
-  // The transaction pool.
+  // Transactions that the mempool cannot hold.
 
   public static Rejection poolFull(String what, int waiting, int most) {
-    return Rejection.of(MEMPOOL_FULL, waiting + " waiting " + what, "at most " + (most - 1));
+    return Rejection.of(
+        MEMPOOL_FULL,
+        "The mempool holds "
+            + waiting
+            + " "
+            + what
+            + ", and its limit is "
+            + most
+            + ". Try again after the next block.");
   }
 
   public static Rejection sequenceTaken(long sequence) {
     return Rejection.of(
-        SEQUENCE_TAKEN, "sequence " + sequence + ", already waiting", "an unused one");
+        SEQUENCE_TAKEN,
+        "Another transaction of this sender with sequence "
+            + sequence
+            + " is already in the mempool. Use the next free sequence number.");
   }
 
-  // Blocks.
+  // Invalid blocks.
 
-  /** A field of the header that differs from its only possible value. */
+  /** Rejects a block whose header field differs from the value that this node computed. */
   static Rejection fieldDiffers(String field, String is, String wanted) {
     return Rejection.of("wrong-" + field, field + " " + is, wanted);
   }
 
   static Rejection concluded(long height) {
-    return Rejection.of("chain-concluded", "a block after height " + height, "none: nobody stayed");
+    return Rejection.of(
+        "chain-concluded",
+        "The chain ended at height "
+            + height
+            + " because all its validators left in an upgrade. Use the target chain.");
   }
 
   static Rejection timeNotAfterParent(long timeMillis, long parentMillis) {
     return Rejection.of(
-        "time-not-after-parent", "time " + timeMillis + " ms", "more than " + parentMillis + " ms");
+        "time-not-after-parent",
+        "block time " + timeMillis + " ms",
+        "a time after the parent's " + parentMillis + " ms");
   }
 
-  /** For fresh proposals only; never part of validity. */
+  /**
+   * Reports a newly proposed block from the future. This postpones the block but does not make it
+   * invalid.
+   */
   static Rejection timeAhead(long timeMillis, long latestMillis) {
     return Rejection.of(
-        "time-ahead", "time " + timeMillis + " ms", "at most " + latestMillis + " ms");
+        "time-ahead",
+        "block time " + timeMillis + " ms",
+        "at most " + latestMillis + " ms by the local clock");
   }
 
   static Rejection notAProposer(PublicKey proposer) {
-    return Rejection.of("proposer-not-a-member", proposer.hex(), "a member of the committee");
+    return Rejection.of(
+        "proposer-not-a-member", "Block proposer " + proposer.hex() + " is not in the committee.");
   }
 
   static Rejection blockTooLarge(String what, long size, long limit) {
@@ -102,12 +145,12 @@ public final class LedgerRejections {
   static Rejection badTransaction(int index, Hash id, Rejection why) {
     return Rejection.of(
         "bad-transaction",
-        "transaction " + index + " (" + id.brief() + "): " + why.code() + ", " + why.found(),
-        why.expected());
+        "The block's transaction " + index + " (" + id.brief() + ") is invalid: " + why.sentence());
   }
 
   static Rejection anchorFalls(long anchor, long parent) {
-    return Rejection.of("anchor-falls", "anchor height " + anchor, "at least " + parent);
+    return Rejection.of(
+        "anchor-falls", "anchor height " + anchor, "at least the parent's anchor height " + parent);
   }
 
   static Rejection anchorUnknown(Anchor anchor, Hash executed) {
@@ -117,15 +160,20 @@ public final class LedgerRejections {
         executed.hex());
   }
 
-  /** A block anchored exactly at H must precede any above it. */
+  /**
+   * Rejects an anchor above the activation height, until a block anchored exactly there is final.
+   */
   static Rejection anchorPassesActivation(long anchor, long activation) {
     return Rejection.of(
         "anchor-passes-activation",
-        "anchor height " + anchor,
-        "at most " + activation + " until a block anchored there is final");
+        "The Delta block is anchored at Alpha height "
+            + anchor
+            + ", but a block anchored exactly at the activation height "
+            + activation
+            + " must be final first.");
   }
 
-  /** Delta's first block waits for the gate of its genesis. */
+  /** Rejects a first Delta block that is anchored below {@code delta_min_alpha_blocks}. */
   static Rejection belowGate(long anchor, long deltaMinAlphaBlocks) {
     return Rejection.of(
         "anchor-below-gate",
@@ -133,27 +181,34 @@ public final class LedgerRejections {
         "at least delta_min_alpha_blocks " + deltaMinAlphaBlocks);
   }
 
-  // Blocks that a peer served as final; the peer is at fault in each case.
+  // Invalid blocks from block sync. The peer that sent them is at fault.
 
   static Rejection wrongHeight(long is, long wanted) {
-    return Rejection.of("sync-wrong-height", "height " + is, "height " + wanted);
+    return Rejection.of("sync-wrong-height", "a synced block at height " + is, "height " + wanted);
   }
 
-  /** The certificate is of another block than the one beside it. */
+  /** Rejects a block that came with another block's certificate. */
   static Rejection foreignCertificate(Hash is, Hash wanted) {
     return Rejection.of(
-        "sync-foreign-certificate", "a certificate of block " + is, "block " + wanted);
+        "sync-foreign-certificate",
+        "a certificate for block " + is,
+        "a certificate for block " + wanted);
   }
 
-  /** The certificate names a key that left with the upgrade, above its last height. */
+  /** Rejects a certificate signed by a key that left the chain in an upgrade. */
   static Rejection departedSigner(PublicKey key, long height, long lastHeight) {
     return Rejection.of(
         "departed-signer",
-        key.hex() + " at height " + height,
-        "none of it above height " + lastHeight);
+        "The certificate at height "
+            + height
+            + " is signed by "
+            + key.hex()
+            + ", which left the chain after height "
+            + lastHeight
+            + ".");
   }
 
-  /** The certificate is valid, but the transactions are not those of the certified header. */
+  /** Rejects a block whose certificate is valid but whose transactions do not match its header. */
   static Rejection foreignTransactions(Hash is, Hash wanted) {
     return Rejection.of("sync-foreign-transactions", "transaction root " + is, wanted.hex());
   }

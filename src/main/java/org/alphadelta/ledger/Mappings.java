@@ -13,21 +13,21 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.VoteKey;
 import org.alphadelta.ledger.tree.StateKey;
 
-/** Names of the mappings in a chain's state, and the text form of their keys. */
+/** Defines the mappings (key-value tables) in a chain's state and the text form of their keys. */
 public final class Mappings {
-  /** Key: address. Value: {@link Account}. */
+  /** Maps an address to its {@link Account}. */
   public static final String ACCOUNT = "account";
 
-  /** Key: proposal id, hexadecimal. Value: {@link org.alphadelta.governance.Proposal}. */
+  /** Maps a proposal id in hexadecimal to its {@link org.alphadelta.governance.Proposal}. */
   public static final String PROPOSALS = "network_upgrade_proposals";
 
-  /** Key: proposal id, colon, address. Value: {@link org.alphadelta.governance.CastBallot}. */
+  /** Maps {@code proposal-id:address} to a {@link org.alphadelta.governance.CastBallot}. */
   public static final String VOTES = "upgrade_votes";
 
-  /** Key: proposal id, colon, address. Value: {@link org.alphadelta.governance.Readiness}. */
+  /** Maps {@code proposal-id:address} to a {@link org.alphadelta.governance.Readiness}. */
   public static final String READINESS = "readiness_attestations";
 
-  /** Key: proposal id. Value: {@link org.alphadelta.governance.Closure}. */
+  /** Maps a proposal id to its {@link org.alphadelta.governance.Closure}. */
   public static final String CLOSURES = "upgrade_closures";
 
   private static final List<String> OF_ALPHA =
@@ -35,7 +35,7 @@ public final class Mappings {
 
   private Mappings() {}
 
-  /** The mappings of a chain, in the order in which its state root commits to them. */
+  /** Returns the mappings of a chain, in the order in which the state root commits to them. */
   public static List<String> of(ChainKind kind) {
     return switch (kind) {
       case ALPHA -> OF_ALPHA;
@@ -43,7 +43,10 @@ public final class Mappings {
     };
   }
 
-  /** The mappings of a program; none when no chain has it. */
+  /**
+   * Returns the mappings of a program such as {@code credits.alpha}, or an empty list if it is
+   * unknown.
+   */
   static List<String> of(String program) {
     return Stream.of(ChainKind.values())
         .filter(kind -> program(kind).equals(program))
@@ -53,10 +56,10 @@ public final class Mappings {
   }
 
   /**
-   * The state root: that of an RFC 6962 tree with one leaf per mapping, its name and the root of
-   * its tree.
+   * Computes the state root: an RFC 6962 Merkle root with one leaf per mapping, which holds the
+   * mapping's name and its tree's root.
    *
-   * @param roots in the order of {@link #of(ChainKind)}
+   * @param roots the tree roots, in the order of {@link #of(ChainKind)}
    */
   static Hash root(String program, List<Hash> roots) {
     List<String> names = of(program);
@@ -78,7 +81,7 @@ public final class Mappings {
     return new StateKey(program(kind), ACCOUNT, new Address(network, owner).toString());
   }
 
-  /** The key of an account in the tree of {@link #ACCOUNT}, which is the first of each chain. */
+  /** Returns the key of an account in the {@link #ACCOUNT} tree. */
   static Bytes account(NetworkId network, PublicKey owner) {
     return Bytes.utf8(new Address(network, owner).toString());
   }
@@ -99,7 +102,7 @@ public final class Mappings {
     return new StateKey(program(kind), READINESS, text(network, key));
   }
 
-  /** Parses the text of a vote's key. */
+  /** Parses a key of the form {@code proposal-id:address}. */
   static VoteKey voteKey(NetworkId network, String text) {
     int colon = text.indexOf(':');
     if (colon < 0) {

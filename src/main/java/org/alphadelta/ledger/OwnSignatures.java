@@ -8,7 +8,7 @@ import org.alphadelta.core.PublicKey;
 
 /** Finds this validator's signatures in the certificates of final blocks. */
 public final class OwnSignatures {
-  /** How many blocks back the search for the newest signed one goes. */
+  /** The number of recent blocks that {@link #newest} searches. */
   private static final int LOOKED_BACK = 50;
 
   private final Optional<PublicKey> self;
@@ -17,7 +17,7 @@ public final class OwnSignatures {
     this.self = self;
   }
 
-  /** This validator's precommit in a certificate, if any. */
+  /** Returns this validator's precommit in a certificate, as a list of zero or one vote. */
   public List<SignedVote> in(CommitCertificate certificate) {
     return certificate.signatures().stream()
         .filter(s -> self.filter(s.validator()::equals).isPresent())
@@ -25,7 +25,10 @@ public final class OwnSignatures {
         .toList();
   }
 
-  /** The height of the newest block that this validator signed; 0 when it is too far back. */
+  /**
+   * Returns the height of the latest block that this validator signed, or 0 if it signed none of
+   * the recent blocks.
+   */
   public long newest(BlockStore store, long height) {
     for (long h = height; h > 0 && h > height - LOOKED_BACK; h--) {
       if (store.block(h).filter(b -> !in(b.certificate()).isEmpty()).isPresent()) {

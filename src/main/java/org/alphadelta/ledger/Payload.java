@@ -11,9 +11,9 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 
-/** The operation of a transaction. Delta accepts {@link TransferPublic} only. */
+/** The operation that a transaction performs. Delta accepts only {@link TransferPublic}. */
 public sealed interface Payload extends Canonical {
-  /** The cases of a transaction, by field number. */
+  /** The field number of each operation in an encoded transaction. */
   Family<Payload> FAMILY =
       Family.of(Payload.class)
           .with(4, "transfer_public", TransferPublic.class, TransferPublic.CODEC)
@@ -24,11 +24,13 @@ public sealed interface Payload extends Canonical {
           .complete();
 
   /**
-   * Moves credits; the sender also pays the chain's flat fee. The memo is for the recipient: it is
-   * signed and stays in the block, and no rule reads it.
+   * Transfers credits. The sender also pays the chain's flat fee. The memo is signed and stored in
+   * the block, but the chain does not interpret it.
    */
   record TransferPublic(PublicKey recipient, long amount, Bytes memo) implements Payload {
-    /** Makes a signed transfer a little more than 1 KiB, so that a full mempool stays small. */
+    /**
+     * The memo limit keeps a signed transfer at about 1 KiB, so that a full mempool stays small.
+     */
     public static final int MAX_MEMO_BYTES = 896;
 
     public static final Codec<TransferPublic> CODEC =
@@ -42,11 +44,12 @@ public sealed interface Payload extends Canonical {
 
     public TransferPublic {
       if (amount < 1) {
-        throw new IllegalArgumentException("a transfer moves at least 1 credit, found " + amount);
+        throw new IllegalArgumentException(
+            "a transfer must move at least 1 credit, found " + amount);
       }
       if (memo.length() > MAX_MEMO_BYTES) {
         throw new IllegalArgumentException(
-            "a memo has at most " + MAX_MEMO_BYTES + " bytes, found " + memo.length());
+            "a memo may have at most " + MAX_MEMO_BYTES + " bytes, found " + memo.length());
       }
     }
 
@@ -103,7 +106,10 @@ public sealed interface Payload extends Canonical {
     }
   }
 
-  /** The genesis hashes that the sender computed from the parameters. */
+  /**
+   * Attests readiness for an upgrade, with the genesis hashes that the sender computed from its
+   * parameter files.
+   */
   record AttestReadiness(Hash proposal, Hash alpha, Hash delta) implements Payload {
     public static final Codec<AttestReadiness> CODEC =
         Codec.of(

@@ -8,8 +8,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 
 /**
- * Transactions selected for a block, in order, their execution, and the refused candidates by id.
- * Candidates that did not fit are in neither.
+ * The transactions selected for a block, their execution result, and the rejected candidates by id.
+ * Candidates that merely did not fit are not listed.
  */
 public record Selection(
     List<SignedTransaction> transactions, Executed executed, SortedMap<Hash, Rejection> refused) {

@@ -4,12 +4,12 @@ import java.util.Optional;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * Port to the final blocks that one machine of a validator has and another may lack. Without them a
- * block that a lost machine did not get out would be gone, with signatures above it. Calls may
- * block, and throw when they fail.
+ * Shares final blocks between the machines of a clustered validator. Without it, a failing machine
+ * could take the only copy of a block with it, after the validator has already signed at later
+ * heights. Calls may block, and throw on failure.
  */
 public interface SharedBlocks {
-  /** Of a node that shares nothing. */
+  /** The implementation for a node that is not clustered. It shares nothing. */
   SharedBlocks NONE =
       new SharedBlocks() {
         @Override
@@ -21,9 +21,12 @@ public interface SharedBlocks {
         }
       };
 
-  /** Durable on return, and idempotent; before the block is stored on this machine. */
+  /** Shares a block durably and idempotently. Call it before storing the block on this machine. */
   void share(ChainId chain, CertifiedBlock block);
 
-  /** Not verified; empty once every machine stores it. */
+  /**
+   * Returns a shared block, which is not verified. It is empty once every machine has stored the
+   * block.
+   */
   Optional<CertifiedBlock> block(ChainId chain, long height);
 }

@@ -10,7 +10,9 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** A transaction with its sender's signature, not verified yet. */
+/**
+ * A transaction with its sender's signature. Creating this record does not verify the signature.
+ */
 public record SignedTransaction(Transaction transaction, Signature signature) implements Canonical {
   public static final Codec<SignedTransaction> CODEC =
       Codec.of(

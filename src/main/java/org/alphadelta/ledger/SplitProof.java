@@ -17,8 +17,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The last block of a chain's first committee, H or D, as a joiner needs it that begins later: its
- * header and certificate, the committee that it names, and the roots of the state's trees after it.
+ * Proves that an upgrade changed a chain's committee, for nodes that start from a later snapshot.
+ * It holds the header and certificate of the first committee's last block, the remaining
+ * validators, and the state tree roots after that block.
  */
 public record SplitProof(
     Header header, CommitCertificate certificate, Committee stayers, List<Hash> trees)
@@ -44,7 +45,7 @@ public record SplitProof(
     trees = List.copyOf(trees);
   }
 
-  /** Of a block that changes the committee; empty for any other. */
+  /** Returns the proof for a block that changes the committee, or empty for any other block. */
   public static Optional<SplitProof> of(CertifiedBlock block, Committee next, ChainState after) {
     Header header = block.block().header();
     return header.committee().equals(header.nextCommittee())
@@ -52,18 +53,22 @@ public record SplitProof(
         : Optional.of(new SplitProof(header, block.certificate(), next, after.roots()));
   }
 
-  /** Why this is not where {@code founders} handed the chain to others. */
+  /**
+   * Verifies that {@code founders} certified this block and that it passes the chain to the
+   * remaining validators. Returns empty on success.
+   */
   Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
     return header.nextCommittee().equals(stayers.hash()) && !stayers.equals(founders)
         ? StateSnapshot.checkCertified(
             new StateSnapshot.Claim(header, certificate, trees), chain, founders, verifier)
         : StateSnapshot.wrong(
-            "a committee that block " + header.height() + " does not hand over to");
+            "block " + header.height() + " does not pass the chain to the claimed committee");
   }
 
   /**
-   * Whether a later state has the same governance, which ends at the split. So those who stay, who
-   * may be a single validator, cannot tell a joiner of other votes or another result.
+   * Returns whether a later state has the same governance data. Governance ends at the split, so
+   * this check keeps the remaining validators, possibly a single one, from forging votes or
+   * results.
    */
   boolean hasGovernanceOf(List<Hash> later) {
     return later.size() == trees.size()

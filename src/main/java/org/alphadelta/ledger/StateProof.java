@@ -16,18 +16,18 @@ import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 
 /**
- * Proof that a key of a chain's state has a value, or none, under a block's state root.
+ * A Merkle proof that a state key has a given value, or no value, under a block's state root.
  *
- * @param end what is where the key's path ends in the tree of its mapping
- * @param siblings the hashes beside that path, from the tree's root down
- * @param mappings the roots of the trees of all mappings, in the order of {@link Mappings#of}
+ * @param end the node at which the key's path ends in its mapping's tree
+ * @param siblings the sibling hashes along that path, from the root down
+ * @param mappings the tree roots of all mappings, in the order of {@link Mappings#of}
  */
 public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> mappings)
     implements Canonical {
   private static final int MOST_SIBLINGS = Hash.LENGTH * Byte.SIZE;
   private static final int MOST_MAPPINGS = 16;
 
-  /** Bytes of a proof without its value. */
+  /** The size limit of a proof without its value, in bytes. */
   private static final int PATH_BYTES = 16 * Codec.SMALL_BYTES;
 
   public static final Codec<StateProof> CODEC =
@@ -43,7 +43,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
           (program, mapping, key, end, siblings, mappings) ->
               new StateProof(new StateKey(program, mapping, key), end, siblings, mappings));
 
-  /** The end of a path. */
+  /** The node at which a key's path ends. */
   public sealed interface End extends Canonical {
     Family<End> FAMILY =
         Family.of(End.class)
@@ -53,7 +53,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
             .complete();
   }
 
-  /** The key's own entry; {@code value} is the canonical bytes of the mapping's type. */
+  /** The path ends at the key's own leaf. {@code value} is the canonical encoding of its value. */
   public record Entry(Bytes value) implements End {
     static final Codec<Entry> CODEC =
         Codec.of(
@@ -68,7 +68,10 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
     }
   }
 
-  /** The leaf of another key, as the hashes of its key and value: this key has no value. */
+  /**
+   * The path ends at another key's leaf, so the key has no value. The leaf is given as the hashes
+   * of its key and value.
+   */
   public record Other(Hash key, Hash value) implements End {
     static final Codec<Other> CODEC =
         Codec.of(
@@ -84,7 +87,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
     }
   }
 
-  /** No leaf: this key has no value. */
+  /** The path ends at an empty node, so the key has no value. */
   public record Nothing() implements End {
     static final Codec<Nothing> CODEC =
         Codec.of("state proof nothing", Codec.SMALL_BYTES, Nothing::new);
@@ -100,14 +103,14 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
     mappings = List.copyOf(mappings);
   }
 
-  /** The value at the key; empty when the proof is that there is none. */
+  /** Returns the proven value, or empty if this is a proof of absence. */
   public Optional<Bytes> value() {
     return end instanceof Entry(Bytes value) ? Optional.of(value) : Optional.empty();
   }
 
   /**
-   * Whether the proof leads to this state root, which the caller takes from a certified header.
-   * Never throws, whatever proof a peer chose.
+   * Verifies the proof against a state root, which the caller must take from a certified header. A
+   * malformed proof returns false and never throws.
    */
   public boolean verify(Hash stateRoot) {
     List<String> names = Mappings.of(at.program());
@@ -121,12 +124,12 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
         && Mappings.root(at.program(), mappings).equals(stateRoot);
   }
 
-  /** The key's own leaf is no other one. That one is on the key's path follows from the root. */
+  /** Rejects a proof of absence that presents the key's own leaf as another key's leaf. */
   private boolean isPossible(Hash path) {
     return !(end instanceof Other other) || !other.key().equals(path);
   }
 
-  /** The root of the mapping's tree, if the end and the siblings are right. */
+  /** Recomputes the root of the mapping's tree from the end node and the siblings. */
   private Hash root(Hash path) {
     Hash hash =
         switch (end) {

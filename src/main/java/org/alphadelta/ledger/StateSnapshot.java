@@ -17,9 +17,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A certified block and the roots of the state's trees after it, in the order of {@link
- * Mappings#of}: what a node needs to begin there, when it has the trees. From the split on, {@code
- * split} proves whose signatures count.
+ * A certified block and the state tree roots after it, from which a node can start without the
+ * earlier blocks. The roots are in the order of {@link Mappings#of}. After an upgrade, {@code
+ * split} proves which committee's signatures count.
  */
 public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<SplitProof> split)
     implements Canonical {
@@ -41,7 +41,7 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
     trees = List.copyOf(trees);
   }
 
-  /** Of a block before any split. */
+  /** Creates the snapshot of a block before any upgrade. */
   public static StateSnapshot of(CertifiedBlock block, ChainState state) {
     return of(block, state, Optional.empty());
   }
@@ -56,8 +56,9 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
   }
 
   /**
-   * Why a node must not begin here. A committee changes once, so the block is certified by that of
-   * the genesis, or by the one to which that has handed over: no certificate between is needed.
+   * Verifies the snapshot, and returns empty if a node may start from it. A chain's committee
+   * changes at most once, so only the genesis committee and the split proof are needed, not the
+   * blocks in between.
    */
   public Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
     Header header = header();
@@ -68,7 +69,11 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
             && split.stream().allMatch(at -> afterSplit || at.header().equals(header))
             && Block.transactionRoot(block.block().transactions()).equals(header.transactionRoot());
     if (!belongs) {
-      return wrong("block " + header.height() + " of " + header.chain());
+      return wrong(
+          "block "
+              + header.height()
+              + " has the wrong next committee or transactions for "
+              + header.chain());
     }
     Claim claim = new Claim(header, block.certificate(), trees);
     return split
@@ -78,10 +83,10 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
             () ->
                 split.stream().allMatch(at -> at.hasGovernanceOf(trees))
                     ? Optional.empty()
-                    : wrong("proposals or votes that have changed since the split"));
+                    : wrong("its proposals or votes differ from those at the committee split"));
   }
 
-  /** A header, and what is said to be its certificate and the trees of its state. */
+  /** A header with its claimed certificate and state tree roots, not yet verified. */
   record Claim(Header header, CommitCertificate certificate, List<Hash> trees) {}
 
   static Optional<Rejection> checkCertified(
@@ -93,7 +98,12 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
             && claim.certificate().height() == header.height()
             && claim.certificate().value().equals(header.hash());
     if (!belongs) {
-      return wrong("block " + header.height() + " of " + header.chain());
+      return wrong(
+          "block "
+              + header.height()
+              + " does not match the expected chain, committee or certificate; it claims to "
+              + "be on "
+              + header.chain());
     }
     boolean led =
         claim.trees().size() == Mappings.of(chain.kind()).size()
@@ -101,11 +111,11 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
                 .equals(header.stateRoot());
     return led
         ? Certificates.verify(claim.certificate(), chain, committee, verifier)
-        : wrong("trees that do not lead to the state root of block " + header.height());
+        : wrong("its trees do not match the state root of block " + header.height());
   }
 
-  static Optional<Rejection> wrong(String found) {
-    return Optional.of(Rejection.of("snapshot-wrong", found, "a certified block with its state"));
+  static Optional<Rejection> wrong(String reason) {
+    return Optional.of(Rejection.of("snapshot-wrong", "The snapshot is invalid: " + reason + "."));
   }
 
   @Override

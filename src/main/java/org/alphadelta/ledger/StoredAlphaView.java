@@ -8,7 +8,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 
-/** Alpha for Delta, read from Alpha's block store, which holds executed blocks only. */
+/** An {@link AlphaView} that reads from Alpha's block store, which holds only executed blocks. */
 public final class StoredAlphaView implements AlphaView {
   private final ChainOrigin origin;
   private final BlockStore store;
@@ -20,7 +20,8 @@ public final class StoredAlphaView implements AlphaView {
 
   private StoredAlphaView(ChainOrigin origin, BlockStore store, LongSupplier height) {
     if (origin.genesis().kind() != ChainKind.ALPHA) {
-      throw new IllegalArgumentException("expected alpha's origin, found " + origin.chain());
+      throw new IllegalArgumentException(
+          "expected the origin of an Alpha chain, found " + origin.chain());
     }
     this.origin = origin;
     this.store = store;
@@ -55,16 +56,15 @@ public final class StoredAlphaView implements AlphaView {
   }
 
   /**
-   * The first height after which the committee is not the first one: H on Alpha, D on Delta. An
-   * approved upgrade has at least one Yes, so the committee changes there, and it never changes
-   * back.
+   * Finds the last height of the chain's first committee, if an upgrade has changed the committee.
+   * Binary search works because the committee changes once and never changes back.
    */
   static OptionalLong split(Hash founders, BlockStore store, long height) {
     long high = height;
     if (high == 0 || stays(founders, store, high)) {
       return OptionalLong.empty();
     }
-    // A store that began after the split has nothing else of it.
+    // A store that started from a snapshot after the split has only this proof of it.
     Optional<SplitProof> proof = store.split();
     if (proof.isPresent()) {
       return OptionalLong.of(proof.get().header().height());
@@ -84,10 +84,15 @@ public final class StoredAlphaView implements AlphaView {
   static Committee committee(BlockStore store, Hash hash) {
     return store
         .committee(hash)
-        .orElseThrow(() -> new IllegalArgumentException("expected a stored committee " + hash));
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException("the block store has no committee with hash " + hash));
   }
 
-  /** A store that began with a snapshot lacks headers below it; there the first committee was. */
+  /**
+   * Returns whether the first committee continues after this height. Headers below the store's
+   * initial snapshot are missing and count as true.
+   */
   private static boolean stays(Hash founders, BlockStore store, long height) {
     return store.header(height).map(Header::nextCommittee).orElse(founders).equals(founders);
   }

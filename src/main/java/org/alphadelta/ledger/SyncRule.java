@@ -13,8 +13,8 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 
 /**
- * Acceptance of final blocks from peers: the next block, with a certificate of the committee of its
- * height, over exactly these bytes. Claimed heights count for nothing.
+ * Verifies a block received through block sync. It must be the next block, its certificate must be
+ * from the committee of that height, and its transactions must match its header.
  */
 public final class SyncRule {
   private SyncRule() {}
@@ -48,7 +48,10 @@ public final class SyncRule {
         : Optional.of(LedgerRejections.foreignTransactions(root, block.header().transactionRoot()));
   }
 
-  /** Evidence in a certificate: valid signatures of departed keys above the split. */
+  /**
+   * Returns the evidence in a certificate: valid signatures from keys that left the chain before
+   * that height.
+   */
   public static List<DepartedSignature> evidence(
       ChainHead head, CommitCertificate certificate, SignatureVerifier verifier) {
     return certificate.signatures().stream()
@@ -57,7 +60,10 @@ public final class SyncRule {
         .toList();
   }
 
-  /** Evidence in a single vote. */
+  /**
+   * Returns evidence if this is a valid vote from a key that left the chain before the vote's
+   * height.
+   */
   public static Optional<DepartedSignature> evidence(
       ChainHead head, SignedVote signed, SignatureVerifier verifier) {
     PublicKey key = signed.vote().validator();

@@ -12,8 +12,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A request of one sender, bound to one chain and to the sender's next sequence number on it (from
- * 0).
+ * An unsigned transaction. It is valid only on one chain, and only at the sender's next sequence
+ * number there, which starts at 0.
  */
 public record Transaction(ChainId chain, PublicKey sender, long sequence, Payload payload)
     implements Canonical {
@@ -29,11 +29,15 @@ public record Transaction(ChainId chain, PublicKey sender, long sequence, Payloa
 
   public Transaction {
     if (sequence < 0) {
-      throw new IllegalArgumentException("a sequence number is not negative, found " + sequence);
+      throw new IllegalArgumentException(
+          "a sequence number must not be negative, found " + sequence);
     }
   }
 
-  /** Commits to chain and content, not to the signature. */
+  /**
+   * Returns the transaction id, a hash of the chain id and the content. The signature is not
+   * included.
+   */
   public Hash id() {
     return Sha256.tagged("adn/transaction", canonical());
   }

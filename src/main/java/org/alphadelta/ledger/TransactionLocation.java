@@ -1,4 +1,7 @@
 package org.alphadelta.ledger;
 
-/** Place of a transaction: its block's height and its index there, from 0. */
+/**
+ * The position of a transaction: the height of its block, and its index in the block, counted from
+ * 0.
+ */
 public record TransactionLocation(long height, int index) {}

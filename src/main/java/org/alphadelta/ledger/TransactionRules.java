@@ -10,11 +10,11 @@ import org.alphadelta.governance.GovernanceContext;
 import org.alphadelta.governance.GovernanceOutcome;
 import org.alphadelta.governance.GovernanceState;
 
-/** Rules of single transactions, for the execution of a block and for the pool that supplies it. */
+/** The validity rules for a single transaction, shared by block execution and the mempool. */
 public final class TransactionRules {
   private TransactionRules() {}
 
-  /** Chain, size and sequence number of a transaction whose sender's account this is. */
+  /** Checks a transaction's chain id, size and sequence number against its sender's account. */
   public static Optional<Rejection> checkForm(
       SignedTransaction signed, int size, ChainId chain, Account sender) {
     Transaction transaction = signed.transaction();
@@ -34,7 +34,7 @@ public final class TransactionRules {
         : Optional.empty();
   }
 
-  /** Whether the sender can pay amount and fee. */
+  /** Checks that the sender can pay the amount and the fee. */
   public static Optional<Rejection> checkCovered(
       Account sender, Payload.TransferPublic transfer, long fee) {
     return sender.balance() < fee || sender.balance() - fee < transfer.amount()
@@ -49,14 +49,14 @@ public final class TransactionRules {
         : Optional.empty();
   }
 
-  /** Governance at the start of the next block, before its first transaction. */
+  /** Returns the governance state at the start of the next block, before its first transaction. */
   public static GovernanceState opening(BlockContext context, GovernanceState state) {
     return context.chain().kind() == ChainKind.ALPHA
         ? Governance.closeAt(context.governance(), state).state()
         : state;
   }
 
-  /** What a transaction does to governance; a transfer does nothing. */
+  /** Applies a transaction to the governance state. A transfer leaves it unchanged. */
   public static GovernanceOutcome govern(
       GovernanceContext rules, GovernanceState state, Transaction transaction) {
     PublicKey sender = transaction.sender();

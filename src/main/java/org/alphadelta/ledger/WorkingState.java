@@ -15,8 +15,8 @@ import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Split;
 
 /**
- * The state during the execution of one block, confined to one call of {@link Execution}. A
- * transaction is applied completely or, when refused, not at all.
+ * The mutable state while {@link Execution} runs one block. A transaction is applied completely or,
+ * if it is rejected, not at all.
  */
 final class WorkingState {
   private final ChainState before;
@@ -35,7 +35,7 @@ final class WorkingState {
     this.verifier = verifier;
     Start start =
         switch (context.chain().kind()) {
-          case ALPHA -> judge(rules, before.governance());
+          case ALPHA -> closeDueProposals(rules, before.governance());
           case DELTA ->
               new Start(
                   before.governance(),
@@ -51,7 +51,7 @@ final class WorkingState {
   private record Start(
       GovernanceState governance, Optional<Hash> upgrade, Committee nextCommittee) {}
 
-  private static Start judge(GovernanceContext rules, GovernanceState state) {
+  private static Start closeDueProposals(GovernanceContext rules, GovernanceState state) {
     Governance.Closed closed = Governance.closeAt(rules, state);
     return new Start(
         closed.state(),
@@ -62,7 +62,7 @@ final class WorkingState {
             .orElse(rules.committee()));
   }
 
-  /** Applies a transaction of {@code size} canonical bytes, or returns why it is refused. */
+  /** Applies a transaction whose encoding has {@code size} bytes, or returns why it is rejected. */
   Optional<Rejection> apply(SignedTransaction signed, int size) {
     Transaction transaction = signed.transaction();
     Account sender = account(transaction.sender());
@@ -103,7 +103,7 @@ final class WorkingState {
     return Optional.empty();
   }
 
-  /** Governance transactions have no fee and only use up a sequence number. */
+  /** Applies a governance transaction. It pays no fee and only uses up a sequence number. */
   private Optional<Rejection> governed(Transaction transaction, Account sender) {
     return switch (TransactionRules.govern(rules, governance, transaction)) {
       case GovernanceOutcome.Refused refused -> Optional.of(refused.rejection());

@@ -1,10 +1,9 @@
 /**
- * Blocks, transactions and the state that follows from them, as pure functions of values; the port
- * {@link org.alphadelta.ledger.BlockStore}.
+ * Blocks, transactions and chain state, with the pure functions that validate and execute them, and
+ * the {@link org.alphadelta.ledger.BlockStore} interface.
  *
- * <p>Must not know: how blocks were agreed on, files, sockets, actors. Read first: {@link
- * org.alphadelta.ledger.ChainState}, {@link org.alphadelta.ledger.Execution}, {@link
- * org.alphadelta.ledger.BlockRules}.
+ * <p>This package uses no files, sockets or actors. Read {@link org.alphadelta.ledger.ChainState},
+ * {@link org.alphadelta.ledger.Execution} and {@link org.alphadelta.ledger.BlockRules} first.
  */
 @NullMarked
 package org.alphadelta.ledger;

@@ -3,21 +3,26 @@ package org.alphadelta.wire;
 import java.util.Optional;
 
 /**
- * Port to the listener's decision on a dialer. Called once per connection, before anything is
- * proven, with a shared protocol version; it answers at once, from memory, and never throws. It
- * knows the networks whose chains this node has. A wanted pair is granted {@link Scope#FULL} or
- * {@link Scope#READ_ONLY}, an unknown one {@link Scope#BOOTSTRAP}.
+ * Decides whether the listening side accepts an incoming connection. It is called once per
+ * connection, before the dialer has proven its keys. It must return immediately, from memory, and
+ * never throw.
+ *
+ * <p>A dialer that names a genesis pair can get {@link Scope#FULL} or {@link Scope#READ_ONLY}. A
+ * dialer that does not know its genesis can get {@link Scope#BOOTSTRAP}.
  */
 @FunctionalInterface
 public interface Admission {
   Decision admit(Hello dialer);
 
-  /** The height of the upgrade that is certain on a chain of this node; hellos announce it. */
+  /**
+   * Returns the activation height of an upgrade that is certain on the given chain, which the hello
+   * announces.
+   */
   default Optional<Long> activation(Wanted chain) {
     return Optional.empty();
   }
 
-  /** Granted once the dialer has proven its keys, or refused. */
+  /** The decision: a scope that takes effect once the dialer has proven its keys, or a refusal. */
   sealed interface Decision {
     record Granted(Scope scope) implements Decision {}
 

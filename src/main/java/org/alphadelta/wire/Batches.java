@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.codec.Canonical;
 
-/** Splits lists of values so that each part fits one frame. */
+/** Splits lists of values into batches that each fit in one frame. */
 public final class Batches {
-  /** Room for the tag and length of each element. */
+  /** The bytes allowed for the tag and length of each element. */
   private static final int ELEMENT_OVERHEAD = 8;
 
   private Batches() {}
 
   /**
-   * The longest prefix of at most {@code mostValues} values and {@code mostBytes} bytes; may be
-   * empty.
+   * Returns the longest prefix with at most {@code mostValues} values and {@code mostBytes} bytes.
+   * It may be empty.
    */
   public static <T extends Canonical> List<T> first(
       List<T> values, int mostValues, long mostBytes) {
@@ -29,14 +29,14 @@ public final class Batches {
     return List.copyOf(values.subList(0, count));
   }
 
-  /** The last {@code most} values, in order. */
+  /** Returns the last {@code most} values, in order. */
   static <T> List<T> last(List<T> values, int most) {
     return List.copyOf(values.subList(Math.max(0, values.size() - most), values.size()));
   }
 
   /**
-   * All values in order, in batches of at most so many values and bytes; a value that alone is
-   * larger is left out.
+   * Splits the values, in order, into batches within both limits. A value that exceeds {@code
+   * mostBytes} on its own is dropped.
    */
   public static <T extends Canonical> List<List<T>> split(
       List<T> values, int mostValues, long mostBytes) {

@@ -2,12 +2,12 @@ package org.alphadelta.wire;
 
 import java.util.List;
 
-/** Checks that constructors of messages share. */
+/** Range checks shared by the constructors of peer messages. */
 final class Bounds {
   private Bounds() {}
 
   static <T> List<T> limited(List<T> values, int most) {
-    require(values.size() <= most, "a list's size", values.size());
+    require(values.size() <= most, "the number of list elements", values.size());
     return List.copyOf(values);
   }
 

@@ -1,20 +1,20 @@
 package org.alphadelta.wire;
 
-/** Component that receives a kind of message. */
+/** The components that receive peer messages. */
 public enum Destination {
   /** The connection itself. */
   CONNECTION,
   /** The address book. */
   ADDRESSES,
-  /** Agreement on the chain that the message names. */
+  /** The consensus engine of the chain that the message names. */
   CONSENSUS,
-  /** Whoever fetches missing blocks of the chain that the message names. */
+  /** The block sync client of the chain that the message names. */
   BLOCK_FETCHER,
-  /** Whoever serves blocks of that chain. */
+  /** The block sync server of the chain that the message names. */
   BLOCK_SERVER,
-  /** The way to the mempool of every chain of the connection's pair. */
+  /** The mempools of the connection's chain pair. */
   MEMPOOL,
   GENESIS_STORE,
-  /** The search for a genesis, while one runs. */
+  /** The search for a genesis, which runs only until the node has one. */
   GENESIS_SEARCH
 }

@@ -10,9 +10,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A validator's statement of its node's address. It is valid for the network, not for one chain, so
- * that it outlives an upgrade: it is signed for generation 0 with no genesis. Of two, the one with
- * the greater serial counts.
+ * A validator's announcement of its node key and address. It is signed for the whole network
+ * instead of one chain, so it stays valid across upgrades. An announcement with a higher serial
+ * replaces an earlier one.
  */
 public record Endpoint(
     NetworkId network, PublicKey validator, PublicKey nodeKey, ListenAddress address, long serial)
@@ -30,7 +30,7 @@ public record Endpoint(
 
   public Endpoint {
     if (serial < 0) {
-      throw new IllegalArgumentException("a serial is not negative, found " + serial);
+      throw new IllegalArgumentException("a serial number must not be negative, found " + serial);
     }
   }
 

@@ -4,7 +4,10 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Decoded;
 
-/** Content of a frame: one field, whose number is the message's kind. */
+/**
+ * The content of a frame: a protobuf message with a single field, whose number is the {@link
+ * FrameKind}.
+ */
 public record Envelope(WireMessage message) implements Canonical {
   /** Decodes the content of a frame of this kind. */
   public static Decoded<WireMessage> decode(FrameKind kind, Bytes content) {

@@ -6,16 +6,18 @@ import java.util.Optional;
 import org.alphadelta.core.Rejection;
 
 /**
- * What one peer may send now, by the phase of the connection, the class of the peer and our
- * questions that it has not answered. Whether there is memory for it is not its concern.
+ * Decides which frames one peer may send. This depends on the connection's phase, the peer's class
+ * and this node's unanswered requests. Memory limits are enforced elsewhere.
  */
 public final class ExpectedFrames {
-  /** Answers of one kind that are remembered as missing; a peer may leave questions open. */
+  /**
+   * The maximum number of outstanding responses counted per kind, because a peer may never respond.
+   */
   static final int MAX_MISSING = 1_000;
 
   private final Map<FrameKind, Integer> missing = new EnumMap<>(FrameKind.class);
 
-  /** We send this; if it is a question, its answer may be large. */
+  /** Records a sent frame. If it is a request, the peer may now send the response. */
   public void asked(FrameKind sent) {
     for (FrameKind kind : FrameKind.values()) {
       if (kind.question().equals(Optional.of(sent))) {
@@ -24,17 +26,17 @@ public final class ExpectedFrames {
     }
   }
 
-  /** A frame of this kind arrived completely. */
+  /** Records that a complete frame of this kind arrived. */
   public void arrived(FrameKind kind) {
     missing.computeIfPresent(kind, (k, left) -> left > 1 ? left - 1 : null);
   }
 
-  /** Whether an answer of this kind is missing. */
+  /** Returns whether a response of this kind is outstanding. */
   public boolean isAsked(FrameKind kind) {
     return missing.containsKey(kind);
   }
 
-  /** Why a frame is not accepted in this phase from a peer of this class, if so. */
+  /** Returns a rejection if a peer of this class may not send this frame in this phase. */
   public Optional<Rejection> refuse(Phase phase, PeerClass sender, FrameKind kind, long length) {
     int unasked = kind.unasked(sender);
     return phase

@@ -3,11 +3,14 @@ package org.alphadelta.wire;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
 
-/** Port to the decision on a frame, made on its first bytes. Asked again until it is complete. */
+/**
+ * Decides from a frame's kind and length whether to read it. It is called repeatedly until the
+ * frame is complete.
+ */
 public interface FrameGate {
-  /** Why this frame is not accepted, if so. */
+  /** Returns a rejection if the frame is not allowed. */
   Optional<Rejection> refuse(FrameKind kind, long length);
 
-  /** Whether memory is reserved for a frame above {@link Limits#UNASKED_BYTES}. */
+  /** Returns whether memory is reserved for a frame larger than {@link Limits#UNASKED_BYTES}. */
   boolean hasRoom(FrameKind kind, int length);
 }

@@ -46,9 +46,9 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Handling of frames of each kind, one row each: family (when it is accepted), lane (order of
- * sending), size (most bytes of its envelope, unasked and as an answer), cost for whoever receives
- * it, and the destinations of the message.
+ * The policy table for frames, with one row per kind. The columns are the family (the phases in
+ * which it is accepted), the lane (sending priority), the size limits, the cost for the receiver,
+ * and the destinations.
  */
 enum FrameHandling {
   HELLO(HANDSHAKE, URGENT, unasked(SMALL_BYTES), checks(2), CONNECTION),
@@ -80,7 +80,7 @@ enum FrameHandling {
   GENESIS_CHUNK_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(4), GENESIS_STORE),
   GENESIS_CHUNK(
       GENESIS, REST, answers(GENESIS_CHUNK_REQUEST, GENESIS_CHUNK_BYTES), NOTHING, GENESIS_SEARCH),
-  /** Its answer is read and hashed whole. */
+  /** Expensive, because the whole parameter file is read and hashed for the response. */
   PARAMETERS_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(50), GENESIS_STORE),
   PARAMETERS_RESPONSE(
       GENESIS,
@@ -109,16 +109,18 @@ enum FrameHandling {
   SNAPSHOT_RESPONSE(
       GENESIS, REST, answers(SNAPSHOT_REQUEST, SNAPSHOT_BYTES), checks(1), GENESIS_STORE);
 
-  /** Group of kinds that are accepted in the same phases. */
+  /** A group of frame kinds that are accepted in the same connection phases. */
   enum Family {
     HANDSHAKE(Phase.DIALING, Phase.ACCEPTING),
     /** The last message of a handshake, sent by the listener. */
     WELCOMING(Phase.DIALING),
-    /** Proposals, votes and transactions: with full scope only. */
+    /** Proposals, votes and transactions, which need the full scope. */
     AGREEMENT(Phase.FULL),
-    /** Blocks and heads: for every follower of a chain. */
+    /** Blocks and chain status, which any peer that follows the chain may exchange. */
     CHAIN(Phase.FULL, Phase.READ_ONLY),
-    /** Data for joiners: attestations, genesis, parameters, certificates, endpoints. */
+    /**
+     * Data that joining nodes need: attestations, genesis, parameters, certificates and endpoints.
+     */
     GENESIS(Phase.FULL, Phase.READ_ONLY, Phase.BOOTSTRAP),
     CONTROL(Phase.FULL, Phase.READ_ONLY, Phase.BOOTSTRAP);
 
@@ -130,7 +132,7 @@ enum FrameHandling {
       this.phases = EnumSet.of(first, more);
     }
 
-    /** Whether frames of this family are accepted in a phase. */
+    /** Returns whether frames of this family are accepted in a phase. */
     boolean isTakenIn(Phase phase) {
       return phases.contains(phase);
     }
@@ -166,7 +168,7 @@ enum FrameHandling {
     return size;
   }
 
-  /** Of each item of the message, see {@link WireMessage#items}. */
+  /** Returns the cost per item of the message; see {@link WireMessage#items}. */
   Cost cost() {
     return cost;
   }

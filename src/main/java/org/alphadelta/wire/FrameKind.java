@@ -11,8 +11,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The kinds of frames: each a field number of the envelope, its row of {@link FrameHandling}, and
- * the codec of its message.
+ * The kinds of frame in the peer protocol. Each has a field number in the {@link Envelope}, a row
+ * in {@link FrameHandling}, and the codec of its message.
  */
 public enum FrameKind {
   HELLO(1, FrameHandling.HELLO, Hello.CODEC, Hello.class),
@@ -159,7 +159,7 @@ public enum FrameKind {
       StateMessage.SnapshotResponse.CODEC,
       StateMessage.SnapshotResponse.class);
 
-  /** Asked for every frame. */
+  /** An index by field number, because every received frame needs this lookup. */
   private static final Map<Long, FrameKind> BY_NUMBER = new HashMap<>();
 
   private static final Map<FrameKind, Integer> ANSWER_BYTES = new EnumMap<>(FrameKind.class);
@@ -201,7 +201,7 @@ public enum FrameKind {
             Envelope::new);
   }
 
-  /** The field number in the envelope. */
+  /** Returns this kind's field number in the envelope. */
   public int number() {
     return number;
   }
@@ -210,42 +210,42 @@ public enum FrameKind {
     return handling.family().isTakenIn(phase);
   }
 
-  /** The sending order of this kind. */
+  /** Returns the sending priority of this kind. */
   public Lane lane() {
     return handling.lane();
   }
 
-  /** Most bytes of an envelope of this kind, whoever sends it. */
+  /** Returns the maximum size of an envelope of this kind from any sender, in bytes. */
   public int cap() {
     return handling.size().cap();
   }
 
-  /** Most bytes that its sender's class may send without a question of ours. */
+  /** Returns the maximum size in bytes that a peer of this class may send without a request. */
   int unasked(PeerClass sender) {
     return sender == PeerClass.MEMBER ? handling.size().member() : handling.size().unasked();
   }
 
-  /** The question that this kind answers. */
+  /** Returns the kind of request that this kind responds to, if it is a response. */
   public Optional<FrameKind> question() {
     return handling.size().question().map(question -> valueOf(question.name()));
   }
 
-  /** How many frames of this kind may answer one question. */
+  /** Returns how many frames of this kind may be sent in response to one request. */
   int answers() {
     return handling.size().answers();
   }
 
-  /** Most bytes of an answer to this kind; 0 when it is no question. */
+  /** Returns the maximum size of a response to this kind in bytes, or 0 if it is not a request. */
   public int answerBytes() {
     return ANSWER_BYTES.getOrDefault(this, 0);
   }
 
-  /** Time of one processor that such a message of so many items costs its receiver at most. */
+  /** Returns the receiver's worst-case CPU time for a message of this kind with this many items. */
   long costNanos(int items) {
     return handling.cost().nanos(items);
   }
 
-  /** Whether this destination receives messages of this kind. */
+  /** Returns whether this destination receives messages of this kind. */
   public boolean isFor(Destination destination) {
     return handling.isFor(destination);
   }
@@ -254,12 +254,12 @@ public enum FrameKind {
     return type;
   }
 
-  /** The codec of a message of this kind. Encoding another message is a bug. */
+  /** Returns the codec for messages of this kind. It throws if given a message of another kind. */
   Codec<WireMessage> message() {
     return message;
   }
 
-  /** The codec of a frame's content: one field, whose number is the kind. */
+  /** Returns the codec for the whole envelope of this kind. */
   Codec<Envelope> envelope() {
     return envelope;
   }
@@ -268,7 +268,7 @@ public enum FrameKind {
     return Optional.ofNullable(BY_NUMBER.get(number));
   }
 
-  /** "blocks-request", for people and metrics. */
+  /** Returns the name used in logs and metrics, such as "blocks-request". */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

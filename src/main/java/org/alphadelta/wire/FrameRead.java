@@ -3,14 +3,14 @@ package org.alphadelta.wire;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
 
-/** Result of {@link FrameReader#next}. */
+/** The result of {@link FrameReader#next}. */
 public sealed interface FrameRead {
-  /** One frame's envelope, within the cap of its kind and phase, for {@link Envelope#decode}. */
+  /** A complete frame within its size limit. Decode its content with {@link Envelope#decode}. */
   record Whole(FrameKind kind, Bytes content) implements FrameRead {}
 
-  /** The next frame has not arrived completely, or there is no room for it now. */
+  /** The next frame is incomplete, or no memory is available for it yet. */
   record NeedsMore() implements FrameRead {}
 
-  /** The stream is invalid; every later call returns this again. */
+  /** The stream is invalid. Every later call returns the same result. */
   record Broken(Rejection rejection) implements FrameRead {}
 }

@@ -6,14 +6,15 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
 
 /**
- * Splits a stream of bytes into frames. Feed it received bytes, then take frames until it needs
- * more; the gate is given for each frame, because a frame may change it. Kind and length are
- * checked on the first bytes of a frame, before memory is reserved for the rest, and memory grows
- * with the bytes received, not with the length declared. After a rejection it reads nothing more.
- * It does not decode the content of a frame.
+ * Splits a byte stream into frames, without decoding their content. Feed it the received bytes,
+ * then call {@link #next} until it needs more. Each call takes the gate, because a frame can change
+ * the connection's phase.
+ *
+ * <p>A frame's kind and length are checked on its first bytes. The buffer grows with the bytes
+ * received, not with the declared length. After a rejection the reader ignores all input.
  */
 public final class FrameReader {
-  /** A tag and a length. */
+  /** The smallest possible envelope: one tag byte and one length byte. */
   static final int LEAST_CONTENT = 2;
 
   /** A tag takes one byte up to kind 15, two up to kind 2047. */
@@ -25,7 +26,7 @@ public final class FrameReader {
   private int start;
   private int end;
 
-  /** Length of the frame being read, once its kind allows it; 0 before. */
+  /** The total length of the incomplete frame that the gate has accepted, or 0 if there is none. */
   private int target;
 
   private FrameRead last = new FrameRead.NeedsMore();
@@ -40,7 +41,7 @@ public final class FrameReader {
     end += chunk.length();
   }
 
-  /** The next frame, if it has arrived completely and the gate accepts it. */
+  /** Returns the next frame, if it is complete and the gate accepts it. */
   public FrameRead next(FrameGate gate) {
     if (last instanceof FrameRead.Broken) {
       return last;
@@ -54,12 +55,12 @@ public final class FrameReader {
     return last;
   }
 
-  /** Bytes that were fed and not taken yet. */
+  /** Returns the number of bytes fed but not yet returned in a frame. */
   public int buffered() {
     return end - start;
   }
 
-  /** Bytes of memory in use. */
+  /** Returns the size of the buffer in bytes. */
   int capacity() {
     return held.length;
   }
@@ -110,8 +111,8 @@ public final class FrameReader {
   }
 
   /**
-   * Length of the tag, 0 when it has not arrived. A third byte is never read, because no kind has
-   * one.
+   * Returns the length of the tag, or 0 if it has not fully arrived. No kind needs more than two
+   * bytes.
    */
   private int tagBytes(int available) {
     int at = start + Frames.LENGTH_BYTES;
@@ -121,7 +122,10 @@ public final class FrameReader {
     return available >= MOST_TAG_BYTES ? MOST_TAG_BYTES : 0;
   }
 
-  /** The field number of a shortest length-delimited tag; otherwise 0, which no kind has. */
+  /**
+   * Returns the field number in the tag. Returns 0, which is no kind, if the tag is not canonical
+   * or not length-delimited.
+   */
   private int declaredKind(int tagBytes) {
     int at = start + Frames.LENGTH_BYTES;
     int tag = held[at] & 0x7F;

@@ -2,38 +2,49 @@ package org.alphadelta.wire;
 
 import org.alphadelta.core.Rejection;
 
-/** Why a stream of bytes cannot be split into frames; nothing after that can be read. */
+/** Creates the rejections of frames. After any of them, the rest of the stream is not read. */
 final class FrameRejections {
   private FrameRejections() {}
 
-  /** A length less than the tag and length of any envelope. */
+  /** Rejects a frame that is too short to hold an envelope. */
   static Rejection tooShort(long length) {
     return Rejection.of(
-        "frame-too-short", length + " bytes", "at least " + FrameReader.LEAST_CONTENT + " bytes");
+        "frame-too-short",
+        "a frame of " + length + " bytes",
+        "at least " + FrameReader.LEAST_CONTENT + " bytes");
   }
 
-  /** The first bytes are not the shortest form of the tag of a known kind. */
+  /** Rejects a frame that does not start with the canonical tag of a known kind. */
   static Rejection unknownKind(String tag) {
-    return Rejection.of("frame-kind-unknown", "first bytes " + tag, "the tag of a known kind");
+    return Rejection.of("frame-kind-unknown", "frame tag " + tag, "the tag of a known frame kind");
   }
 
-  /** The kind is known but not accepted in this phase. */
+  /** Rejects a known kind of frame that is not allowed in the connection's phase. */
   static Rejection notTaken(FrameKind kind, Phase phase) {
     return Rejection.of(
-        "frame-not-taken", kind + " in phase " + phase, "a kind of frame that belongs there");
+        "frame-not-taken",
+        "A " + kind + " frame is not allowed in connection phase " + phase + ".");
   }
 
-  /** The declared length is above the cap of the kind; nothing was allocated for it. */
+  /**
+   * Rejects a frame whose declared length exceeds the limit for its kind. No memory has been
+   * allocated for it.
+   */
   static Rejection tooLong(FrameKind kind, long length, int cap) {
     return Rejection.of(
         "frame-too-long", kind + " of " + length + " bytes", "at most " + cap + " bytes");
   }
 
-  /** The kind is an answer, or a large frame, and we did not ask this peer for one. */
+  /** Rejects a response or a large frame that this node did not request from the peer. */
   static Rejection unasked(FrameKind kind, long length, int most) {
     return Rejection.of(
         "frame-unasked",
-        kind + " of " + length + " bytes without a question",
-        "at most " + most + " bytes");
+        "The peer sent an unsolicited "
+            + kind
+            + " frame of "
+            + length
+            + " bytes; the limit without a request is "
+            + most
+            + " bytes.");
   }
 }

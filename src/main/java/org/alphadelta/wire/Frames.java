@@ -3,8 +3,8 @@ package org.alphadelta.wire;
 import org.alphadelta.core.Bytes;
 
 /**
- * Encodes messages as frames: a length of 4 bytes, big endian, then the envelope. {@link
- * FrameReader} is the reading side.
+ * Encodes messages as frames: a 4-byte big-endian length, then the envelope. {@link FrameReader}
+ * reads them.
  */
 public final class Frames {
   static final int LENGTH_BYTES = 4;
@@ -12,10 +12,10 @@ public final class Frames {
   private Frames() {}
 
   /**
-   * The frame of one message.
+   * Encodes one message as a frame.
    *
-   * @throws IllegalStateException when it is above its kind's cap, which the code that built it
-   *     must prevent
+   * @throws IllegalStateException if the message exceeds its kind's size limit, which is a bug in
+   *     the caller
    */
   public static Bytes encode(WireMessage message) {
     byte[] content = new Envelope(message).canonical().toArray();
@@ -24,9 +24,9 @@ public final class Frames {
       throw new IllegalStateException(
           "a frame of kind "
               + kind
-              + " has at most "
+              + " may have at most "
               + kind.cap()
-              + " bytes, made "
+              + " bytes, but this one has "
               + content.length);
     }
     byte[] frame = new byte[LENGTH_BYTES + content.length];

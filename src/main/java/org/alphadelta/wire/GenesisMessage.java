@@ -15,9 +15,9 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 
 /**
- * Messages about a genesis, its parameters and its successors, the only ones for a node that does
- * not know its chain. The receiver verifies every response against a signature, a hash or a content
- * id.
+ * Messages about a genesis, its parameter files and its upgrades. A node that does not know its
+ * genesis yet can exchange only these. The receiver verifies every response against a signature, a
+ * hash or a content id.
  */
 public sealed interface GenesisMessage extends PeerMessage
     permits GenesisMessage.Request,
@@ -27,7 +27,7 @@ public sealed interface GenesisMessage extends PeerMessage
         GenesisMessage.Certificates,
         GenesisMessage.Endpoints,
         StateMessage {
-  /** Asks for data; the others are answers or news. */
+  /** A request for data. All other genesis messages are responses or gossip. */
   sealed interface Request extends GenesisMessage
       permits AttestationsRequest,
           GenesisChunkRequest,
@@ -56,7 +56,7 @@ public sealed interface GenesisMessage extends PeerMessage
     }
   }
 
-  /** The sender's own attestation and those it has collected. */
+  /** Carries the sender's own attestation and those that it has collected. */
   record Attestations(List<SignedAttestation> attestations) implements GenesisMessage {
     public static final Codec<Attestations> CODEC =
         Codec.of(
@@ -115,7 +115,10 @@ public sealed interface GenesisMessage extends PeerMessage
     }
   }
 
-  /** One chunk of the pair with this Alpha hash; empty content: not available. */
+  /**
+   * Carries one chunk of the genesis pair with this Alpha hash. Empty content means that the sender
+   * does not have it.
+   */
   record GenesisChunk(Hash alpha, ChainKind chain, int index, Bytes content)
       implements GenesisMessage {
     public static final Codec<GenesisChunk> CODEC =
@@ -154,8 +157,8 @@ public sealed interface GenesisMessage extends PeerMessage
   }
 
   /**
-   * The content with a content id; empty: not available. The receiver verifies it against the id
-   * before decoding.
+   * Carries a parameter file. Empty content means that the sender does not have it. The receiver
+   * verifies the content id before decoding.
    */
   record ParametersResponse(Cid cid, Bytes content) implements GenesisMessage {
     public static final Codec<ParametersResponse> CODEC =
@@ -178,8 +181,8 @@ public sealed interface GenesisMessage extends PeerMessage
   }
 
   /**
-   * Requests the certificates of upgrades from this generation. A joiner knows its governors, not
-   * yet its genesis.
+   * Requests the upgrade certificates from this generation on. It names no genesis hash, because a
+   * joining node knows only the governors.
    */
   record CertificatesRequest(NetworkId network, int generation) implements Request {
     public static final Codec<CertificatesRequest> CODEC =
@@ -200,7 +203,7 @@ public sealed interface GenesisMessage extends PeerMessage
     }
   }
 
-  /** One upgrade certificate, unless two contradict each other. */
+  /** Carries upgrade certificates, in response to a {@link CertificatesRequest}. */
   record Certificates(List<UpgradeCertificate> certificates) implements GenesisMessage {
     public static final Codec<Certificates> CODEC =
         Codec.of(
@@ -218,7 +221,7 @@ public sealed interface GenesisMessage extends PeerMessage
       certificates = Bounds.limited(certificates, Limits.MAX_CERTIFICATES);
     }
 
-    /** The prefix of these certificates that fits one frame. */
+    /** Returns a message with as many of the leading certificates as fit in one frame. */
     public static Certificates fitting(List<UpgradeCertificate> certificates) {
       return new Certificates(
           Batches.first(
@@ -250,7 +253,7 @@ public sealed interface GenesisMessage extends PeerMessage
       endpoints = Bounds.limited(endpoints, Limits.MAX_ENDPOINTS);
     }
 
-    /** The first of these endpoints, as many as fit one frame. */
+    /** Returns a message with as many of the leading endpoints as fit in one frame. */
     public static Endpoints fitting(List<SignedEndpoint> endpoints) {
       return new Endpoints(
           Batches.first(

@@ -4,24 +4,24 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
-/** Why a node closes an established connection. */
+/** The reasons why a node closes an established connection. */
 public enum GoodbyeReason implements Numbered, Labeled {
   STOPPING,
-  /** There is another connection between the two nodes. */
+  /** The two nodes already have another connection. */
   DUPLICATE,
   /** The peer read too slowly. */
   TOO_SLOW,
   SILENT,
   MALFORMED,
-  /** A message outside the granted scope. */
+  /** The peer sent a message outside its granted scope. */
   OUT_OF_SCOPE,
   MISBEHAVED,
-  /** This node serves other chains now. */
+  /** This node has switched to other chains. */
   CHAIN_CHANGED,
-  /** A committee member or pinned peer needs the connection slot. */
+  /** A committee member or a configured peer needs the connection slot. */
   PLACE_NEEDED;
 
-  /** As a field of a value. */
+  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<GoodbyeReason> TYPE = Numbered.type("reason", GoodbyeReason.class);
 
   @Override

@@ -10,7 +10,15 @@ import org.alphadelta.core.Signer;
 
 /**
  * One side of a connection's handshake, as a pure function of state and message. The caller
- * enforces the timeout.
+ * enforces the timeout. These are the legal transitions:
+ *
+ * <ul>
+ *   <li>Dialer: AwaitsHello to DialerAwaitsProof on a valid hello, then to DialerAwaitsWelcome on a
+ *       valid proof, then to Established on a welcome.
+ *   <li>Listener: AwaitsHello to ListenerAwaitsProof on an admitted hello, then to Established on a
+ *       valid proof.
+ *   <li>Any state to Failed on a refusal, a failed check or an unexpected message.
+ * </ul>
  *
  * <pre>
  *   dialer                                   listener
@@ -23,9 +31,8 @@ import org.alphadelta.core.Signer;
  *   Established
  * </pre>
  *
- * @param hello our own, with a nonce never used before; a listener's is sent with what the dialer
- *     wants
- * @param tlsPeer the key that the other side has proven in TLS
+ * @param hello this node's hello, with a nonce that was never used before
+ * @param tlsPeer the key that the peer has proven in TLS
  */
 public record Handshake(
     Side side,
@@ -38,11 +45,12 @@ public record Handshake(
   public Handshake {
     if (!hello.nodeKey().equals(nodeKey.publicKey())
         || !hello.validatorKey().equals(validatorKey.map(Signer::publicKey))) {
-      throw new IllegalStateException("our own hello names other keys than ours: " + hello);
+      throw new IllegalStateException(
+          "this node's hello does not match its signing keys: " + hello);
     }
   }
 
-  /** The first step: the dialer sends its hello, the listener waits for one. */
+  /** Starts the handshake. The dialer sends its hello, and the listener waits for it. */
   public HandshakeStep begin() {
     return new HandshakeStep.Continue(
         new HandshakeState.AwaitsHello(),
@@ -52,7 +60,7 @@ public record Handshake(
         });
   }
 
-  /** Handles a message. */
+  /** Handles a message received in the given state. */
   public HandshakeStep on(HandshakeState state, HandshakeMessage message) {
     if (message instanceof HandshakeMessage.Refusal refusal) {
       return new HandshakeStep.Failed(new HandshakeRejection.RefusedByPeer(refusal), List.of());
@@ -97,7 +105,10 @@ public record Handshake(
     };
   }
 
-  /** Our hello to this peer: a listener answers for the chains that the dialer wants. */
+  /**
+   * Returns this node's hello for the peer. A listener's hello repeats the chains that the dialer
+   * asked for.
+   */
   private Hello own(Hello peer) {
     return switch (side) {
       case DIALER -> hello;
@@ -171,10 +182,13 @@ public record Handshake(
 
   private Optional<HandshakeRejection.Fault> fault(Hello peer, HandshakeMessage.Proof proof) {
     if (!verifies(peer, Transcript.Key.NODE, peer.nodeKey(), proof.node())) {
-      return Optional.of(HandshakeRejection.badProof("node", "a signature that does not verify"));
+      return Optional.of(HandshakeRejection.badProof("node", "an invalid signature"));
     }
     if (peer.validatorKey().isPresent() != proof.validator().isPresent()) {
-      String found = proof.validator().isPresent() ? "a signature without a claim" : "none";
+      String found =
+          proof.validator().isPresent()
+              ? "a signature although the hello names no validator key"
+              : "none";
       return Optional.of(HandshakeRejection.badProof("validator", found));
     }
     boolean speaksForValidator =
@@ -184,7 +198,7 @@ public record Handshake(
             .orElse(true);
     return speaksForValidator
         ? Optional.empty()
-        : Optional.of(HandshakeRejection.badProof("validator", "a signature that does not verify"));
+        : Optional.of(HandshakeRejection.badProof("validator", "an invalid signature"));
   }
 
   private boolean verifies(Hello peer, Transcript.Key kind, PublicKey key, Signature signature) {

@@ -13,14 +13,15 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.UpgradeCertificate;
 
 /**
- * Messages of the handshake: hellos both ways, proofs both ways, a welcome; or a refusal at any
- * time.
+ * The messages of the handshake: a hello and a proof from each side, then a welcome. Either side
+ * may send a refusal at any time.
  */
 public sealed interface HandshakeMessage extends WireMessage
     permits Hello, HandshakeMessage.Proof, HandshakeMessage.Welcome, HandshakeMessage.Refusal {
 
   /**
-   * The node key's signature over the transcript and, if the hello claims a validator, that key's.
+   * Proves the sender's keys. The node key signs the transcript, and so does the validator key if
+   * the hello names one.
    */
   record Proof(Signature node, Optional<Signature> validator) implements HandshakeMessage {
     public static final Codec<Proof> CODEC =
@@ -53,9 +54,9 @@ public sealed interface HandshakeMessage extends WireMessage
   }
 
   /**
-   * Refuses the connection: the reason, the pair that this node has instead, and upgrade
-   * certificates that may explain the difference. Nothing is signed, but certificates can be
-   * verified by themselves.
+   * Refuses the connection. {@code held} is the genesis pair that the sender has instead of the
+   * requested pair, and the upgrade certificates may explain the difference. The refusal is not
+   * signed, but the certificates can be verified on their own.
    */
   record Refusal(
       RefusalCode code,
@@ -85,7 +86,7 @@ public sealed interface HandshakeMessage extends WireMessage
       Text.require("refusal", expected, Text.MAX_SENTENCE);
       if (certificates.size() > Limits.MAX_CERTIFICATES) {
         throw new IllegalArgumentException(
-            "a refusal has at most "
+            "a refusal may have at most "
                 + Limits.MAX_CERTIFICATES
                 + " certificates, found "
                 + certificates.size());
@@ -93,13 +94,13 @@ public sealed interface HandshakeMessage extends WireMessage
       certificates = List.copyOf(certificates);
     }
 
-    /** A refusal that concerns the two nodes, not their chains. */
+    /** Creates a refusal without a genesis pair or certificates. */
     public static Refusal of(RefusalCode code, String found, String expected) {
       return new Refusal(
           code, Text.sentence(found), Text.sentence(expected), Optional.empty(), List.of());
     }
 
-    /** This node has no chain of the wanted network. */
+    /** Creates the refusal for a network on which this node has no chain. */
     public static Refusal wrongNetwork(Wanted wanted, Collection<NetworkId> served) {
       return of(
           RefusalCode.WRONG_NETWORK,
@@ -108,15 +109,15 @@ public sealed interface HandshakeMessage extends WireMessage
     }
 
     /**
-     * This node has another pair (or none): names both, and adds as many of the certificates, in
-     * order, as fit.
+     * Creates the refusal for a genesis pair that this node does not have. It names both pairs and
+     * includes as many of the certificates as fit.
      */
     public static Refusal wrongGenesis(
         Wanted wanted, Optional<GenesisPairId> held, List<UpgradeCertificate> certificates) {
       return new Refusal(
           RefusalCode.WRONG_GENESIS,
           Text.sentence(wanted.pairId().map(Refusal::hashes).orElse(wanted.toString())),
-          Text.sentence(held.map(Refusal::hashes).orElse("none held")),
+          Text.sentence(held.map(Refusal::hashes).orElse("no genesis, as this node has none")),
           held,
           Batches.first(certificates, Limits.MAX_CERTIFICATES, Limits.REFUSED_CERTIFICATES_BYTES));
     }

@@ -4,13 +4,15 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.NetworkId;
 
-/** Why a handshake failed. */
+/** The reason why a handshake failed. */
 public sealed interface HandshakeRejection extends Rejection {
-  /** The peer broke a rule of the handshake and is told so by {@code refusal}. */
+  /**
+   * The peer violated the handshake protocol. It receives a refusal with the code {@code refusal}.
+   */
   record Fault(RefusalCode refusal, String code, String found, String expected)
       implements HandshakeRejection {}
 
-  /** Our own admission refused the dialer. */
+  /** This node's {@link Admission} refused the dialer. */
   record NotAdmitted(HandshakeMessage.Refusal refusal) implements HandshakeRejection {
     @Override
     public String code() {
@@ -28,7 +30,7 @@ public sealed interface HandshakeRejection extends Rejection {
     }
   }
 
-  /** The peer refused us; of its refusal only the certificates can be verified. */
+  /** The peer refused this node. Only the certificates in its refusal can be verified. */
   record RefusedByPeer(HandshakeMessage.Refusal refusal) implements HandshakeRejection {
     @Override
     public String code() {
@@ -37,12 +39,12 @@ public sealed interface HandshakeRejection extends Rejection {
 
     @Override
     public String found() {
-      return refusal.code() + ": found " + refusal.found();
+      return refusal.code() + ": " + Rejection.describe(refusal.found(), refusal.expected());
     }
 
     @Override
     public String expected() {
-      return refusal.expected();
+      return "";
     }
   }
 
@@ -50,15 +52,15 @@ public sealed interface HandshakeRejection extends Rejection {
     return fault(RefusalCode.WRONG_NETWORK, found.label(), expected.label());
   }
 
-  /** The version ranges do not overlap. */
+  /** Rejects a peer that has no protocol version in common with this node. */
   static Fault wrongProtocol(int peerMin, int peerMax, int ownMin, int ownMax) {
     return fault(
         RefusalCode.WRONG_PROTOCOL,
-        "versions " + peerMin + " to " + peerMax,
-        "one of " + ownMin + " to " + ownMax);
+        "protocol versions " + peerMin + " to " + peerMax,
+        "a version from " + ownMin + " to " + ownMax);
   }
 
-  /** The hello names another node key than the one proven in TLS. */
+  /** Rejects a hello whose node key differs from the key proven in TLS. */
   static Fault wrongNodeKey(PublicKey named, PublicKey proven) {
     return fault(
         RefusalCode.WRONG_NODE_KEY,
@@ -67,12 +69,12 @@ public sealed interface HandshakeRejection extends Rejection {
   }
 
   static Fault selfConnection(PublicKey nodeKey) {
-    return fault(RefusalCode.SELF_CONNECTION, "our own node key " + nodeKey, "another node");
+    return fault(RefusalCode.SELF_CONNECTION, "this node's own key " + nodeKey, "another node");
   }
 
   /**
-   * A signature over the transcript is invalid, is present without a claimed key, or is missing
-   * with one.
+   * Rejects a proof whose signature is invalid, missing, or present for a key that the hello does
+   * not name.
    */
   static Fault badProof(String key, String found) {
     return fault(
@@ -81,7 +83,7 @@ public sealed interface HandshakeRejection extends Rejection {
         "the " + key + " key's signature over this connection's transcript");
   }
 
-  /** A scope that does not match what was wanted. */
+  /** Rejects a granted scope that does not fit what the dialer asked for. */
   static Fault wrongScope(Scope scope, Wanted wanted) {
     return new Fault(
         RefusalCode.UNEXPECTED_MESSAGE, "wrong-scope", scope.toString(), "a scope for " + wanted);

@@ -4,15 +4,18 @@ import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 
 /**
- * An established connection: the peer with both keys proven, the purpose and the granted scope.
- * {@code wanted} is the dialer's, {@code protocol} the newest version that both support.
+ * The result of a successful handshake.
+ *
+ * @param peer the peer's hello, whose keys are now proven
+ * @param wanted the chains that the dialer asked for
+ * @param protocol the newest protocol version that both sides support
  */
 public record HandshakeResult(Side side, Hello peer, Wanted wanted, Scope scope, int protocol) {
   public PublicKey nodeKey() {
     return peer.nodeKey();
   }
 
-  /** The validator whose key signed the transcript, if the peer claimed one. */
+  /** Returns the peer's proven validator key, if it has one. */
   public Optional<PublicKey> validatorKey() {
     return peer.validatorKey();
   }

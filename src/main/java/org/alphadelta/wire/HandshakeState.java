@@ -1,11 +1,11 @@
 package org.alphadelta.wire;
 
-/** State of one side of a handshake. */
+/** The state of one side of a handshake. {@link Handshake} lists the legal transitions. */
 public sealed interface HandshakeState {
-  /** The expected message; a refusal may come at any time. */
+  /** Returns the kind of message expected next. A refusal may also arrive at any time. */
   FrameKind awaited();
 
-  /** Dialer, hello sent; listener, nothing sent. */
+  /** The initial state. A dialer has sent its hello, and a listener has sent nothing. */
   record AwaitsHello() implements HandshakeState {
     @Override
     public FrameKind awaited() {
@@ -13,7 +13,7 @@ public sealed interface HandshakeState {
     }
   }
 
-  /** Dialer: the listener's hello is valid. Its proof follows at once. */
+  /** The dialer has accepted the listener's hello and waits for its proof. */
   record DialerAwaitsProof(Hello listener) implements HandshakeState {
     @Override
     public FrameKind awaited() {
@@ -21,7 +21,7 @@ public sealed interface HandshakeState {
     }
   }
 
-  /** Dialer: the listener is verified and our own proof is sent. */
+  /** The dialer has verified the listener and sent its own proof. */
   record DialerAwaitsWelcome(Hello listener) implements HandshakeState {
     @Override
     public FrameKind awaited() {
@@ -29,7 +29,7 @@ public sealed interface HandshakeState {
     }
   }
 
-  /** Listener: the dialer's hello is admitted, our own hello and proof are sent. */
+  /** The listener has admitted the dialer and sent its own hello and proof. */
   record ListenerAwaitsProof(Hello dialer, Scope granted) implements HandshakeState {
     @Override
     public FrameKind awaited() {

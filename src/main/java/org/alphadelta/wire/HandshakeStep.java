@@ -2,7 +2,9 @@ package org.alphadelta.wire;
 
 import java.util.List;
 
-/** Result of one message; {@code send} is sent first, in order. */
+/**
+ * The result of one handshake step. The caller first sends the messages in {@code send}, in order.
+ */
 public sealed interface HandshakeStep {
   List<HandshakeMessage> send();
 
@@ -19,7 +21,7 @@ public sealed interface HandshakeStep {
     }
   }
 
-  /** The connection is closed after {@code send}. */
+  /** The handshake failed. The caller closes the connection after sending {@code send}. */
   record Failed(HandshakeRejection rejection, List<HandshakeMessage> send)
       implements HandshakeStep {
     public Failed {

@@ -8,10 +8,14 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * First message of a node, unproven. A listener repeats what the dialer {@code wanted}: one node
- * may have pairs of several networks. {@code nonce} is fresh for every connection; {@code
- * activation} is the Alpha height of the upgrade that is certain on the wanted chain (1 or more);
- * {@code software} a label for people.
+ * The first message that each side sends in a handshake. Its claims are unproven until the proof
+ * arrives.
+ *
+ * @param wanted the chains that the dialer asks for; the listener repeats them, because it may
+ *     serve several networks
+ * @param nonce random bytes, new for every connection
+ * @param activation the activation height of an upgrade that is certain on the wanted chain
+ * @param software the sender's software version, for display
  */
 public record Hello(
     int protocolMin,
@@ -41,7 +45,7 @@ public record Hello(
 
   public static final int NONCE_BYTES = 32;
 
-  /** Versions of the peer protocol that this code supports. */
+  /** The range of peer protocol versions that this build supports. */
   public static final int OLDEST_PROTOCOL = 1;
 
   public static final int NEWEST_PROTOCOL = 1;
@@ -49,20 +53,23 @@ public record Hello(
   public Hello {
     if (protocolMin < 1 || protocolMax < protocolMin) {
       throw new IllegalArgumentException(
-          "protocol versions ascend from 1, found " + protocolMin + " to " + protocolMax);
+          "protocol versions must be a range starting at 1 or above, found "
+              + protocolMin
+              + " to "
+              + protocolMax);
     }
     if (nonce.length() != NONCE_BYTES) {
       throw new IllegalArgumentException(
-          "a nonce has " + NONCE_BYTES + " bytes, found " + nonce.length());
+          "a nonce must have " + NONCE_BYTES + " bytes, found " + nonce.length());
     }
     if (activation.isPresent() && activation.get() < 1) {
       throw new IllegalArgumentException(
-          "an activation height is 1 or more, found " + activation.get());
+          "an activation height must be at least 1, found " + activation.get());
     }
     Text.require("software label", software, Text.MAX_LABEL);
   }
 
-  /** The same hello of a listener that answers for what the dialer wants. */
+  /** Returns this listener's hello, adapted to the chains that the dialer asked for. */
   Hello answering(Wanted dialed, Optional<Long> scheduled) {
     return new Hello(
         protocolMin,

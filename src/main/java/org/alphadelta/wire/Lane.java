@@ -1,8 +1,11 @@
 package org.alphadelta.wire;
 
-/** Priority of frames to one peer: a frame never waits behind one of a later lane. */
+/**
+ * The priority classes of frames sent to a peer, highest first. A frame never queues behind frames
+ * of a lower priority.
+ */
 public enum Lane {
-  /** A vote never waits behind a block. */
+  /** Small, time-critical frames such as votes, which must not wait behind blocks. */
   URGENT(2 << 20),
   PROPOSALS(10 << 20),
   REST(17 << 20);
@@ -13,7 +16,10 @@ public enum Lane {
     this.capBytes = capBytes;
   }
 
-  /** Most queued bytes for one peer; a peer that falls further behind is disconnected. */
+  /**
+   * Returns the maximum number of bytes queued in this lane per peer. A peer that falls further
+   * behind is disconnected.
+   */
   public int capBytes() {
     return capBytes;
   }

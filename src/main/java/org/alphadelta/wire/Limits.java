@@ -17,74 +17,88 @@ import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
 
-/** Limits of sizes (bytes) and counts in peers' messages, checked before anything is decoded. */
+/**
+ * The size limits (in bytes) and count limits of peer messages. Sizes are checked before anything
+ * is decoded.
+ */
 public final class Limits {
   private static final int KIB = 1024;
   private static final int MIB = 1024 * KIB;
 
-  /** Most bytes of a frame that nobody asked for, except a member's proposal. */
+  /**
+   * The limit for an unsolicited frame. Only committee members may exceed it, with consensus
+   * messages.
+   */
   public static final int UNASKED_BYTES = 64 * KIB;
 
-  /** A value without lists: headers, votes, transfers, parameters. */
+  /** The limit for a value without lists, such as a header, a vote or a transfer. */
   public static final int SMALL_BYTES = Codec.SMALL_BYTES;
 
-  /** A committee, or a value that holds one or two. */
+  /** The limit for a committee, or for a value that contains up to two committees. */
   public static final int COMMITTEE_BYTES = Committee.MAX_BYTES;
 
-  /** A certificate: one signature of each member. */
+  /** The limit for a certificate, enough for a signature from every member. */
   public static final int CERTIFICATE_BYTES = Certificates.MAX_BYTES;
 
-  /** A transaction; the largest one submits a proposal. */
+  /** The limit for a transaction. The largest transaction submits an upgrade proposal. */
   public static final int TRANSACTION_BYTES = BlockLimits.MAX_TRANSACTION_BYTES;
 
-  /** Two signed proposals, each with a polka certificate. */
+  /** The limit for evidence, enough for two signed proposals with polka certificates. */
   public static final int EVIDENCE_BYTES = Evidence.MAX_BYTES;
 
   public static final int BLOCK_BYTES = Block.MAX_BYTES;
   public static final int CERTIFIED_BLOCK_BYTES = CertifiedBlock.MAX_BYTES;
 
-  /** The manifests of two of the largest genesis blocks. */
+  /**
+   * The limit for an attestation, enough for the manifests of two genesis files of maximum size.
+   */
   public static final int ATTESTATION_BYTES = Attestation.MAX_BYTES;
 
-  /** One upgrade certificate in a refusal, a response or a file. */
+  /** The limit for one upgrade certificate. */
   public static final int UPGRADE_CERTIFICATE_BYTES = UpgradeCertificate.MAX_BYTES;
 
   public static final int PARAMETERS_BYTES = 8 * MIB;
 
-  /** A proposal with its body and the polka certificate of its valid round. */
+  /** The limit for a proposal with its block body and polka certificate. */
   public static final int PROPOSAL_MESSAGE_BYTES = ConsensusMessage.MAX_PROPOSAL_BYTES;
 
   public static final int GENESIS_CHUNK_BYTES = Manifest.CHUNK_BYTES + KIB;
 
-  /** All parts of the largest tree of state. */
+  /** The limit for a response with the outline of the largest state tree. */
   public static final int STATE_OUTLINE_BYTES = StateOutline.MAX_BYTES + KIB;
 
-  /** The blocks that both chains of a pair may begin with. */
+  /** The limit for a response with the snapshots of both chains of a pair. */
   public static final int SNAPSHOT_BYTES = PairSnapshot.MAX_BYTES + KIB;
 
-  /** Entries of a tree of state. */
+  /** The limit for a response with one chunk of a state tree. */
   public static final int STATE_CHUNK_BYTES = StateChunk.MAX_BYTES + KIB;
 
   public static final int HEIGHT_ANSWER_BYTES = ConsensusMessage.MAX_ANSWER_BYTES;
 
-  /** Small blocks up to a size, and the one that exceeds it. */
+  /**
+   * The limit for a block sync response: blocks up to the target size, plus the block that crosses
+   * it.
+   */
   public static final int BLOCKS_RESPONSE_BYTES =
       BlockStore.RESPONSE_BYTES + CERTIFIED_BLOCK_BYTES + SMALL_BYTES;
 
   /**
-   * Governors' attestations travel in as many frames as they need, each small enough for gossip.
+   * The limit for one frame of attestations. It is small enough for gossip, so a long list takes
+   * several frames.
    */
   public static final int ATTESTATIONS_BYTES = UNASKED_BYTES;
 
-  /** The largest certificate. */
+  /**
+   * The limit for a response with upgrade certificates, enough for one certificate of maximum size.
+   */
   public static final int UPGRADE_CERTIFICATES_BYTES = UPGRADE_CERTIFICATE_BYTES + 2 * SMALL_BYTES;
 
   public static final int GOSSIP_BYTES = UNASKED_BYTES;
   public static final int ENDPOINTS_BYTES = UNASKED_BYTES;
 
   /**
-   * Certificates of any committee over a genesis of some megabytes. A dialer has proven nothing, so
-   * that it gets no more; larger ones are for who asks on a connection.
+   * The limit for the upgrade certificates in a refusal. It is low because the dialer is not
+   * authenticated yet. Larger certificates must be requested on an established connection.
    */
   public static final int REFUSED_CERTIFICATES_BYTES = 512 * KIB;
 

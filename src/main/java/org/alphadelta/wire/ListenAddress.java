@@ -14,11 +14,11 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * An address to listen at or to dial: a host and a TCP port. This is the one type, parser and
- * printer for configuration, peers, HTTP ports and output.
+ * A host and a TCP port to listen on or to dial. Configuration, peer messages and output all use
+ * this type.
  *
- * @param host the one text of a name (lower case) or of an IP address (RFC 5952), without brackets;
- *     a name is not resolved
+ * @param host a lower-case host name or a normalized IP address (RFC 5952), without brackets; names
+ *     are not resolved
  */
 public record ListenAddress(String host, int port) implements Canonical {
   public static final Codec<ListenAddress> CODEC =
@@ -29,20 +29,29 @@ public record ListenAddress(String host, int port) implements Canonical {
           Field.of(2, "port", FieldType.UINT32, ListenAddress::port),
           ListenAddress::new);
 
-  /** Completes "expected ..." in an error. */
+  /** Describes the accepted format, to follow "expected" in an error message. */
   public static final String EXPECTED = "host:port, with an IPv6 address in brackets";
 
-  /** RFC 1035, 2.3.4, in text form. */
+  /** The maximum length of a host name (RFC 1035, 2.3.4). */
   private static final int MAX_HOST = 253;
 
-  /** RFC 1123, 2.1. A URL has no place for other characters, an underscore for example. */
+  /**
+   * The syntax of a host name (RFC 1123, 2.1). Other characters, such as underscores, are not valid
+   * in a URL's host.
+   */
   private static final Pattern NAME =
       Pattern.compile("[a-z0-9](?:[a-z0-9-]*[a-z0-9])?(?:\\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*");
 
-  /** Resolvers take such names for IPv4 addresses: 127.1, 0x7f000001, 2130706433. */
+  /**
+   * Matches names that resolvers would read as IPv4 addresses, such as 127.1, 0x7f000001 and
+   * 2130706433. They are rejected.
+   */
   private static final Pattern NUMBER_AT_END = Pattern.compile("(?:.*\\.)?(?:[0-9]+|0x[0-9a-f]*)");
 
-  /** Guava would also accept non-ASCII digits, and would look up the interface of a zone. */
+  /**
+   * Filters input for Guava, which would otherwise accept non-ASCII digits and look up the network
+   * interface of a zone id.
+   */
   private static final Pattern IP_CHARACTERS = Pattern.compile("[0-9a-fA-F:.]+");
 
   private static final Pattern TEXT = Pattern.compile("(\\[[^\\[\\]]*]|[^:\\[\\]]*):([0-9]{1,5})");
@@ -50,16 +59,17 @@ public record ListenAddress(String host, int port) implements Canonical {
   public ListenAddress {
     if (!hostOf(host).filter(host::equals).isPresent()) {
       throw new IllegalArgumentException(
-          "a host is a name in lower case or an IP address in its shortest form, found "
+          "a host must be a lower-case name or an IP address in its shortest form; this "
+              + "host of "
               + host.length()
-              + " other characters");
+              + " characters is neither");
     }
     if (port < 1 || port > 65535) {
-      throw new IllegalArgumentException("a port is 1 to 65535, found " + port);
+      throw new IllegalArgumentException("a port must be from 1 to 65535, found " + port);
     }
   }
 
-  /** Parses {@code host:port}; empty when the text is malformed. */
+  /** Parses {@code host:port}, or returns empty if the text is malformed. */
   public static Optional<ListenAddress> parse(String text) {
     Matcher match = TEXT.matcher(text.strip());
     if (!match.matches()) {
@@ -71,7 +81,7 @@ public record ListenAddress(String host, int port) implements Canonical {
         : hostOf(match.group(1)).map(host -> new ListenAddress(host, port));
   }
 
-  /** The address of a bound or connected socket. */
+  /** Returns the address of a bound or connected socket. */
   public static ListenAddress of(InetSocketAddress socket) {
     String literal = socket.getAddress().getHostAddress();
     int zone = literal.indexOf('%');
@@ -80,8 +90,8 @@ public record ListenAddress(String host, int port) implements Canonical {
   }
 
   /**
-   * The host that people wrote, in its one text: a name in any case, or an IP address in any form,
-   * IPv6 with or without brackets. Empty when it is none of these.
+   * Normalizes a host name in any letter case, or an IP address in any notation. IPv6 may be in
+   * brackets. Returns empty if the text is neither.
    */
   public static Optional<String> hostOf(String text) {
     if (text.length() > MAX_HOST) {
@@ -107,7 +117,10 @@ public record ListenAddress(String host, int port) implements Canonical {
         : Optional.empty();
   }
 
-  /** The text of an address whose port may be 0: any free one. IPv6 in brackets (RFC 3986). */
+  /**
+   * Formats {@code host:port}, with IPv6 in brackets (RFC 3986). Unlike the constructor, it allows
+   * port 0, which means any free port.
+   */
   public static String text(String host, int port) {
     return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
   }

@@ -1,11 +1,11 @@
 package org.alphadelta.wire;
 
-/** What a peer is to this node: determines how much of the node it may use. */
+/** The trust level of a peer, which determines how much of this node's resources it may use. */
 public enum PeerClass {
-  /** Anybody with a node key: joiners, followers, attackers. */
+  /** An untrusted peer. Anybody can create a node key, including attackers. */
   STRANGER,
-  /** The operator configured its address. */
+  /** A peer whose address the operator configured. */
   PINNED,
-  /** Proved the key of a validator of a committee that this node serves. */
+  /** A peer that proved the validator key of a member of a committee that this node serves. */
   MEMBER
 }

@@ -15,9 +15,8 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Messages between nodes after the handshake. {@code chain} is one of the connection's pair.
- * Constructors limit lists and contents, so what can be built can be sent, and received messages
- * obey the same limits. A message's claims are not verified here.
+ * A message between nodes after the handshake. Constructors enforce the limits on lists and sizes,
+ * for sent and received messages alike. They do not verify signatures or hashes.
  */
 public sealed interface PeerMessage extends WireMessage
     permits PeerMessage.OfChain,
@@ -32,9 +31,9 @@ public sealed interface PeerMessage extends WireMessage
     ChainKind chain();
   }
 
-  /** One message of agreement on a chain's next block. */
+  /** Carries one consensus message for a chain. */
   record ConsensusFrame(ChainKind chain, ConsensusMessage message) implements OfChain {
-    /** The codec of one kind of message. */
+    /** Returns the codec for frames that carry one type of consensus message. */
     static <M extends ConsensusMessage> Codec<ConsensusFrame> codec(
         Codec<M> message, Class<M> type) {
       return Codec.of(
@@ -46,8 +45,8 @@ public sealed interface PeerMessage extends WireMessage
     }
 
     /**
-     * The message, shortened to fit one frame: of the lists of a height answer, which peers can
-     * make long, the last elements are kept.
+     * Wraps a message so that it fits in one frame. The lists of a response to a height query can
+     * be too long, and are cut to their last elements.
      */
     public static ConsensusFrame fitting(ChainKind chain, ConsensusMessage message) {
       return message instanceof ConsensusMessage.HeightAnswer answer
@@ -115,8 +114,8 @@ public sealed interface PeerMessage extends WireMessage
   }
 
   /**
-   * The sender's last final block; at height 0 {@code head} is the genesis hash. A claim, not a
-   * proof.
+   * Announces the sender's latest final block, without proof. At height 0, {@code head} is the
+   * genesis hash.
    */
   record ChainStatus(ChainKind chain, long height, Hash head) implements OfChain {
     public static final Codec<ChainStatus> CODEC =
@@ -156,7 +155,7 @@ public sealed interface PeerMessage extends WireMessage
     }
   }
 
-  /** Answers the ping of that nonce. */
+  /** Responds to the ping with the same nonce. */
   record Pong(long nonce) implements PeerMessage {
     public static final Codec<Pong> CODEC =
         Codec.of(
@@ -176,8 +175,8 @@ public sealed interface PeerMessage extends WireMessage
   }
 
   /**
-   * The sender's Alpha will activate an upgrade at this height. Says to an open connection what a
-   * later hello says.
+   * Announces that the sender's Alpha chain will activate an upgrade at this height. New
+   * connections learn this from the hello instead.
    */
   record UpgradeScheduled(long activation) implements PeerMessage {
     public static final Codec<UpgradeScheduled> CODEC =
@@ -197,7 +196,7 @@ public sealed interface PeerMessage extends WireMessage
     }
   }
 
-  /** Requests up to {@code count} final blocks, heights ascending from {@code from}. */
+  /** Requests up to {@code count} consecutive final blocks, starting at height {@code from}. */
   record BlocksRequest(ChainKind chain, long from, int count) implements OfChain {
     public static final Codec<BlocksRequest> CODEC =
         Codec.of(
@@ -210,7 +209,8 @@ public sealed interface PeerMessage extends WireMessage
 
     public BlocksRequest {
       Bounds.require(from >= 1, "a first height", from);
-      Bounds.require(count >= 1 && count <= Limits.MAX_BLOCKS, "a count", count);
+      Bounds.require(
+          count >= 1 && count <= Limits.MAX_BLOCKS, "the number of requested blocks", count);
     }
 
     @Override
@@ -225,9 +225,9 @@ public sealed interface PeerMessage extends WireMessage
   }
 
   /**
-   * The first of the requested blocks, without gaps, as many as the sender likes to send at once;
-   * empty when it does not have the first. Each is the bytes of a {@link CertifiedBlock}: they go
-   * from one store to another's owner, and only that one decodes them.
+   * Carries consecutive blocks from the first requested height, possibly fewer than requested. It
+   * is empty if the sender lacks the first block. Each element is an encoded {@link
+   * CertifiedBlock}, so the sender can serve it from its store without decoding.
    */
   record BlocksResponse(ChainKind chain, List<Bytes> blocks) implements OfChain {
     public static final Codec<BlocksResponse> CODEC =
@@ -242,7 +242,7 @@ public sealed interface PeerMessage extends WireMessage
       blocks = Bounds.limited(blocks, Limits.MAX_BLOCKS);
     }
 
-    /** The blocks, or why one of them is none. */
+    /** Decodes the blocks, or returns the rejection of the first malformed block. */
     public Decoded<List<CertifiedBlock>> decode() {
       List<CertifiedBlock> decoded = new ArrayList<>();
       for (Bytes block : blocks) {
@@ -262,7 +262,10 @@ public sealed interface PeerMessage extends WireMessage
     }
   }
 
-  /** The sender's last message; {@code text} is for people. */
+  /**
+   * The sender's last message before it closes the connection. {@code text} is an explanation for
+   * logs.
+   */
   record Goodbye(GoodbyeReason reason, String text) implements PeerMessage {
     public static final Codec<Goodbye> CODEC =
         Codec.of(

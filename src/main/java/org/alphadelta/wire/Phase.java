@@ -4,19 +4,22 @@ import java.util.Optional;
 import org.alphadelta.core.Rejection;
 
 /**
- * Phase of a connection, which determines the accepted kinds of frames. As a gate it accepts each
- * of them up to its cap, whoever sends it.
+ * The phase of a connection, which determines the kinds of frame that are accepted. As a {@link
+ * FrameGate}, it accepts each allowed kind up to its size limit from any sender.
+ *
+ * <p>A connection starts in DIALING or ACCEPTING. A successful handshake moves it to FULL,
+ * READ_ONLY or BOOTSTRAP, according to the granted {@link Scope}.
  */
 public enum Phase implements FrameGate {
-  /** We dialed, and the listener's welcome has not arrived. */
+  /** This node dialed and has not received the listener's welcome yet. */
   DIALING,
-  /** We accepted, and the dialer has not proven its keys. */
+  /** This node accepted the connection, and the dialer has not proven its keys yet. */
   ACCEPTING,
   FULL,
   READ_ONLY,
   BOOTSTRAP;
 
-  /** Whether a frame of this kind may arrive now. */
+  /** Returns whether frames of this kind are accepted in this phase. */
   public boolean takes(FrameKind kind) {
     return kind.isTakenIn(this);
   }

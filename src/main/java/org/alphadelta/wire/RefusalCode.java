@@ -4,11 +4,11 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
-/** Why a node refuses a connection. */
+/** The reasons why a node refuses a connection during the handshake. */
 public enum RefusalCode implements Numbered, Labeled {
   WRONG_NETWORK,
   WRONG_PROTOCOL,
-  /** The node does not have the wanted pair; the refusal names the one it has. */
+  /** The node does not have the requested genesis pair. The refusal names the pair that it has. */
   WRONG_GENESIS,
   WRONG_NODE_KEY,
   SELF_CONNECTION,
@@ -16,10 +16,10 @@ public enum RefusalCode implements Numbered, Labeled {
   UNEXPECTED_MESSAGE,
   /** No connection slot is free. */
   BUSY,
-  /** The node has banned this one. */
+  /** The refusing node has banned the other node. */
   BANNED;
 
-  /** As a field of a value. */
+  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<RefusalCode> TYPE =
       Numbered.type("refusal code", RefusalCode.class);
 

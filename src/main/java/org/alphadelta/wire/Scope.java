@@ -4,18 +4,19 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
-/** Scope that a listener grants a dialer. */
+/** The set of messages that a listener allows on a connection. */
 public enum Scope implements Numbered, Labeled {
-  /** Everything, on a running chain. */
+  /** All messages. Granted for a running chain. */
   FULL(1, Phase.FULL),
-  /** Blocks, certificates and genesis of an archived chain. */
+  /** Only blocks, certificates and genesis data. Granted for an archived chain. */
   READ_ONLY(2, Phase.READ_ONLY),
   /**
-   * Attestations, genesis, parameters and certificates, for a node that does not know its genesis.
+   * Only attestations, genesis data, parameter files and certificates. Granted to a node that does
+   * not know its genesis yet.
    */
   BOOTSTRAP(3, Phase.BOOTSTRAP);
 
-  /** As a field of a value. */
+  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<Scope> TYPE = Numbered.type("scope", Scope.class);
 
   private final int number;
@@ -31,7 +32,7 @@ public enum Scope implements Numbered, Labeled {
     return number;
   }
 
-  /** The phase of both sides with this scope. */
+  /** Returns the phase that both sides enter when this scope is granted. */
   public Phase phase() {
     return phase;
   }

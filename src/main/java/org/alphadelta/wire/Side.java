@@ -1,8 +1,8 @@
 package org.alphadelta.wire;
 
 /**
- * Side of a connection. Part of what a proof signs, so that no proof can be reflected to its
- * signer.
+ * The two sides of a connection. A handshake proof signs its side, so it cannot be reflected back
+ * to its signer.
  */
 public enum Side {
   DIALER(1),

@@ -9,7 +9,9 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** An endpoint with its validator's signature, not verified yet. */
+/**
+ * An endpoint with its validator's signature. Creating this record does not verify the signature.
+ */
 public record SignedEndpoint(Endpoint endpoint, Signature signature) implements Canonical {
   public static final Codec<SignedEndpoint> CODEC =
       Codec.of(

@@ -11,9 +11,9 @@ import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
 
 /**
- * Messages about snapshots of a pair, and about trees of state, each named by the hash of its root.
- * The receiver decodes and verifies the content of a response; an empty one means that the sender
- * does not have it.
+ * Messages for downloading snapshots and state trees. A tree is identified by its root hash. The
+ * receiver decodes and verifies each response. Empty content means that the sender does not have
+ * the data.
  */
 public sealed interface StateMessage extends GenesisMessage {
   record OutlineRequest(Hash tree) implements StateMessage, Request {
@@ -30,7 +30,7 @@ public sealed interface StateMessage extends GenesisMessage {
     }
   }
 
-  /** The canonical bytes of a {@link StateOutline}. */
+  /** Carries an encoded {@link StateOutline}. */
   record OutlineResponse(Hash tree, Bytes content) implements StateMessage {
     public static final Codec<OutlineResponse> CODEC =
         Codec.of(
@@ -51,7 +51,7 @@ public sealed interface StateMessage extends GenesisMessage {
     }
   }
 
-  /** Requests the chunk of the part with this hash. */
+  /** Requests the chunk of entries for the tree part with this hash. */
   record ChunkRequest(Hash tree, Hash part) implements StateMessage, Request {
     public static final Codec<ChunkRequest> CODEC =
         Codec.of(
@@ -67,7 +67,7 @@ public sealed interface StateMessage extends GenesisMessage {
     }
   }
 
-  /** The canonical bytes of a {@link StateChunk}. */
+  /** Carries an encoded {@link StateChunk}. */
   record ChunkResponse(Hash tree, Hash part, Bytes content) implements StateMessage {
     public static final Codec<ChunkResponse> CODEC =
         Codec.of(
@@ -103,7 +103,7 @@ public sealed interface StateMessage extends GenesisMessage {
     }
   }
 
-  /** The canonical bytes of a {@link PairSnapshot}. */
+  /** Carries an encoded {@link PairSnapshot}. */
   record SnapshotResponse(Bytes content) implements StateMessage {
     public static final Codec<SnapshotResponse> CODEC =
         Codec.of(

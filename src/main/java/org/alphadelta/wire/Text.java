@@ -1,6 +1,6 @@
 package org.alphadelta.wire;
 
-/** Text from peers: printable ASCII of limited length, safe in a log line. */
+/** Limits the text in peer messages to short, printable ASCII, so that it is safe to log. */
 public final class Text {
   public static final int MAX_SENTENCE = 256;
   public static final int MAX_LABEL = 64;
@@ -8,8 +8,8 @@ public final class Text {
   private Text() {}
 
   /**
-   * Truncates a text to a sentence's length and replaces characters other than printable ASCII by
-   * question marks.
+   * Truncates text to {@link #MAX_SENTENCE} characters, and replaces everything but printable ASCII
+   * with question marks.
    */
   public static String sentence(String text) {
     StringBuilder clean = new StringBuilder();
@@ -18,9 +18,9 @@ public final class Text {
   }
 
   /**
-   * Refuses a text that is too long or not printable.
+   * Checks text for a peer message.
    *
-   * @throws IllegalArgumentException with what was found and what was expected
+   * @throws IllegalArgumentException if it is too long or not printable ASCII
    */
   static void require(String what, String text, int most) {
     if (text.length() > most || !text.chars().allMatch(Text::isPrintable)) {
@@ -31,7 +31,7 @@ public final class Text {
               + text.length()
               + " characters, expected at most "
               + most
-              + ", printable ASCII");
+              + " printable ASCII characters");
     }
   }
 

@@ -5,12 +5,12 @@ import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.CanonicalWriter;
 
 /**
- * Both hellos of one connection, in one order for both sides. A proof signs it together with the
- * side and the kind of key that signs, bound to the chain the dialer wants: it is valid for no
- * other connection, chain, side or key.
+ * The two hellos of a connection, which the handshake proofs sign. The signed bytes also include
+ * the signer's side, the kind of key and the requested chain, so a proof cannot be reused anywhere
+ * else.
  */
 record Transcript(Hello dialer, Hello listener) {
-  /** The key that signs. */
+  /** The kind of key that signs a proof. */
   enum Key {
     NODE(1),
     VALIDATOR(2);
@@ -22,7 +22,9 @@ record Transcript(Hello dialer, Hello listener) {
     }
   }
 
-  /** The transcript as one side sees it. */
+  /**
+   * Builds the transcript from one side's own and received hello. Both sides get the same result.
+   */
   static Transcript of(Side ownSide, Hello own, Hello peer) {
     return switch (ownSide) {
       case DIALER -> new Transcript(own, peer);

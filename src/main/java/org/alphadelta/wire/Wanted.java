@@ -12,9 +12,12 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** Purpose of a connection: the chains of one genesis pair, or finding the right pair. */
+/**
+ * What a dialer asks for: the chains of a known genesis pair, or help in finding the genesis of a
+ * network and generation.
+ */
 public sealed interface Wanted extends Canonical {
-  /** A pair when both hashes are present, unknown when neither is. */
+  /** Encodes a {@link Pair} with both genesis hashes, and {@link Unknown} with neither. */
   Codec<Wanted> CODEC =
       Codec.of(
           "wanted",
@@ -45,7 +48,7 @@ public sealed interface Wanted extends Canonical {
 
   int generation();
 
-  /** The chain that signatures of this connection are bound to. */
+  /** Returns the chain id that the handshake signatures of this connection are bound to. */
   ChainId chain();
 
   default Optional<GenesisPairId> pairId() {
@@ -77,14 +80,15 @@ public sealed interface Wanted extends Canonical {
     }
   }
 
-  /** The genesis is not known yet; {@code generation} is the pinned one. */
+  /** The dialer does not know its genesis yet. {@code generation} comes from its pin file. */
   record Unknown(NetworkId network, int generation) implements Wanted {
-    /** In place of a genesis hash: no header is known to have this one. */
+    /** A placeholder for the genesis hash. No real header is known to hash to all zeros. */
     private static final Hash NO_GENESIS = new Hash(Bytes.of(new byte[Hash.LENGTH]));
 
     public Unknown {
       if (generation < 0) {
-        throw new IllegalArgumentException("a generation is not negative, found " + generation);
+        throw new IllegalArgumentException(
+            "a generation must not be negative, found " + generation);
       }
     }
 

@@ -3,21 +3,21 @@ package org.alphadelta.wire;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 
-/** A message between nodes; a frame holds it in an {@link Envelope}, in the field of its kind. */
+/** Any message between nodes. A frame carries one message in an {@link Envelope}. */
 public sealed interface WireMessage extends Canonical permits HandshakeMessage, PeerMessage {
   FrameKind frameKind();
 
-  /** How many things its receiver checks, reads or stores for it. */
+  /** Returns the number of items that the receiver must verify, read or store for this message. */
   default int items() {
     return 1;
   }
 
-  /** Time of one processor that this message costs its receiver at most. */
+  /** Returns the receiver's worst-case CPU time for this message. */
   default long costNanos() {
     return frameKind().costNanos(items());
   }
 
-  /** The message alone; {@link Envelope} adds its kind. */
+  /** Encodes the message without its {@link Envelope}. */
   @Override
   default Bytes canonical() {
     return frameKind().message().encode(this);

@@ -1,11 +1,11 @@
 /**
- * The peer protocol: messages between nodes with their codecs, frames and limits, and the handshake
- * as a pure step function.
+ * The peer protocol: messages, codecs, frames and limits, and the handshake as a pure state
+ * machine.
  *
- * <p>Must not know: sockets, streams, actors, files, clocks, randomness, or whether a claim is
- * true: it checks form, and only in the handshake identity. Read first: {@link
+ * <p>This package uses no sockets, actors, files, clocks or randomness. It checks the form of
+ * messages, and verifies signatures only in the handshake. Read {@link
  * org.alphadelta.wire.FrameKind}, {@link org.alphadelta.wire.PeerMessage}, {@link
- * org.alphadelta.wire.Handshake}, {@link org.alphadelta.wire.FrameReader}.
+ * org.alphadelta.wire.Handshake} and {@link org.alphadelta.wire.FrameReader} first.
  */
 @NullMarked
 package org.alphadelta.wire;

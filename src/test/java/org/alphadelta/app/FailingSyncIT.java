@@ -54,7 +54,7 @@ class FailingSyncIT {
       assertThat(complaints).as(node.log()).hasSize(1);
       assertThat(complaints.getFirst())
           .startsWith("adn: safety stop: ")
-          .contains("a write or read of log or sign-state failed", failing, "Input/output error");
+          .contains("cannot read or write", failing, "Input/output error");
 
       reaches(sole, sole.start(), before + 3);
     }

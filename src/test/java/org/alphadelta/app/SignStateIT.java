@@ -167,11 +167,11 @@ class SignStateIT {
 
     replace(first, old);
     assertThat(startsAndStops(first))
-        .contains("safety stop", "a valid signature of our own key", "restored");
+        .contains("safety stop", "this node did not create", "restored");
     assertThat(watermarks(first)).as("nothing was signed").isEqualTo(before);
     assertThat(startsAndStops(first))
         .as("its peers say it again, or the blocks that it has got meanwhile")
-        .containsAnyOf("a valid signature of our own key", "different signature of this key");
+        .containsAnyOf("this node did not create", "different signature of this key");
 
     replace(first, newest);
     replace(first.resolve("chains"), old.resolve("chains"));

@@ -50,7 +50,7 @@ class AttestationTallyTest {
         TestGenesis.pair(NetworkId.TESTNET, 0, committee(governors, 0), Optional.empty());
     AttestationTally counting = AttestationTally.of(TestGenesis.pins(pair));
     for (int i = 1; i <= governors; i++) {
-      counting = counting.with(TestGenesis.attest(pair, pair(i)), VERIFIER).agreement();
+      counting = counting.with(TestGenesis.attest(pair, pair(i)), VERIFIER).tally();
       assertThat(counting.result() instanceof Result.Agreed).isEqualTo(i >= needed);
     }
   }
@@ -80,14 +80,14 @@ class AttestationTallyTest {
   void aHundredSybilsGetNowhereAndCostNoSignatureCheck() {
     for (int i = 8; i <= 24; i++) {
       assertThat(agreement.isNews(TestGenesis.attest(PAIR, pair(i)))).isFalse();
-      AttestationTally.Heard heard =
+      AttestationTally.Added heard =
           agreement.with(
               TestGenesis.attest(PAIR, pair(i)),
               (key, message, signature) -> {
                 throw new AssertionError("checked a stranger's signature");
               });
       assertThat(heard.rejection().orElseThrow().code()).isEqualTo("attestation-not-a-governor");
-      agreement = heard.agreement();
+      agreement = heard.tally();
     }
     assertThat(((Result.Short) agreement.result()).have()).isZero();
   }
@@ -115,7 +115,7 @@ class AttestationTallyTest {
     assertThat(agreement.with(forged, VERIFIER).rejection().orElseThrow().code())
         .isEqualTo("attestation-bad-signature");
     hear(1, 2, 3, 4, 5);
-    agreement = agreement.with(forged, VERIFIER).agreement();
+    agreement = agreement.with(forged, VERIFIER).tally();
     assertThat(agreement.conflicts()).isEmpty();
     assertThat(agreement.result()).isInstanceOf(Result.Agreed.class);
   }
@@ -131,11 +131,11 @@ class AttestationTallyTest {
   void aGovernorThatContradictsItselfIsEvidenceAndCountsNoMore() {
     hear(1, 2, 3, 4, 5);
     SignedAttestation second = TestGenesis.attest(OTHER, pair(5));
-    AttestationTally.Heard heard = agreement.with(second, VERIFIER);
+    AttestationTally.Added heard = agreement.with(second, VERIFIER);
     DoubleAttestation evidence = new DoubleAttestation(TestGenesis.attest(PAIR, pair(5)), second);
     assertThat(heard.evidence()).contains(evidence);
     assertThat(heard.rejection()).contains(GenesisRejections.conflicting(evidence));
-    agreement = heard.agreement();
+    agreement = heard.tally();
     assertThat(agreement.conflicts()).containsOnlyKeys(v(5));
     assertThat(((Result.Short) agreement.result()).words()).isEqualTo("4 of 5 needed");
     assertThat(agreement.counted()).hasSize(4);
@@ -145,7 +145,7 @@ class AttestationTallyTest {
 
   @Test
   void theOrderOfContradictingWordsDoesNotMatter() {
-    agreement = agreement.with(TestGenesis.attest(OTHER, pair(5)), VERIFIER).agreement();
+    agreement = agreement.with(TestGenesis.attest(OTHER, pair(5)), VERIFIER).tally();
     hear(1, 2, 3, 4, 5);
     assertThat(((Result.Short) agreement.result()).have()).isEqualTo(4);
   }
@@ -154,10 +154,10 @@ class AttestationTallyTest {
   void whenGovernorsDisagreeBothAnswersAndWhoGaveThemAreShown() {
     hear(1, 2, 3, 4);
     for (int i : List.of(5, 6)) {
-      agreement = agreement.with(TestGenesis.attest(OTHER, pair(i)), VERIFIER).agreement();
+      agreement = agreement.with(TestGenesis.attest(OTHER, pair(i)), VERIFIER).tally();
     }
     assertThat(agreement.result()).isInstanceOf(Result.Short.class);
-    agreement = agreement.with(TestGenesis.attest(OTHER, pair(7)), VERIFIER).agreement();
+    agreement = agreement.with(TestGenesis.attest(OTHER, pair(7)), VERIFIER).tally();
     Result.Disputed disputed = (Result.Disputed) agreement.result();
     assertThat(disputed.answers()).hasSize(2);
     assertThat(disputed.answers().get(0).governors())
@@ -174,7 +174,7 @@ class AttestationTallyTest {
             Manifest.of(Bytes.utf8("endless")),
             Manifest.of(PAIR.delta().canonical()),
             v(5));
-    agreement = agreement.with(TestGenesis.sign(lie, pair(5)), VERIFIER).agreement();
+    agreement = agreement.with(TestGenesis.sign(lie, pair(5)), VERIFIER).tally();
     assertThat(((Result.Short) agreement.result()).have()).isEqualTo(4);
   }
 
@@ -194,7 +194,7 @@ class AttestationTallyTest {
 
   private void hear(int... governors) {
     for (int i : governors) {
-      agreement = agreement.with(TestGenesis.attest(PAIR, pair(i)), VERIFIER).agreement();
+      agreement = agreement.with(TestGenesis.attest(PAIR, pair(i)), VERIFIER).tally();
     }
   }
 }

@@ -129,7 +129,7 @@ class GenesisGeneratorTest {
                             p.delta().parameters().accounts()),
                         Optional.empty(),
                         p.alpha().hash()))),
-        new Wrong("alpha no governor", p -> pairOf(committee(0, 5), TestGenesis.NUMBERS, 3)),
+        new Wrong("alpha committee without", p -> pairOf(committee(0, 5), TestGenesis.NUMBERS, 3)),
         new Wrong("alpha notice 8", p -> pairOf(committee(7, 0), TestGenesis.NUMBERS, 3)),
         new Wrong(
             "alpha delta_min_alpha_blocks 1000001", p -> pairOf(C, TestGenesis.NUMBERS, 1_000_001)),
@@ -177,7 +177,7 @@ class GenesisGeneratorTest {
     Genesis delta =
         GenesisGenerator.delta(PAIR.delta().parameters(), Optional.empty(), alpha.hash());
     assertThat(GenesisGenerator.check(new GenesisPair(alpha, delta)).orElseThrow().found())
-        .contains("2^63");
+        .contains("overflows");
   }
 
   @Test

@@ -130,7 +130,7 @@ class GenesisStateTest {
   private static AttestationTally.Result.Agreed agreed(GenesisPair pair) {
     AttestationTally agreement = AttestationTally.of(TestGenesis.pins(pair));
     for (SignedAttestation one : TestGenesis.attestations(pair)) {
-      agreement = agreement.with(one, Ed25519.verifier()).agreement();
+      agreement = agreement.with(one, Ed25519.verifier()).tally();
     }
     return (AttestationTally.Result.Agreed) agreement.result();
   }

@@ -202,7 +202,7 @@ class UpgradeCertificatesTest {
         new Tampering("no attestation", "equal attestations 0", f -> f.attestations.clear()),
         new Tampering(
             "attestation signature",
-            "attestation: attestation-bad-signature",
+            "invalid attestation in the upgrade certificate: attestation-bad-signature",
             f ->
                 f.attestations.set(
                     2,
@@ -211,7 +211,7 @@ class UpgradeCertificatesTest {
                         flip(f.attestations.get(2).signature())))),
         new Tampering(
             "attestation of a stranger",
-            "attestation: attestation-not-a-governor",
+            "invalid attestation in the upgrade certificate: attestation-not-a-governor",
             f -> {
               f.attestations.clear();
               f.attestations.add(TestGenesis.attest(SOURCE, pair(9)));
@@ -283,11 +283,11 @@ class UpgradeCertificatesTest {
         new Tampering("previous", "committed block", f -> f.header(h -> h.previous = OTHER)),
         new Tampering(
             "commit signature",
-            "commit certificate: certificate-bad-signature",
+            "invalid commit certificate in the upgrade certificate: certificate-bad-signature",
             f -> f.commit(30, 0, f.commit.value(), flipped(f.commit.signatures()))),
         new Tampering(
             "commit round",
-            "commit certificate: certificate-bad-signature",
+            "invalid commit certificate in the upgrade certificate: certificate-bad-signature",
             f -> f.commit(30, 1, f.commit.value(), f.commit.signatures())),
         new Tampering(
             "commit height",
@@ -297,7 +297,7 @@ class UpgradeCertificatesTest {
             "commit value", "committed block", f -> f.commit(30, 0, OTHER, f.commit.signatures())),
         new Tampering(
             "too few commits",
-            "commit certificate: certificate-too-little-weight",
+            "invalid commit certificate in the upgrade certificate: certificate-too-little-weight",
             f -> f.commit(30, 0, f.commit.value(), f.commit.signatures().subList(0, 3))));
   }
 

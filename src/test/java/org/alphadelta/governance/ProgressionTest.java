@@ -80,7 +80,7 @@ class ProgressionTest {
 
   @Test
   void saysWhatWouldHaveBeenAllowed() {
-    assertThat(Progression.allowed(NetworkId.MAINNET, 0)).contains("terminal");
+    assertThat(Progression.allowed(NetworkId.MAINNET, 0)).contains("none");
     assertThat(Progression.allowed(NetworkId.DEVNET, 1))
         .isEqualTo("mainnet g0, testnet g0 or devnet g2");
   }

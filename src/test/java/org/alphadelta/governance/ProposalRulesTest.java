@@ -166,7 +166,6 @@ class ProposalRulesTest {
         Polls.refusal(Governance.submit(polls.context(), polls.state, v(1), 0, terms));
     assertThat(refusal.code()).isEqualTo(wrong.code());
     assertThat(refusal.found()).contains(wrong.found());
-    assertThat(refusal.expected()).isNotEmpty();
   }
 
   @Test

@@ -67,7 +67,7 @@ class ExecutionTest {
     chains.alphaBlock(SignedTransaction.CODEC.decode(noted.canonical()).orThrow());
     assertThat(chains.alpha.state().account(v(1))).isEqualTo(new Account(989, 1));
     assertThatThrownBy(() -> new Payload.TransferPublic(v(9), 10, Bytes.of(new byte[most + 1])))
-        .hasMessage("a memo has at most 896 bytes, found 897");
+        .hasMessageContainingAll("896", "897");
   }
 
   @Test

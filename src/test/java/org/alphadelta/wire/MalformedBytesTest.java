@@ -181,7 +181,7 @@ class MalformedBytesTest {
     assertThat(GenesisHeader.CODEC.decode(Bytes.of(WireTree.write(tree))))
         .isInstanceOfSatisfying(
             Decoded.Malformed.class,
-            m -> assertThat(m.rejection().sentence()).contains("a hash has " + Hash.LENGTH));
+            m -> assertThat(m.rejection().sentence()).contains(Hash.LENGTH + " bytes"));
   }
 
   @Test

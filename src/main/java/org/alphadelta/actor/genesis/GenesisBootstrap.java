@@ -228,7 +228,7 @@ final class GenesisBootstrap {
     if (verified) {
       return Step.NONE;
     }
-    List<AttestationTally.Heard> heard =
+    List<AttestationTally.Added> heard =
         search.count(from, checked.result().valid(), environment.verifier());
     heard.stream()
         .flatMap(h -> h.rejection().stream())

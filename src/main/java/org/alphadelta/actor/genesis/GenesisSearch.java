@@ -211,12 +211,12 @@ final class GenesisSearch {
   }
 
   /** Counts attestations and returns the result for each, in order. */
-  List<AttestationTally.Heard> count(
+  List<AttestationTally.Added> count(
       PeerConnection from, List<SignedAttestation> attestations, SignatureVerifier verifier) {
-    List<AttestationTally.Heard> all = new ArrayList<>();
+    List<AttestationTally.Added> all = new ArrayList<>();
     for (SignedAttestation attestation : attestations) {
-      AttestationTally.Heard heard = agreement.with(attestation, verifier);
-      agreement = heard.agreement();
+      AttestationTally.Added heard = agreement.with(attestation, verifier);
+      agreement = heard.tally();
       if (heard.rejection().isEmpty()) {
         vouch(from, attestation);
       }

@@ -4,35 +4,36 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Port to the write-ahead log of one chain, which holds the entries of one height. One caller at a
- * time; calls may block on the disk. After any {@link IOException} the engine never calls it again
- * and stops signing (rule 20).
+ * The consensus write-ahead log of one chain. It holds the entries of a single height.
+ *
+ * <p>Calls may block on the disk and must not be concurrent. After any {@link IOException} the
+ * engine stops signing and never calls the log again (consensus rule 20).
  */
 public interface ConsensusLog {
-  /** The height of the entries; 0 when no height was ever started. */
+  /** Returns the height of the entries, or 0 if no height was ever started. */
   long height();
 
   /**
-   * The surviving entries of {@link #height()} in the order of appending. A torn last entry is
-   * dropped; damage before the last entry is an error.
+   * Returns the entries in the order in which they were appended. A partly written last entry is
+   * dropped, and any earlier damage is an error.
    */
   Entries entries() throws IOException;
 
-  /** Reads entries one at a time, so that no log has to fit into memory. */
+  /** Reads entries one at a time, so that the log need not fit in memory. */
   interface Entries {
-    /** Empty after the last one. */
+    /** Returns the next entry, or empty at the end of the log. */
     Optional<LogEntry> next() throws IOException;
   }
 
   /**
-   * Drops all entries and begins this height. A crash leaves the old height whole, or the new one
-   * empty. Need not be durable before the next {@link #sync()}.
+   * Drops all entries and starts this height. A crash leaves either the complete old height or the
+   * empty new height. The change need not be durable before the next {@link #sync()}.
    */
   void startHeight(long height) throws IOException;
 
-  /** Appends in order; may be buffered until {@link #sync()}. */
+  /** Appends an entry. It may stay in a buffer until {@link #sync()}. */
   void append(LogEntry entry) throws IOException;
 
-  /** On return everything appended so far survives a crash. */
+  /** Makes all entries appended so far durable. */
   void sync() throws IOException;
 }

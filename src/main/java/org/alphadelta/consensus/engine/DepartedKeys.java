@@ -21,9 +21,9 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * Finds evidence against keys that have left the chain: every vote and proposal above the split,
- * whichever message brings it. Each is reported once, at most {@link Evidence#MAX_PER_OFFENDER} per
- * key.
+ * Finds evidence against validators that left the chain in an upgrade but still sign on it. Any of
+ * their votes or proposals above the split height is an offence. Each offence is reported once, up
+ * to {@link Evidence#MAX_PER_OFFENDER} per key.
  */
 final class DepartedKeys {
   private final ChainId chain;
@@ -36,14 +36,17 @@ final class DepartedKeys {
     this.verifier = verifier;
   }
 
-  /** From now on signatures of these keys above that height are evidence. */
+  /**
+   * Records the committee split. From now on, signatures of departed keys above its height are
+   * evidence.
+   */
   void split(EngineInput.CommitteeSplit now) {
     split = Optional.of(now);
   }
 
   /**
-   * New evidence in a message. The first wrong signature ends the search: a message with thousands
-   * of them costs no more than one with a single vote.
+   * Returns the new evidence in a message. The search stops at the first invalid signature, so a
+   * message full of forgeries costs only one verification.
    */
   List<Evidence> in(ConsensusMessage message) {
     List<Evidence> found = new ArrayList<>();
@@ -74,7 +77,9 @@ final class DepartedKeys {
         && !known.contains(evidence.essence());
   }
 
-  /** All that is signed in a message, as if its keys had left the chain. */
+  /**
+   * Returns every signed vote and proposal in a message as candidate evidence, whoever signed it.
+   */
   private Stream<Evidence> signatures(ConsensusMessage message, long last) {
     return switch (message) {
       case ConsensusMessage.VoteMessage m -> Stream.of(vote(m.vote(), last));
@@ -96,7 +101,7 @@ final class DepartedKeys {
     return new Evidence.DepartedSignature(chain, signed, last);
   }
 
-  /** The proposal without its certificate, whose votes are evidence of their own. */
+  /** Returns the proposal and each vote of its polka certificate as separate candidate evidence. */
   private Stream<Evidence> proposal(SignedProposal signed, long last) {
     SignedProposal alone =
         new SignedProposal(signed.proposal(), signed.signature(), Optional.empty());

@@ -11,49 +11,58 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 
 /**
- * Outputs of the engine for its shell, in order. Everything that leaves the process is durable
- * before it is returned.
+ * An action that the engine asks its caller to perform, in order. A message is durable before the
+ * engine returns the effect that sends it.
  */
 public sealed interface Effect {
-  /** Send to every connected validator of this chain. */
+  /** Sends a message to every connected validator of this chain. */
   record Broadcast(ConsensusMessage message) implements Effect {}
 
   record Send(PeerIdentity to, ConsensusMessage message) implements Effect {}
 
-  /** Send to these validators, if connected. */
+  /** Sends a message to those of the given validators that are connected. */
   record SendToMembers(List<PublicKey> members, ConsensusMessage message) implements Effect {}
 
-  /** Return this timeout after so many milliseconds. */
+  /** Starts a timer. The caller passes the timeout back to the engine after {@code millis}. */
   record Schedule(Timeout timeout, long millis) implements Effect {}
 
-  /** Build a value for this height and round and return it. */
+  /** Requests a block to propose at this height and round. */
   record BuildBlock(long height, int round) implements Effect {}
 
   /**
-   * Execute and validate this value, whose id names the body. {@code fresh}: no quorum has voted
-   * for it yet, so its time is still compared with this machine's clock.
+   * Requests that a block be executed and validated. {@code fresh} means that no quorum has voted
+   * for it yet, so its timestamp must still be checked against the local clock.
    */
   record ValidateBlock(long height, Hash value, Bytes body, boolean fresh) implements Effect {}
 
-  /** The value is final. The engine is idle until the next {@link EngineInput.StartHeight}. */
+  /**
+   * Reports that a block is final. The engine is idle until the next {@link
+   * EngineInput.StartHeight}.
+   */
   record Decided(long height, Hash value, Bytes body, CommitCertificate certificate)
       implements Effect {}
 
-  /** The terminal mark is durable: this key signs nothing above this height, ever. */
+  /** Reports that the terminal mark is durable, so this key will never sign above this height. */
   record Marked(long height) implements Effect {}
 
-  /** Both signatures are verified; each pair is reported once. To be journaled. */
+  /**
+   * Reports verified evidence of misbehaviour, which the caller journals. Each offence is reported
+   * once.
+   */
   record EvidenceFound(Evidence evidence) implements Effect {}
 
-  /** The peer sent something that no honest node sends. */
+  /** Reports that a peer sent a message that no honest node sends. */
   record PeerRefused(PeerIdentity peer, Rejection reason) implements Effect {}
 
-  /** The sign-state refused one of our own messages; the engine continues without it. */
+  /**
+   * Reports that the signing state refused to sign a message. The engine continues without that
+   * message.
+   */
   record SigningRefused(Rejection reason) implements Effect {}
 
   /**
-   * A bug, or another process has our key. Nothing more is signed; the process ends with exit code
-   * 10.
+   * Reports that signing is no longer safe, for example because another process uses this key. The
+   * engine stops, and the process exits with code 10.
    */
   record SafetyStop(String reason) implements Effect {}
 }

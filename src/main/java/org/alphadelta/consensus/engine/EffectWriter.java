@@ -19,8 +19,8 @@ import org.alphadelta.consensus.signing.MessageSigner;
 import org.alphadelta.consensus.signing.SafetyViolation;
 
 /**
- * Runs the driver of a height and carries out its outputs: log, sign-state, own message, effects,
- * in the order of rule 19.
+ * Runs the driver of a height and turns its outputs into log entries, signatures and effects, in
+ * the order that consensus rule 19 requires.
  */
 final class EffectWriter {
   private final EngineConfig config;
@@ -30,7 +30,7 @@ final class EffectWriter {
   private boolean unsynced;
   private boolean unsyncedOwn;
 
-  /** Whether an effect needs the log to be durable before it leaves. */
+  /** True if a pending effect sends a message, so that the log must be synced first. */
   private boolean leaving;
 
   EffectWriter(EngineConfig config, ConsensusLog log, Optional<MessageSigner> signer) {
@@ -44,7 +44,7 @@ final class EffectWriter {
     leaving = false;
   }
 
-  /** The emitted effects, after making durable what must precede them. */
+  /** Returns the collected effects. Syncs the log first if any of them sends a message. */
   List<Effect> end() throws IOException {
     if (unsynced && leaving) {
       sync();
@@ -52,13 +52,16 @@ final class EffectWriter {
     return List.copyOf(effects);
   }
 
-  /** Does not log: the caller has appended the input already. */
+  /**
+   * Passes an input to the driver and performs its outputs. The caller must already have logged the
+   * input.
+   */
   void drive(HeightState height, DriverInput input) throws IOException, SafetyViolation {
     enqueue(height, input);
     pump(height);
   }
 
-  /** Carries out outputs until there are none. */
+  /** Performs the driver's queued outputs until none are left. */
   void pump(HeightState height) throws IOException, SafetyViolation {
     while (!height.outputs.isEmpty()) {
       perform(height, height.outputs.removeFirst());
@@ -109,7 +112,7 @@ final class EffectWriter {
             + height.number
             + ", round "
             + o.round()
-            + ", which is invalid here: "
+            + ", but this node finds that block invalid: "
             + o.reason().sentence());
   }
 
@@ -138,8 +141,9 @@ final class EffectWriter {
   }
 
   /**
-   * Rule 5: the paper gives the proposer of an old value no propose timer, because its proposal
-   * always has an effect. Ours has none without its polka, and no step may last for ever.
+   * Starts the propose timer when re-proposing an earlier value (consensus rule 5). The paper has
+   * no timer here, but our re-proposal is ignored without its polka, so the step could otherwise
+   * last forever.
    */
   private void armForOldValue(HeightState height, DriverOutput.Propose o) {
     if (o.validRound().isPresent()) {
@@ -152,35 +156,41 @@ final class EffectWriter {
     if (height.driver.setup.self().isEmpty()) {
       return;
     }
-    settleBeforeSigning(true); // rule 23
+    settleBeforeSigning(true); // consensus rule 23
     BlockProposal proposal =
         new BlockProposal(
             height.number, o.round(), o.value(), o.validRound(), signer.orElseThrow().key());
-    say(height, signer.orElseThrow().sign(proposal), o);
+    publish(height, signer.orElseThrow().sign(proposal), o);
   }
 
   private void cast(HeightState height, DriverOutput.Cast o) throws IOException, SafetyViolation {
     if (height.driver.setup.self().isEmpty()) {
       return;
     }
-    settleBeforeSigning(locks(o)); // rule 19
+    settleBeforeSigning(locks(o)); // consensus rule 19
     Vote vote = new Vote(o.type(), height.number, o.round(), o.value(), signer.orElseThrow().key());
-    say(height, signer.orElseThrow().sign(vote), o);
+    publish(height, signer.orElseThrow().sign(vote), o);
   }
 
-  /** A lock must never outlive the polka that justifies it. */
+  /**
+   * Returns whether the vote locks a value. The polka that justifies a lock must be durable before
+   * the lock is.
+   */
   private static boolean locks(DriverOutput.Cast o) {
     return o.type() == VoteType.PRECOMMIT && o.value().isPresent();
   }
 
-  /** The sign-state may be ahead of the log by one message, never by two (rule 24). */
+  /**
+   * Syncs the log before signing, so that the signing state is never more than one message ahead of
+   * the log (consensus rule 24).
+   */
   private void settleBeforeSigning(boolean everything) throws IOException {
     if (everything ? unsynced : unsyncedOwn) {
       sync();
     }
   }
 
-  private void say(HeightState height, MessageSigner.Outcome outcome, DriverOutput what)
+  private void publish(HeightState height, MessageSigner.Outcome outcome, DriverOutput what)
       throws IOException, SafetyViolation {
     switch (outcome) {
       case MessageSigner.Outcome.Refused refused ->
@@ -189,15 +199,16 @@ final class EffectWriter {
         if (height.own.stream().noneMatch(o -> o.position().equals(signed.message().position()))) {
           own(height, signed.message());
         }
-        // The sign-state holds it durably, and a start completes the log from there (rule 24).
+        // No log sync is needed: the signing state holds this message durably, and a restart
+        // restores it from there (consensus rule 24).
         effects.add(new Effect.Broadcast(OwnMessages.message(height, signed.message(), what)));
       }
     }
   }
 
   /**
-   * Outputs of this message are queued behind the present ones; the loop in {@link #drive}
-   * continues with them.
+   * Logs a message that this validator signed and passes it to the driver. The new outputs are
+   * queued behind the current ones.
    */
   void own(HeightState height, OwnMessage message) throws IOException {
     height.own.add(message);
@@ -206,7 +217,10 @@ final class EffectWriter {
     enqueue(height, new DriverInput.OwnSigned(message));
   }
 
-  /** The block before is durable, so no start reads the own messages of its height again. */
+  /**
+   * Starts the log for a new height. The previous block is durable, so its height's messages no
+   * longer need a sync.
+   */
   void startHeight(long height) throws IOException {
     log.startHeight(height);
     unsyncedOwn = false;

@@ -20,20 +20,23 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * Agreement of one chain, height after height: log, sign-state and signatures around the pure
- * {@link Driver}. Actor and simulator drive the same engine. It owns no thread, timer or socket: it
- * returns effects, and nothing that leaves the process is returned before it is durable (rule 19).
- * One caller at a time.
+ * Runs consensus for one chain, height after height. It adds the write-ahead log, signing and
+ * signature verification to the pure {@link Driver}. The node and the simulator use the same
+ * engine.
  *
- * <p>After a failed write or a contradiction it returns one {@link Effect.SafetyStop} and from then
- * on nothing.
+ * <p>The engine has no threads, timers or sockets, and calls must not be concurrent. It returns
+ * {@link Effect}s, and a message is durable before the engine asks to send it (consensus rule 19).
+ *
+ * <p>It has two states. It goes from running to stopped after a failed disk operation or a safety
+ * violation, and returns one {@link Effect.SafetyStop}. Once stopped, it ignores all input. {@link
+ * HeightState} lists the phases of a height.
  */
 public final class Engine {
-  /** For people and status routes. No round before the first. */
+  /** The engine's progress, for status reports. {@code round} is empty before the first round. */
   public record View(
       long height, Optional<Integer> round, Step step, boolean exchanging, boolean decided) {}
 
-  /** Ports to the disk; nothing leaves the process before both are synced. */
+  /** The engine's durable storage: the write-ahead log and the signing state. */
   public record Storage(ConsensusLog log, SignState signState) {}
 
   private final EngineConfig config;
@@ -47,7 +50,9 @@ public final class Engine {
   private boolean stopped;
 
   /**
-   * @param key empty for an observer, which follows and signs nothing
+   * Creates an engine.
+   *
+   * @param key empty for an observer, which follows consensus without signing
    */
   public Engine(
       EngineConfig config,
@@ -64,7 +69,7 @@ public final class Engine {
   }
 
   /**
-   * Handles one input; the effects are in order. Returns nothing more after a {@link
+   * Handles one input and returns its effects in order. Returns no effects after a {@link
    * Effect.SafetyStop}.
    */
   public List<Effect> handle(EngineInput input) {
@@ -79,11 +84,12 @@ public final class Engine {
     } catch (SafetyViolation e) {
       return stop(e.reason());
     } catch (IOException e) {
-      return stop("a write or read of log or sign-state failed: " + e.getMessage());
+      return stop(
+          "cannot read or write the consensus log or the signing state; check the disk: "
+              + e.getMessage());
     }
   }
 
-  /** The chain that is agreed on. */
   public ChainId chain() {
     return config.chain();
   }
@@ -115,7 +121,7 @@ public final class Engine {
       }
       case EngineInput.CommitteeSplit in -> {
         departed.split(in);
-        nextHeight.messages().forEach(this::accuseDeparted); // they came before the split was known
+        nextHeight.messages().forEach(this::accuseDeparted); // buffered before the split was known
       }
       case EngineInput.Receive in -> {
         accuseDeparted(in.message());
@@ -139,7 +145,7 @@ public final class Engine {
     }
   }
 
-  /** Even when no height is being agreed on. */
+  /** Reports signatures of departed keys, even while no height is in progress. */
   private void accuseDeparted(ConsensusMessage message) {
     departed.in(message).forEach(evidence -> writer.emit(new Effect.EvidenceFound(evidence)));
   }
@@ -178,8 +184,8 @@ public final class Engine {
   }
 
   /**
-   * Takes part: first signs the messages that a replay found missing, then evaluates the
-   * conditions.
+   * Starts to take part in the height. First signs the messages that the replay left unsigned, then
+   * evaluates the round's rules.
    */
   private void act(HeightState height) throws IOException, SafetyViolation {
     height.act();
@@ -193,7 +199,7 @@ public final class Engine {
     }
   }
 
-  /** Requests again validations that were under way when the process ended. */
+  /** Repeats the validation requests that were pending when the previous process exited. */
   private void validateAgain(HeightState height) {
     for (Hash value : height.bodies.keySet()) {
       if (!height.driver.validated(value)) {
@@ -236,8 +242,8 @@ public final class Engine {
   }
 
   /**
-   * The round lasts too long: repeats own messages and requests missing ones, because direct links
-   * lose messages.
+   * Handles a stalled round. Messages may have been lost, so it resends this validator's messages
+   * and asks peers for theirs.
    */
   private void repair(HeightState height) {
     if (height.is(HeightState.Phase.ACTING)) {
@@ -254,8 +260,9 @@ public final class Engine {
   }
 
   /**
-   * A chain begins before its connections do, after a start and after an upgrade: a member that
-   * connects later gets the open query at once, not with the next repair.
+   * Sends the open height query to a committee member that has just connected. After a start or an
+   * upgrade, consensus runs before peers connect, and waiting for the next repair timer would be
+   * slow.
    */
   private void meet(HeightState height, PeerIdentity peer) {
     if (height.isAsking() && peer.validator().filter(height.committee::contains).isPresent()) {
@@ -289,15 +296,15 @@ public final class Engine {
     }
   }
 
-  /** The current height, if it is this one and not closed. */
+  /** Returns the current height's state, if it has this number and is not closed. */
   private Optional<HeightState> open(long height) {
     return current.filter(c -> c.number == height && !c.isClosed());
   }
 
   /**
-   * Requests values that matter now: bodies from their holders, and validations once more a round,
-   * because a candidate may have had to give way to others, and when a quorum has voted for the
-   * value. What came with the same message is not requested.
+   * Requests missing block bodies from the validators that have them, and requests pending
+   * validations. A validation is repeated once per round, because the request may have been
+   * dropped, and again when a quorum votes for the block.
    */
   private void askForMissing() {
     current.filter(height -> !height.isClosed()).ifPresent(this::askForMissing);

@@ -12,29 +12,30 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Committee;
 
-/** Inputs from the shell to the engine of one chain. */
+/** An input to the consensus engine of one chain. */
 public sealed interface EngineInput {
   /**
-   * The ledger has durably executed {@code height - 1}; agree on this height with this committee.
+   * Starts consensus on this height with this committee. The ledger must have durably executed
+   * {@code height - 1}.
    */
   record StartHeight(long height, Committee committee) implements EngineInput {
     public StartHeight {
       if (height < 1 || committee.isEmpty()) {
         throw new IllegalArgumentException(
-            "agreement needs a height of 1 or more and a member, found height " + height);
+            "consensus needs height >= 1 and a non-empty committee, found height " + height);
       }
     }
   }
 
   /**
-   * The terminal mark: this key never signs above this height on this chain. Durable when the call
-   * returns.
+   * Sets the terminal mark, so that this key never signs above this height on this chain. The mark
+   * is durable when the call returns.
    */
   record StopAfter(long height) implements EngineInput {}
 
   /**
-   * Block {@code height} of this chain was its split: signatures of these keys above it are
-   * evidence. A later one replaces an earlier one.
+   * Reports that the {@code departed} keys left the committee after block {@code height}. Their
+   * signatures above that height are evidence. This input replaces any earlier split.
    */
   record CommitteeSplit(long height, SortedSet<PublicKey> departed) implements EngineInput {
     public CommitteeSplit {
@@ -42,34 +43,37 @@ public sealed interface EngineInput {
     }
   }
 
-  /** A decoded message, unverified. */
+  /** A peer sent a message. It is decoded but not yet verified. */
   record Receive(PeerIdentity peer, ConsensusMessage message) implements EngineInput {}
 
-  /** A connection is open; nothing that was sent before has reached it. */
+  /** A peer has connected. Assume that it has missed all earlier messages. */
   record MeetPeer(PeerIdentity peer) implements EngineInput {}
 
-  /** A connection is closed; its state may be dropped. */
+  /** A peer has disconnected, so the state kept for it can be dropped. */
   record ForgetPeer(String name) implements EngineInput {}
 
   /**
-   * A valid signature of this validator's own key in a block's certificate, of any height (rule
-   * 25).
+   * A block's certificate, at any height, contains a valid signature of this validator's key. The
+   * engine checks it against the signing state (consensus rule 25).
    */
   record SeeOwn(SignedVote vote) implements EngineInput {}
 
-  /** A timer of {@link Effect.Schedule} ran out. Stale ones are ignored here. */
+  /** A timer from {@link Effect.Schedule} has expired. The engine ignores stale timers. */
   record Elapse(Timeout timeout) implements EngineInput {}
 
-  /** Result of {@link Effect.BuildBlock}; the shell may delay it (block interval). */
+  /** The response to {@link Effect.BuildBlock}. The caller may delay it for the block interval. */
   record ValueBuilt(long height, int round, Hash value, Bytes body) implements EngineInput {}
 
   /**
-   * Result of {@link Effect.ValidateBlock}; {@code refusal} tells why the value is invalid. May
-   * come late, or never.
+   * The response to {@link Effect.ValidateBlock}, which may arrive late or never. {@code refusal}
+   * is present if the block is invalid.
    */
   record ValueValidated(long height, Hash value, Optional<Rejection> refusal)
       implements EngineInput {}
 
-  /** Block sync delivered and verified the block of this height; the engine stops working on it. */
+  /**
+   * Block sync has delivered and verified the block of this height, so the engine stops working on
+   * it.
+   */
   record HeightSynced(long height) implements EngineInput {}
 }

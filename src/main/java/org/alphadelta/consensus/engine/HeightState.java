@@ -23,33 +23,50 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * An engine's state of the height it works on. Mutable, confined to its engine.
+ * The engine's mutable state for the current height.
  *
- * <p>Phases: a height begins in REPLAYING, in which the log is read again and nothing is emitted
- * (rule 22). From there it goes to CLOSED if the log holds a decision; to EXCHANGING if this member
- * has signed nothing since its start and other members have to answer first (rule 25); to ACTING
- * otherwise. EXCHANGING goes to ACTING when members with more than a third of the weight have
- * answered. A decision or block sync ends both: ACTING goes to CLOSED, EXCHANGING to OVERTAKEN.
- * These two are final.
+ * <p>A height starts in REPLAYING, where the write-ahead log is replayed (consensus rule 22). These
+ * are the legal transitions:
+ *
+ * <ul>
+ *   <li>REPLAYING to CLOSED: the log already holds a decision.
+ *   <li>REPLAYING to EXCHANGING: this validator has signed nothing since it started. It first asks
+ *       other members for their votes, to detect signatures that its disk has lost (consensus rule
+ *       25).
+ *   <li>REPLAYING to ACTING: in all other cases.
+ *   <li>EXCHANGING to ACTING: other members with more than a third of the weight have responded.
+ *   <li>EXCHANGING to OVERTAKEN: the height is decided, or block sync delivers its block.
+ *   <li>ACTING to CLOSED: the height is decided, or block sync delivers its block.
+ * </ul>
+ *
+ * <p>CLOSED and OVERTAKEN are final.
  */
 final class HeightState {
   enum Phase {
-    /** Reads the log again and emits nothing. */
+    /** Replays the write-ahead log without sending anything. */
     REPLAYING,
-    /** Listens, asks and answers, and signs nothing. */
+    /** Exchanges votes with peers after a start, without signing anything. */
     EXCHANGING,
-    /** Runs rounds, as a member or as an observer. */
+    /** Runs consensus rounds, as a committee member or as an observer. */
     ACTING,
-    /** Ignores messages and timers (rule 12), and still answers peers that are behind. */
+    /**
+     * Ignores messages and timers (consensus rule 12), but still responds to peers that are behind.
+     */
     CLOSED,
-    /** Closed, and still queries validators that query it. */
+    /**
+     * Closed before the start-up exchange finished. Still sends a height query back to validators
+     * that send one.
+     */
     OVERTAKEN
   }
 
-  /** Validators of other committees whose answers are remembered, so that they are asked once. */
+  /**
+   * The maximum number of non-members whose responses are remembered, so that each is queried only
+   * once.
+   */
   static final int MAX_OUTSIDERS = 64;
 
-  /** Double votes of one validator kept as evidence in one height. */
+  /** The maximum number of double votes kept as evidence per validator and height. */
   static final int MAX_ACCUSATIONS = 8;
 
   record Accusation(PublicKey offender, int round, VoteType type)
@@ -98,53 +115,57 @@ final class HeightState {
     return is(Phase.CLOSED) || is(Phase.OVERTAKEN);
   }
 
-  /** The log is read, and other members have to answer before anything is signed. */
+  /** Moves to EXCHANGING after the replay: other members must respond before anything is signed. */
   void exchange() {
     leave(Phase.REPLAYING, Phase.EXCHANGING);
   }
 
-  /** The log is read, or enough members have answered. */
+  /** Moves to ACTING, after the replay or once enough members have responded. */
   void act() {
     leave(phase == Phase.EXCHANGING ? phase : Phase.REPLAYING, Phase.ACTING);
   }
 
-  /** The height is decided, or its block came by sync. */
+  /** Closes the height because it was decided or block sync delivered its block. */
   void close() {
     phase = is(Phase.EXCHANGING) || is(Phase.OVERTAKEN) ? Phase.OVERTAKEN : Phase.CLOSED;
   }
 
   private void leave(Phase from, Phase to) {
     if (phase != from) {
-      throw new IllegalStateException("height " + number + " goes to " + to + " from " + phase);
+      throw new IllegalStateException(
+          "illegal phase transition at height " + number + ": to " + to + " from " + phase);
     }
     phase = to;
   }
 
-  /** A query of ours goes to all peers: each may answer once. */
+  /** Records that a height query was sent to all peers. Each peer may respond once. */
   void ask() {
     answering = Optional.of(new TreeSet<>());
     limits.reset();
   }
 
-  /** Whether a query of ours is open, and its answers still matter. */
+  /** Returns whether a height query is open and responses to it are still useful. */
   boolean isAsking() {
     return answering.isPresent() && !isClosed();
   }
 
-  /** Whether a query is open and this peer has not answered it yet; remembers its answer. */
+  /**
+   * Records a peer's response to the height query. Returns false if no query is open or the peer
+   * has already responded.
+   */
   boolean firstAnswer(PeerIdentity peer) {
     return answering.filter(peers -> peers.add(peer.name())).isPresent();
   }
 
-  /** The peer's connection is closed. */
+  /** Drops the state kept for a disconnected peer. */
   void forget(String peer) {
     answering.ifPresent(peers -> peers.remove(peer));
     limits.forget(peer);
   }
 
   /**
-   * Whether a value's validation was not requested in this round yet, or only while it was fresh
-   * and now is not.
+   * Returns whether to request validation of a block: it was not requested in this round, or a
+   * quorum has voted for it since the last request.
    */
   boolean needsValidation(Hash value) {
     ValidationRequest before = validating.get(value);
@@ -153,29 +174,34 @@ final class HeightState {
         || before.fresh() && !driver.isFresh(value);
   }
 
-  /** The request to validate a value whose body is here. */
+  /** Creates and records the validation request for a block whose body is available. */
   Effect.ValidateBlock validation(Hash value) {
     Bytes body = bodies.get(value);
     if (body == null) {
-      throw new IllegalStateException("there is no body of " + value + " to validate");
+      throw new IllegalStateException(
+          "cannot validate block " + value + " because its body is missing");
     }
     boolean fresh = driver.isFresh(value);
     validating.put(value, new ValidationRequest(timedRound(), fresh));
     return new Effect.ValidateBlock(number, value, body, fresh);
   }
 
-  /** The round whose timers run; the first one before it is entered. */
+  /** Returns the round whose timers are running, or 0 before the first round. */
   int timedRound() {
     return driver.round().round().orElse(0);
   }
 
-  /** Whether a message about this round may have its signature verified (rule 13). */
+  /**
+   * Returns whether the peer's quota allows verifying a message for round {@code of}. Only future
+   * rounds have a quota (consensus rule 13).
+   */
   boolean hasRoomFor(PeerIdentity peer, PublicKey author, int of) {
     return !driver.round().isLater(of) || limits.hasRoomFor(peer, author);
   }
 
   /**
-   * Whether this vote contradicts a counted one and is already known or above the limit (rule 27).
+   * Returns whether this vote conflicts with a counted vote and can be ignored, because the offence
+   * is already known or the evidence limit is reached (consensus rule 27).
    */
   boolean alreadyAccused(Vote vote) {
     if (driver.votes.vote(vote.type(), vote.round(), vote.validator()).isEmpty()) {
@@ -187,28 +213,28 @@ final class HeightState {
             >= MAX_ACCUSATIONS;
   }
 
-  /** Records a vote that contradicts a counted one. */
+  /** Records the offence if this vote conflicts with a counted vote. */
   void accuse(Vote vote) {
     if (driver.votes.vote(vote.type(), vote.round(), vote.validator()).isPresent()) {
       accused.add(new Accusation(vote.validator(), vote.round(), vote.type()));
     }
   }
 
-  /** A validator has answered a query of ours. */
+  /** Records that a validator has responded to this node's height query. */
   void answered(PublicKey validator) {
     if (committee.contains(validator) || answered.size() < committee.size() + MAX_OUTSIDERS) {
       answered.add(validator);
     }
   }
 
-  /** Whether this validator's answer is still missing in our exchange. */
+  /** Returns whether the start-up exchange still lacks a response from this validator. */
   boolean awaitsAnswer(PublicKey validator) {
     return (is(Phase.EXCHANGING) || is(Phase.OVERTAKEN)) && !answered.contains(validator);
   }
 
   /**
-   * Rule 25: other members with more than a third of the total weight have answered, or there are
-   * none to ask.
+   * Returns whether the start-up exchange is complete: other members with more than a third of the
+   * weight have responded, or there are no other members (consensus rule 25).
    */
   boolean exchanged(PublicKey self) {
     long others = answered.stream().filter(k -> !k.equals(self) && committee.contains(k)).count();

@@ -16,12 +16,11 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * One entry of the write-ahead log of a height: an input, or an own message. Replaying the inputs
- * in order leads to the same state; own messages are compared with those of the replay. Field
- * numbers 1 to 9 name the kinds.
+ * One entry of the consensus write-ahead log: an input to the driver, or a message that this
+ * validator signed. Replaying the entries in order rebuilds the state of the height.
  */
 public sealed interface LogEntry extends Canonical {
-  /** Cap of an entry: the largest one holds a block's body. Bytes. */
+  /** The size limit of an entry in bytes. The largest entry holds a block body. */
   int MAX_BYTES = ConsensusMessage.MAX_BODY_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
 
   Codec<LogEntry> CODEC =
@@ -59,8 +58,8 @@ public sealed interface LogEntry extends Canonical {
   }
 
   /**
-   * From here on the process takes part, or (after a restart) only listens. The first {@code true}
-   * starts rounds.
+   * The node started to take part ({@code true}), or to only listen after a restart ({@code
+   * false}). The first {@code true} starts the rounds.
    */
   record Acting(boolean acting) implements LogEntry {}
 
@@ -76,7 +75,10 @@ public sealed interface LogEntry extends Canonical {
 
   record Elapsed(Timeout timeout) implements LogEntry {}
 
-  /** A value built here, durable before its proposal is signed (rule 23). */
+  /**
+   * This node built a block. The entry is durable before the proposal is signed (consensus rule
+   * 23).
+   */
   record Built(int round, Hash value, Bytes body) implements LogEntry {}
 
   record Own(OwnMessage message) implements LogEntry {}

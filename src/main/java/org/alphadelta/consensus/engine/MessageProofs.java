@@ -12,9 +12,12 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 
-/** Whether proposals, votes and certificates of peers prove what they claim. */
+/** Verifies the proposals, votes and certificates that peers send. */
 record MessageProofs(ChainId chain, SignatureVerifier verifier) {
-  /** Why nobody may have proposed this in its round. */
+  /**
+   * Checks a proposal's proposer, its valid round and whether its certificate belongs to it.
+   * Verifies no signatures.
+   */
   Optional<Rejection> wrong(HeightState height, SignedProposal signed) {
     BlockProposal proposal = signed.proposal();
     PublicKey proposer = height.driver.proposer(proposal.round());
@@ -52,7 +55,10 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
     return unproven(height, signed.polka().get());
   }
 
-  /** An unverified certificate whose polka is known is replaced by the known one. */
+  /**
+   * Returns the proposal with its certificate replaced by the locally known polka, if any, because
+   * the received certificate was then not verified.
+   */
   SignedProposal proven(HeightState height, SignedProposal signed) {
     return new SignedProposal(
         signed.proposal(),

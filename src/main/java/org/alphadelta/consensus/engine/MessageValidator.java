@@ -24,16 +24,17 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 
 /**
- * Validates peers' messages about the current height: range, membership and need first, signatures
- * next; only then is anything kept, logged and given to the driver (rules 13, 14, 16).
+ * Validates peer messages for the current height. Cheap checks (height, membership, usefulness)
+ * come before signature verification. Only verified messages are logged and passed to the driver
+ * (consensus rules 13, 14, 16).
  */
 final class MessageValidator {
-  /** Most votes of a height answer that are sent or read. */
+  /** The maximum number of votes sent or accepted in a response to a height query. */
   static final int MAX_ANSWER_VOTES = 4_000;
 
   static final int MAX_ANSWER_PROPOSALS = 400;
 
-  /** Votes of the next height that are verified for one answer. */
+  /** The maximum number of buffered next-height votes that are verified for one response. */
   static final int MAX_WAITING_VOTES = 256;
 
   private final EffectWriter writer;
@@ -70,7 +71,7 @@ final class MessageValidator {
       return;
     }
     if (height.isClosed()) {
-      return; // rule 12; peers that are behind are served above
+      return; // consensus rule 12; requests of lagging peers were served above
     }
     switch (in.message()) {
       case ConsensusMessage.ProposalMessage m -> onProposal(height, peer, m.proposal(), m.body());
@@ -110,7 +111,9 @@ final class MessageValidator {
     writer.drive(height, new DriverInput.VoteSeen(signed));
   }
 
-  /** Whether a vote can have an effect; checked before its signature. */
+  /**
+   * Returns whether a vote can have any effect. This is checked before its signature is verified.
+   */
   private static boolean needs(HeightState height, PeerIdentity peer, Vote vote) {
     return height.driver.useful(vote)
         && !height.alreadyAccused(vote)
@@ -198,10 +201,14 @@ final class MessageValidator {
   }
 
   /**
-   * Answers at once, even during our own exchange, so that no nodes wait for each other in a circle
-   * (rule 25). A peer that asks about a past height gets no answer: its votes are gone here, and an
-   * empty answer would let a restored validator sign there again. It has to sync first. A peer that
-   * asks about a later height gets the votes that wait here for it: among them may be its own.
+   * Responds to a height query immediately, even during this node's own start-up exchange, so that
+   * restarted nodes cannot deadlock (consensus rule 25).
+   *
+   * <p>A query for a past height gets no response. This node no longer has those votes, and an
+   * empty response would let a validator restored from a backup sign that height again.
+   *
+   * <p>A query for a later height gets the votes buffered for that height, which may include the
+   * peer's own.
    */
   private void onHeightQuery(
       HeightState height, PeerIdentity peer, long asked, NextHeightBuffer next) {
@@ -215,12 +222,12 @@ final class MessageValidator {
                 asked, List.of(), waiting(height, peer, next.votes(asked)), List.of());
     writer.emit(new Effect.Send(peer, answer));
     if (peer.validator().filter(height::awaitsAnswer).isPresent()) {
-      // it may not have been there when we asked
+      // The peer may not have been connected when this node sent its query.
       writer.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
     }
   }
 
-  /** The genuine ones, those of the peer itself first. */
+  /** Returns the buffered votes that have valid signatures, with the peer's own votes first. */
   private List<SignedVote> waiting(HeightState height, PeerIdentity peer, List<SignedVote> votes) {
     Predicate<SignedVote> own =
         vote -> peer.validator().filter(vote.vote().validator()::equals).isPresent();
@@ -231,7 +238,7 @@ final class MessageValidator {
         .toList();
   }
 
-  /** Accepts one answer per peer and query. */
+  /** Handles a response to a height query. Each peer may respond once per query. */
   private void onHeightAnswer(
       HeightState height, PeerIdentity peer, ConsensusMessage.HeightAnswer answer)
       throws IOException, SafetyViolation {

@@ -10,8 +10,8 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Keeps unverified messages of the next height until this node gets there, bounded per peer (rule
- * 13). Messages of later heights are dropped.
+ * Buffers unverified messages for the next height until this node reaches it, with a limit per peer
+ * (consensus rule 13). Messages for later heights are dropped.
  */
 final class NextHeightBuffer {
   static final int MAX_PER_PEER = 64;
@@ -19,7 +19,7 @@ final class NextHeightBuffer {
 
   private final SortedMap<String, List<EngineInput.Receive>> kept = new TreeMap<>();
 
-  /** Only peers that proved to be members of the present committee may use this buffer. */
+  /** Buffers a message if its sender is an authenticated member of the current committee. */
   void keep(EngineInput.Receive in, Committee committee) {
     if (in.peer().validator().filter(committee::contains).isEmpty()
         || !worthKeeping(in.message())) {
@@ -32,7 +32,10 @@ final class NextHeightBuffer {
     }
   }
 
-  /** The messages of this height, in the order of peers and arrival; drops older ones. */
+  /**
+   * Empties the buffer and returns the messages for this height, ordered by peer and then by
+   * arrival.
+   */
   List<EngineInput.Receive> take(long height) {
     List<EngineInput.Receive> taken = new ArrayList<>();
     kept.values().forEach(taken::addAll);
@@ -41,12 +44,12 @@ final class NextHeightBuffer {
     return taken;
   }
 
-  /** All messages that wait, unverified. */
+  /** Returns all buffered messages, which are unverified. */
   List<ConsensusMessage> messages() {
     return kept.values().stream().flatMap(List::stream).map(EngineInput.Receive::message).toList();
   }
 
-  /** The votes that wait for this height, unverified. */
+  /** Returns the buffered votes for this height, which are unverified. */
   List<SignedVote> votes(long height) {
     return messages().stream()
         .filter(message -> message.height() == height)

@@ -13,11 +13,11 @@ import org.alphadelta.consensus.round.DriverOutput;
 import org.alphadelta.consensus.round.RoundState;
 import org.alphadelta.core.Bytes;
 
-/** Wraps own signed messages for peers. */
+/** Builds the peer messages that carry this validator's own votes and proposals. */
 final class OwnMessages {
   private OwnMessages() {}
 
-  /** The message that carries a new signature. */
+  /** Returns the peer message for a newly signed vote or proposal. */
   static ConsensusMessage message(HeightState height, OwnMessage own, DriverOutput what) {
     return switch (own) {
       case OwnMessage.OfVote vote -> new ConsensusMessage.VoteMessage(vote.signed());
@@ -29,7 +29,7 @@ final class OwnMessages {
     };
   }
 
-  /** Whether an own message is the one that the driver wanted. */
+  /** Returns whether a signed message is the vote or proposal that the driver asked for. */
   static boolean says(DriverOutput wanted, OwnMessage own) {
     return switch (own) {
       case OwnMessage.OfVote(SignedVote signed) ->
@@ -45,7 +45,10 @@ final class OwnMessages {
     };
   }
 
-  /** Own messages of the current round again, and the polka of the valid value. */
+  /**
+   * Returns the effects that resend this validator's messages of the current round and the polka of
+   * the valid value.
+   */
   static List<Effect> repeat(HeightState height) {
     List<Effect> again = new ArrayList<>();
     RoundState round = height.driver.round();

@@ -4,7 +4,8 @@ import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 
 /**
- * Sender of a message: a name for this connection and the validator whose key it proved, if any.
+ * The sender of a message: the name of its connection, and its validator key if it authenticated
+ * with one.
  */
 public record PeerIdentity(String name, Optional<PublicKey> validator)
     implements Comparable<PeerIdentity> {

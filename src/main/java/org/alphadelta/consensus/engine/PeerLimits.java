@@ -12,24 +12,27 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Counts what each peer asks, shows and tells in one height, and sets the limits (rule 13). Counts
- * under a peer's name last as long as its connection, so that names cannot pile up. Mutable,
- * confined to its engine.
+ * Limits the requests, certificates and future-round messages that each peer may send within one
+ * height (consensus rule 13). Counters for a connection are dropped when it closes, so they cannot
+ * accumulate.
  */
 final class PeerLimits {
-  /** Answers of one kind to one peer in one round. */
+  /** The maximum number of identical requests served per peer and round. */
   static final int MAX_ANSWERS = 4;
 
-  /** Certificates of one peer that are verified in one height. */
+  /** The maximum number of polka certificates verified per peer and height. */
   static final int MAX_SHOWN = 64;
 
   /**
-   * Messages about later rounds accepted from one member per author while one round lasts. {@link
-   * VoteKeeper} keeps fewer.
+   * The maximum number of future-round messages accepted per sender and author during one round.
+   * {@link VoteKeeper} keeps fewer.
    */
   static final int MAX_FUTURE_MESSAGES = 16;
 
-  /** An answer to a peer: the body of a value, or a height answer when there is no value. */
+  /**
+   * A response sent to a peer: a block body if {@code value} is present, otherwise the response to
+   * a height query.
+   */
   record Served(String peer, Optional<Hash> value) implements Comparable<Served> {
     private static final Comparator<Served> ORDER =
         Comparator.comparing(Served::peer)
@@ -53,13 +56,13 @@ final class PeerLimits {
     }
   }
 
-  /** The member that brings a message, and its author. */
-  record Told(PublicKey teller, PublicKey author) implements Comparable<Told> {
-    private static final Comparator<Told> ORDER =
-        Comparator.comparing(Told::teller).thenComparing(Told::author);
+  /** The committee member that delivered a message, and the validator that signed it. */
+  record Relayed(PublicKey sender, PublicKey author) implements Comparable<Relayed> {
+    private static final Comparator<Relayed> ORDER =
+        Comparator.comparing(Relayed::sender).thenComparing(Relayed::author);
 
     @Override
-    public int compareTo(Told other) {
+    public int compareTo(Relayed other) {
       return ORDER.compare(this, other);
     }
   }
@@ -67,18 +70,21 @@ final class PeerLimits {
   private final Committee committee;
   final SortedMap<Served, Integer> served = new TreeMap<>();
   final SortedSet<Shown> shown = new TreeSet<>();
-  final SortedMap<Told, Integer> later = new TreeMap<>();
+  final SortedMap<Relayed, Integer> later = new TreeMap<>();
 
   PeerLimits(Committee committee) {
     this.committee = committee;
   }
 
-  /** Whether the peer may have this value's body again in this round; counts it. */
+  /**
+   * Counts a request for a block body, and returns whether it is within the peer's limit for this
+   * round.
+   */
   boolean servesValue(PeerIdentity peer, Hash value) {
     return serves(new Served(peer.name(), Optional.of(value)));
   }
 
-  /** Whether the peer may have another height answer in this round; counts it. */
+  /** Counts a height query, and returns whether it is within the peer's limit for this round. */
   boolean servesHeight(PeerIdentity peer) {
     return serves(new Served(peer.name(), Optional.empty()));
   }
@@ -88,8 +94,8 @@ final class PeerLimits {
   }
 
   /**
-   * Whether this is the peer's first certificate of that round and value, and within the limit;
-   * remembers it.
+   * Records a polka certificate from a peer. Returns false if the peer already sent one for this
+   * round and value, or has reached its limit.
    */
   boolean firstShown(PeerIdentity peer, int round, Hash value) {
     long kept = shown.stream().filter(s -> s.peer().equals(peer.name())).count();
@@ -97,25 +103,27 @@ final class PeerLimits {
   }
 
   /**
-   * Whether the signature of a message about a later round may be verified; counts it. The count is
-   * per bringing member and author, so no peer can use up another's share; a non-member has none. A
-   * validator that is far behind receives the later round from each member, so it still skips.
+   * Counts a future-round message, and returns whether its signature may be verified.
+   *
+   * <p>The quota is per sender and author, so a peer cannot use up another peer's quota.
+   * Non-members have no quota. A lagging validator can still skip ahead, because each member sends
+   * it the later round.
    */
   boolean hasRoomFor(PeerIdentity peer, PublicKey author) {
     return peer.validator()
         .filter(committee::contains)
-        .map(teller -> later.merge(new Told(teller, author), 1, Integer::sum))
+        .map(sender -> later.merge(new Relayed(sender, author), 1, Integer::sum))
         .filter(count -> count <= MAX_FUTURE_MESSAGES)
         .isPresent();
   }
 
-  /** A new round, or a new query of ours to all peers. */
+  /** Resets the per-round counters, at a new round or when this node sends a new height query. */
   void reset() {
     served.clear();
     later.clear();
   }
 
-  /** The peer's connection is closed. */
+  /** Drops the counters of a disconnected peer. */
   void forget(String peer) {
     served.keySet().removeIf(s -> s.peer().equals(peer));
     shown.removeIf(s -> s.peer().equals(peer));

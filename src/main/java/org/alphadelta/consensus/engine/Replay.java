@@ -10,9 +10,9 @@ import org.alphadelta.consensus.signing.MessageSigner;
 import org.alphadelta.consensus.signing.SafetyViolation;
 
 /**
- * Restores a height after a start: from the log, without sending anything (rule 22), and from the
- * sign-state, which may hold one message more (rule 24). It completes before any live message is
- * handled.
+ * Restores the state of a height after a restart, before any live message is handled. It replays
+ * the write-ahead log without sending anything (consensus rule 22). It then adds the last message
+ * from the signing state if the log lacks it (consensus rule 24).
  */
 final class Replay {
   private final ConsensusLog log;
@@ -28,7 +28,11 @@ final class Replay {
   void of(HeightState height) throws IOException, SafetyViolation {
     if (log.height() > height.number) {
       throw new SafetyViolation(
-          "the log is at height " + log.height() + ", the ledger only at height " + height.number);
+          "the consensus log (height "
+              + log.height()
+              + ") is ahead of the block store (next height "
+              + height.number
+              + "). Refusing to sign; see docs/damage.md");
     }
     if (log.height() < height.number) {
       writer.startHeight(height.number);
@@ -48,7 +52,7 @@ final class Replay {
     }
   }
 
-  /** The log keeps the result without its reason. */
+  /** Restores a validation result. The log does not keep the reason for a rejection. */
   private static Validity validity(LogEntry.Judged entry) {
     return entry.valid()
         ? new Validity.Valid()

@@ -4,8 +4,9 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 
 /**
- * Port that tells whether bytes are the body of the value with an id. Pure, total and cheap. It
- * does not check validity, so a false body never discredits a good id.
+ * Checks that a block body matches a block hash. The check must be pure and cheap, and must not
+ * throw. It does not validate the block, so a wrong body from a peer cannot get a good hash marked
+ * invalid.
  */
 @FunctionalInterface
 public interface ValueIdCheck {

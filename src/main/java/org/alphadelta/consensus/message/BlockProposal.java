@@ -11,11 +11,14 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** A proposal for one round: a value's id and its valid round, none for a fresh value. */
+/**
+ * A proposal of a block for one round. {@code value} is the block hash. {@code validRound} is
+ * present only if the block is proposed again after a polka in that round.
+ */
 public record BlockProposal(
     long height, int round, Hash value, Optional<Integer> validRound, PublicKey proposer)
     implements Canonical {
-  /** Encoded plus one; none is the zero that is left out. */
+  /** The valid round is encoded as the round plus one, so that zero means "none". */
   private static final FieldType<Optional<Integer>> VALID_ROUND =
       FieldType.UINT64.as(
           plusOne -> plusOne == 0 ? Optional.empty() : Optional.of(Math.toIntExact(plusOne - 1)),
@@ -35,7 +38,8 @@ public record BlockProposal(
   public BlockProposal {
     if (height < 1 || round < 0 || validRound.filter(r -> r < 0).isPresent()) {
       throw new IllegalArgumentException(
-          "a proposal has height >= 1, round >= 0 and valid round >= 0 or none, found "
+          "a proposal must have height >= 1, round >= 0 and valid round >= 0 or none, "
+              + "found "
               + height
               + "/"
               + round

@@ -11,17 +11,19 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Verifies certificates by rule 16 (their constructors refuse a signer that comes twice): the
- * signers and their weight first, signatures last, over bytes that are rebuilt here. The caller
- * supplies the committee of that height.
+ * Verifies commit and polka certificates against the committee of their height (consensus rule 16).
+ * Membership and weight are checked before any signature. Duplicate signers are already rejected by
+ * the certificates' constructors.
  */
 public final class Certificates {
-  /** Cap of a certificate, with one signature of each member. Bytes. */
+  /** The size limit of a certificate in bytes, enough for a signature from every member. */
   public static final int MAX_BYTES = 32 * 1024;
 
   private Certificates() {}
 
-  /** Empty when the certificate proves that its committee decided its value. */
+  /**
+   * Verifies a commit certificate. Returns empty if it proves that the committee decided its value.
+   */
   public static Optional<Rejection> verify(
       CommitCertificate certificate,
       ChainId chain,
@@ -35,7 +37,10 @@ public final class Certificates {
         .or(() -> checkSignatures(votes, chain, verifier));
   }
 
-  /** Like the other; votes that are {@code held} were verified before. */
+  /**
+   * Verifies a polka certificate, and returns empty if it is valid. Votes that match {@code held}
+   * were verified earlier and are skipped.
+   */
   public static Optional<Rejection> verify(
       PolkaCertificate certificate,
       ChainId chain,

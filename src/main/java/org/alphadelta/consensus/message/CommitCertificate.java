@@ -14,8 +14,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * More than two thirds of a committee precommitted one block in one round. Not unique: nodes have
- * different signer sets. Signatures ascend by key.
+ * Proof that more than two thirds of a committee precommitted one block in one round. Signatures
+ * are sorted by key. Different nodes may hold different signer sets for the same block.
  */
 public record CommitCertificate(long height, int round, Hash value, List<VoteSignature> signatures)
     implements Canonical {
@@ -37,16 +37,16 @@ public record CommitCertificate(long height, int round, Hash value, List<VoteSig
   public CommitCertificate {
     if (height < 1 || round < 0) {
       throw new IllegalArgumentException(
-          "a certificate has height >= 1 and round >= 0, found " + height + "/" + round);
+          "a certificate must have height >= 1 and round >= 0, found " + height + "/" + round);
     }
     Ascending.require("a certificate names each signer once", signatures, VoteSignature::validator);
     signatures = List.copyOf(signatures);
   }
 
   /**
-   * Sorts the signatures.
+   * Creates a certificate from signatures in any order.
    *
-   * @throws IllegalArgumentException when a signer occurs twice
+   * @throws IllegalArgumentException if a signer occurs twice
    */
   public static CommitCertificate of(
       long height, int round, Hash value, Collection<VoteSignature> signatures) {
@@ -54,7 +54,7 @@ public record CommitCertificate(long height, int round, Hash value, List<VoteSig
         height, round, value, Ascending.sorted(signatures, VoteSignature::validator));
   }
 
-  /** The vote that each signer of this certificate signed. */
+  /** Returns the precommit that the given signer of this certificate signed. */
   public Vote vote(PublicKey validator) {
     return new Vote(VoteType.PRECOMMIT, height, round, Optional.of(value), validator);
   }

@@ -10,22 +10,25 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Messages of agreement between validators of one chain. Bodies are opaque here; a receiver caps
- * them before decoding.
+ * A consensus message between the validators of one chain. Block bodies are opaque bytes at this
+ * level.
  */
 public sealed interface ConsensusMessage extends Canonical {
-  /** Most bytes of a value's body. */
+  /** The size limit of a block body, in bytes. */
   int MAX_BODY_BYTES = 4 * 1024 * 1024;
 
-  /** A proposal with its body and the polka certificate of its valid round. Bytes. */
+  /** The size limit of a proposal with its block body and polka certificate, in bytes. */
   int MAX_PROPOSAL_BYTES = MAX_BODY_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
 
-  /** Cap of an answer about a height. Bytes. */
+  /** The size limit of a {@link HeightAnswer}, in bytes. */
   int MAX_ANSWER_BYTES = 4 * 1024 * 1024;
 
   long height();
 
-  /** A proposal; with the value's body from its proposer or on request, without it when relayed. */
+  /**
+   * Carries a proposal. It includes the block body when the proposer sends it, but not when it is
+   * relayed.
+   */
   record ProposalMessage(SignedProposal proposal, Optional<Bytes> body)
       implements ConsensusMessage {
     public static final Codec<ProposalMessage> CODEC =
@@ -34,7 +37,7 @@ public sealed interface ConsensusMessage extends Canonical {
             MAX_PROPOSAL_BYTES,
             Field.of(
                 1, "proposal", FieldType.message(SignedProposal.CODEC), ProposalMessage::proposal),
-            // An empty body differs from an absent one; a list can express both.
+            // The body is encoded as a list, so that an empty body differs from an absent body.
             Field.list(2, "body", 1, FieldType.BYTES, m -> m.body().stream().toList()),
             (proposal, body) -> new ProposalMessage(proposal, body.stream().findFirst()));
 
@@ -68,7 +71,10 @@ public sealed interface ConsensusMessage extends Canonical {
     }
   }
 
-  /** Addition (b). */
+  /**
+   * Carries a polka certificate to validators that may have missed its prevotes (addition (b) to
+   * the paper).
+   */
   record PolkaMessage(PolkaCertificate certificate) implements ConsensusMessage {
     public static final Codec<PolkaMessage> CODEC =
         Codec.of(
@@ -124,8 +130,8 @@ public sealed interface ConsensusMessage extends Canonical {
   }
 
   /**
-   * Requests all proposals and votes of a height that the receiver has. Answered at once from
-   * memory.
+   * Requests all proposals and votes that the receiver has for a height. The receiver responds
+   * immediately, from memory.
    */
   record HeightQuery(long height) implements ConsensusMessage {
     public static final Codec<HeightQuery> CODEC =
@@ -142,8 +148,8 @@ public sealed interface ConsensusMessage extends Canonical {
   }
 
   /**
-   * Answers a height query; empty lists when the sender is not at that height. Its receiver limits
-   * the lists.
+   * The response to a {@link HeightQuery}. The lists may be empty if the sender has not reached
+   * that height.
    */
   record HeightAnswer(
       long height,
@@ -151,7 +157,10 @@ public sealed interface ConsensusMessage extends Canonical {
       List<SignedVote> votes,
       List<PolkaCertificate> polkas)
       implements ConsensusMessage {
-    /** Most proposals, votes and polkas of an answer. */
+    /**
+     * The maximum number of proposals in a response. The next two constants limit its votes and
+     * polkas.
+     */
     public static final int MAX_PROPOSALS = 64;
 
     public static final int MAX_VOTES = 8192;

@@ -4,88 +4,114 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 
 /**
- * Why a certificate is invalid, a peer's message is refused before any of it is kept, or the sign-
- * state refuses a signature.
+ * Creates the rejections of consensus: invalid certificates, invalid peer messages, and signing
+ * requests that the signing state refuses.
  */
 public final class ConsensusRejections {
   private ConsensusRejections() {}
 
-  // Certificates.
+  // Invalid certificates.
 
   static Rejection unknownSigner(PublicKey signer) {
     return Rejection.of(
-        "certificate-unknown-signer", signer.hex(), "members of the committee of that height");
+        "certificate-unknown-signer",
+        "Certificate signer " + signer.hex() + " is not in the committee of that height.");
   }
 
   static Rejection tooLittleWeight(long weight, long needed) {
-    return Rejection.of("certificate-too-little-weight", "weight " + weight, "weight " + needed);
+    return Rejection.of(
+        "certificate-too-little-weight",
+        "a certificate with weight " + weight,
+        "at least weight " + needed);
   }
 
   static Rejection badCertificateSignature(PublicKey signer) {
     return Rejection.of(
         "certificate-bad-signature",
-        "a signature that does not verify for " + signer,
-        "signatures of the rebuilt vote");
+        "The certificate has an invalid signature from " + signer + ".");
   }
 
-  // Messages.
+  // Invalid peer messages.
 
   public static Rejection notAMember(Object key) {
-    return Rejection.of("not-a-member", String.valueOf(key), "a member of this height's committee");
+    return Rejection.of(
+        "not-a-member", "Voter " + key + " is not in the committee of this height.");
   }
 
   public static Rejection badSignature(Object author) {
     return Rejection.of(
-        "bad-signature", "a signature that does not verify for " + author, "a valid one");
+        "bad-signature", "The message has an invalid signature from " + author + ".");
   }
 
   public static Rejection notTheProposer(Object key, Object proposer) {
-    return Rejection.of("not-the-proposer", String.valueOf(key), String.valueOf(proposer));
+    return Rejection.of(
+        "not-the-proposer", "a proposal from " + key, "this round's proposer " + proposer);
   }
 
   public static Rejection badValidRound(int validRound, int round) {
-    return Rejection.of("bad-valid-round", validRound + " in round " + round, "a lower round");
+    return Rejection.of(
+        "bad-valid-round",
+        "valid round " + validRound,
+        "a round before the proposal's round " + round);
   }
 
   public static Rejection foreignCertificate() {
     return Rejection.of(
-        "foreign-certificate", "a certificate for something else", "the polka of the valid round");
+        "foreign-certificate",
+        "The polka certificate does not match the proposal's height, valid round " + "and block.");
   }
 
   public static Rejection bodyMismatch(Object value) {
-    return Rejection.of("body-mismatch", "other bytes", "the body of " + value);
+    return Rejection.of(
+        "body-mismatch", "The received body does not belong to block " + value + ".");
   }
 
   public static Rejection refusedBefore(Object value) {
     return Rejection.of(
         "refused-before",
-        value + ", refused before this start (the node's log has the reason)",
-        "a valid value");
+        "Block "
+            + value
+            + " was found invalid before the last restart. The node's log has the reason.");
   }
 
   public static Rejection answerTooLong(int found, int limit) {
-    return Rejection.of("answer-too-long", found + " entries", "at most " + limit);
+    return Rejection.of(
+        "answer-too-long", "a height response with " + found + " votes", "at most " + limit);
   }
 
-  // Signatures.
+  // Signing requests that the signing state refuses.
 
   public static Rejection belowWatermark(Position wanted, Position watermark) {
-    return Rejection.of("sign-below-watermark", wanted.toString(), "above " + watermark);
+    return Rejection.of(
+        "sign-below-watermark",
+        "Refusing to sign at height/round/step "
+            + wanted
+            + ", because the signing state has already reached "
+            + watermark
+            + ".");
   }
 
   public static Rejection otherContent(Position position) {
     return Rejection.of(
-        "sign-other-content", "other bytes at " + position, "the bytes signed there before");
+        "sign-other-content",
+        "Refusing to sign at height/round/step "
+            + position
+            + ", because a different message was already signed there.");
   }
 
   public static Rejection pastMark(long height, long lastHeight) {
     return Rejection.of(
         "sign-past-mark",
-        "height " + height,
-        "at most height " + lastHeight + ", the last this key signs on this chain");
+        "Refusing to sign at height "
+            + height
+            + ", because this key leaves the chain after height "
+            + lastHeight
+            + ".");
   }
 
   public static Rejection otherIdentity(String what) {
-    return Rejection.of("sign-other-identity", what, "the key and chain of this record");
+    return Rejection.of(
+        "sign-other-identity",
+        "Refusing to sign for " + what + ", because the signing state belongs to another key.");
   }
 }

@@ -11,17 +11,17 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Proof of an offence: two messages of one key for one step of one chain with different content, or
- * a vote or a proposal on a chain that the key has left.
+ * Proof of misbehaviour: two conflicting messages that one key signed for the same step, or a vote
+ * or proposal on a chain that the key has left.
  */
 public sealed interface Evidence extends Canonical {
-  /** Cap: two signed proposals, each with a polka certificate. Bytes. */
+  /** The size limit in bytes, enough for two signed proposals with polka certificates. */
   int MAX_BYTES = 2 * Certificates.MAX_BYTES;
 
-  /** More evidence against one offender proves nothing more. */
+  /** The maximum number of offences kept per key. More evidence would add nothing. */
   int MAX_PER_OFFENDER = 16;
 
-  /** Each kind has field numbers of its own. */
+  /** Each kind of evidence uses its own field numbers. */
   Codec<Evidence> CODEC =
       Codec.union("evidence", MAX_BYTES, Evidence.class)
           .with(DoubleVote.class, doubleVote())
@@ -42,14 +42,14 @@ public sealed interface Evidence extends Canonical {
   int round();
 
   /**
-   * The offence without signatures and certificates, with the two messages in order: the same
-   * offence reported twice, or in the other order, has the same essence.
+   * Returns a key that identifies the offence, for deduplication. It ignores signatures,
+   * certificates and the order of the two messages.
    */
   Bytes essence();
 
   /**
-   * Whether this proves an offence on that chain: the messages contradict each other, and every
-   * signature is valid.
+   * Returns whether this evidence proves an offence on the given chain, which includes verifying
+   * its signatures.
    */
   boolean proves(ChainId chain, SignatureVerifier verifier);
 
@@ -123,8 +123,8 @@ public sealed interface Evidence extends Canonical {
   }
 
   /**
-   * A vote above {@code lastHeight} of a key that left the chain with its upgrade; {@code
-   * lastHeight} is the last height it may sign.
+   * A vote from a key that left the chain in an upgrade. The vote is above {@code lastHeight}, the
+   * last height at which the key may sign.
    */
   record DepartedSignature(ChainId chain, SignedVote vote, long lastHeight) implements Evidence {
     @Override
@@ -156,8 +156,8 @@ public sealed interface Evidence extends Canonical {
   }
 
   /**
-   * A proposal above {@code lastHeight} of a key that left the chain with its upgrade; {@code
-   * lastHeight} is the last height it may sign.
+   * A proposal from a key that left the chain in an upgrade. The proposal is above {@code
+   * lastHeight}, the last height at which the key may sign.
    */
   record DepartedProposal(ChainId chain, SignedProposal proposal, long lastHeight)
       implements Evidence {

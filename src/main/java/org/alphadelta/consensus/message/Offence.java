@@ -9,8 +9,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Evidence with the chain on which its messages were signed, without which nobody can verify them.
- * Earlier versions recorded the evidence alone.
+ * Evidence together with the id of its chain, which is needed to verify the signatures. Records
+ * written by earlier versions have no chain id.
  */
 public record Offence(Optional<ChainId> chain, Evidence evidence) implements Canonical {
   public static final Codec<Offence> CODEC =
@@ -21,7 +21,7 @@ public record Offence(Optional<ChainId> chain, Evidence evidence) implements Can
           Field.of(2, "evidence", FieldType.message(Evidence.CODEC), Offence::evidence),
           Offence::new);
 
-  /** The layout of an offence without its chain: the evidence alone. */
+  /** Returns the codec for the older format, which holds only the evidence. */
   public static Codec<Offence> withoutChain() {
     return Evidence.CODEC.as(
         evidence -> new Offence(Optional.empty(), evidence), Offence::evidence);

@@ -10,10 +10,11 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A message signed by this validator, as log and sign-state store it. It has no polka certificate.
+ * A vote or proposal that this validator signed, as stored in the write-ahead log and the signing
+ * state. A proposal is stored without its polka certificate.
  */
 public sealed interface OwnMessage extends Canonical {
-  /** A proposal has fields 1 and 2, a vote field 3. */
+  /** A proposal is encoded in fields 1 and 2, and a vote in field 3. */
   Codec<OwnMessage> CODEC =
       Codec.union("own message", 2 * Codec.SMALL_BYTES, OwnMessage.class)
           .with(OfProposal.class, ofProposal())
@@ -31,10 +32,10 @@ public sealed interface OwnMessage extends Canonical {
 
   Signature signature();
 
-  /** The signed bytes. */
+  /** Returns the bytes that the signature covers. */
   Bytes signingBytes(ChainId chain);
 
-  /** Whether the other message has the same content; signatures do not matter. */
+  /** Returns whether the other message has the same content, ignoring signatures. */
   boolean saysTheSameAs(OwnMessage other);
 
   record OfProposal(BlockProposal proposal, Signature signature) implements OwnMessage {

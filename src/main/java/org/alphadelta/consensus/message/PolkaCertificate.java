@@ -14,8 +14,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * More than two thirds of a committee prevoted one value in one round (L22 to L36: a polka).
- * Signatures ascend by key.
+ * Proof of a polka: more than two thirds of a committee prevoted one value in one round. Signatures
+ * are sorted by key.
  */
 public record PolkaCertificate(long height, int round, Hash value, List<VoteSignature> signatures)
     implements Canonical {
@@ -37,16 +37,16 @@ public record PolkaCertificate(long height, int round, Hash value, List<VoteSign
   public PolkaCertificate {
     if (height < 1 || round < 0) {
       throw new IllegalArgumentException(
-          "a certificate has height >= 1 and round >= 0, found " + height + "/" + round);
+          "a certificate must have height >= 1 and round >= 0, found " + height + "/" + round);
     }
     Ascending.require("a certificate names each signer once", signatures, VoteSignature::validator);
     signatures = List.copyOf(signatures);
   }
 
   /**
-   * Sorts the signatures.
+   * Creates a certificate from signatures in any order.
    *
-   * @throws IllegalArgumentException when a signer occurs twice
+   * @throws IllegalArgumentException if a signer occurs twice
    */
   public static PolkaCertificate of(
       long height, int round, Hash value, Collection<VoteSignature> signatures) {
@@ -54,7 +54,7 @@ public record PolkaCertificate(long height, int round, Hash value, List<VoteSign
         height, round, value, Ascending.sorted(signatures, VoteSignature::validator));
   }
 
-  /** The vote that each signer of this certificate signed. */
+  /** Returns the prevote that the given signer of this certificate signed. */
   public Vote vote(PublicKey validator) {
     return new Vote(VoteType.PREVOTE, height, round, Optional.of(value), validator);
   }

@@ -8,8 +8,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Position in the signing order of one validator: height, round, step. {@link #NONE} is before
- * every other.
+ * A position in a validator's signing order: height, then round, then step. {@link #NONE} is before
+ * all other positions.
  */
 public record Position(long height, int round, SigningStep step)
     implements Comparable<Position>, Canonical {
@@ -32,7 +32,10 @@ public record Position(long height, int round, SigningStep step)
   public Position {
     if (height < 0 || round < 0) {
       throw new IllegalArgumentException(
-          "a signing position has no negative number, found " + height + "/" + round);
+          "a signing position must not have a negative height or round, found "
+              + height
+              + "/"
+              + round);
     }
   }
 
@@ -46,7 +49,7 @@ public record Position(long height, int round, SigningStep step)
     return CODEC.encode(this);
   }
 
-  /** For people: "12/0/prevote". */
+  /** Returns height, round and step for display, such as "12/0/prevote". */
   @Override
   public String toString() {
     return height + "/" + round + "/" + (step == SigningStep.NONE ? "-" : step);

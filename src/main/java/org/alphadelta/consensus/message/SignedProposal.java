@@ -9,8 +9,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A proposal, its signature and, when it has a valid round, the polka certificate of that round
- * (addition (a)), which the signature does not cover.
+ * A proposal with its signature. A re-proposal also carries the polka certificate of its valid
+ * round, which the signature does not cover.
  */
 public record SignedProposal(
     BlockProposal proposal, Signature signature, Optional<PolkaCertificate> polka)

@@ -7,7 +7,7 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** A vote with its validator's signature, not verified yet. */
+/** A vote with its validator's signature. Creating this record does not verify the signature. */
 public record SignedVote(Vote vote, Signature signature) implements Canonical {
   public static final Codec<SignedVote> CODEC =
       Codec.of(

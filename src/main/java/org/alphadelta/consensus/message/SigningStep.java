@@ -5,15 +5,15 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
-/** The messages that a validator signs in one round, in their order. */
+/** The messages that a validator signs in one round, in signing order. */
 public enum SigningStep implements Numbered, Labeled {
-  /** Before the first message of a round. */
+  /** Nothing has been signed in the round yet. */
   NONE(0),
   PROPOSAL(1),
   PREVOTE(2),
   PRECOMMIT(3);
 
-  /** As a field of a value. */
+  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<SigningStep> TYPE =
       Numbered.type("signing step", SigningStep.class);
 

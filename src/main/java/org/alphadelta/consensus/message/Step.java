@@ -1,6 +1,9 @@
 package org.alphadelta.consensus.message;
 
-/** Step of a round: the paper's three, before them "not entered yet", after them "decided". */
+/**
+ * The steps of a consensus round: the paper's three, plus UNSTARTED before a round and DECIDED
+ * after the decision.
+ */
 public enum Step {
   UNSTARTED,
   PROPOSE,

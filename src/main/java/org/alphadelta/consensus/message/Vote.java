@@ -11,8 +11,7 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A prevote or precommit of one validator for a value or, without a value, for nil. Rounds start at
- * 0.
+ * A validator's prevote or precommit. An empty {@code value} is a vote for nil. Rounds start at 0.
  */
 public record Vote(VoteType type, long height, int round, Optional<Hash> value, PublicKey validator)
     implements Canonical {
@@ -30,7 +29,7 @@ public record Vote(VoteType type, long height, int round, Optional<Hash> value, 
   public Vote {
     if (height < 1 || round < 0) {
       throw new IllegalArgumentException(
-          "a vote has height >= 1 and round >= 0, found " + height + "/" + round);
+          "a vote must have height >= 1 and round >= 0, found " + height + "/" + round);
     }
   }
 

@@ -8,7 +8,10 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** One signature of a certificate; its vote is rebuilt from the certificate. */
+/**
+ * One validator's signature in a certificate. The signed vote is rebuilt from the certificate's
+ * fields.
+ */
 public record VoteSignature(PublicKey validator, Signature signature) implements Canonical {
   public static final Codec<VoteSignature> CODEC =
       Codec.of(

@@ -4,12 +4,12 @@ import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
-/** The two votes of a round. */
+/** The two types of vote in a consensus round. */
 public enum VoteType implements Numbered {
   PREVOTE(1, Purpose.PREVOTE),
   PRECOMMIT(2, Purpose.PRECOMMIT);
 
-  /** As a field of a value. */
+  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<VoteType> TYPE = Numbered.type("vote type", VoteType.class);
 
   private final int number;

@@ -19,19 +19,26 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Combines round state, votes, proposals, validity of values and certificates of one height: a pure
- * function from state and input to state and outputs. Immutable. It verifies no signature, holds no
- * body, writes no log and reads no clock. {@link Multiplexer} decides the inputs of the round
- * state.
+ * The immutable consensus state of one height: round state, votes, proposals, certificates and
+ * validation results. {@link #step} is a pure function from an input to the next state and its
+ * outputs.
+ *
+ * <p>The driver does not verify signatures, hold block bodies or write the log. {@link Multiplexer}
+ * derives the inputs of the {@link RoundState}.
  */
 public final class Driver {
-  /** Certificates kept per round; with less than a third faulty at most one exists. */
+  /**
+   * The maximum number of polka certificates kept per round. With less than a third faulty, a round
+   * has at most one polka.
+   */
   public static final int MAX_POLKAS_PER_ROUND = 2;
 
-  /** The next state and the outputs, in order. */
+  /** The next state, and the outputs in order. */
   public record Next(Driver driver, List<DriverOutput> outputs) {}
 
-  /** Constants of one height. {@code self} is empty for an observer. */
+  /**
+   * The constants of one height. {@code self} is this validator's key, or empty for an observer.
+   */
   public record Setup(
       long height, Committee committee, Proposers proposers, Optional<PublicKey> self) {
     PublicKey proposer(int round) {
@@ -39,15 +46,17 @@ public final class Driver {
     }
   }
 
-  /** Signed messages of the height, from peers and of this validator. */
+  /** The signed messages of the height, including this validator's own. */
   public record Messages(
       VoteKeeper votes,
       ProposalKeeper proposals,
       SortedMap<Integer, List<PolkaCertificate>> polkas) {}
 
   /**
-   * This node's part in the height. {@code acting}: whether it takes part yet; {@code
-   * awaitingValue}: the round for which a value was requested and not yet given.
+   * This node's participation in the height.
+   *
+   * @param acting whether the node takes part yet, or only listens
+   * @param awaitingValue the round for which a block has been requested but not yet built
    */
   public record Participation(boolean acting, Optional<Integer> awaitingValue) {}
 
@@ -74,7 +83,7 @@ public final class Driver {
     this.participation = participation;
   }
 
-  /** A height before its first round. */
+  /** Returns the state of a height before its first round. */
   public static Driver of(Setup setup) {
     return new Driver(
         setup,
@@ -99,14 +108,14 @@ public final class Driver {
     return setup.proposer(of);
   }
 
-  /** Whether a value was requested for this round and not yet given. */
+  /** Returns whether the driver is waiting for a block to propose in this round. */
   public boolean awaits(int of) {
     return participation.awaitingValue().filter(r -> r == of).isPresent()
         && round.isCurrent(of)
         && round.step() == Step.PROPOSE;
   }
 
-  /** Whether this timer can still have an effect. */
+  /** Returns whether this timer can still have an effect. */
   public boolean awaits(Timeout timeout) {
     return switch (timeout.kind()) {
       case PROPOSE -> round.step() == Step.PROPOSE;
@@ -124,7 +133,7 @@ public final class Driver {
         .isPresent();
   }
 
-  /** Whether a vote can still have an effect: its value has no quorum yet. */
+  /** Returns whether a vote can still have an effect, which is until its value has a quorum. */
   public boolean useful(Vote vote) {
     return !votes.quorum(vote.type(), vote.round(), vote.value());
   }
@@ -137,7 +146,7 @@ public final class Driver {
     return validity.containsKey(value);
   }
 
-  /** Whether no quorum has voted for this value yet, in any round. */
+  /** Returns whether no quorum has voted for this value in any round. */
   public boolean isFresh(Hash value) {
     return !backed(value);
   }
@@ -155,8 +164,8 @@ public final class Driver {
   }
 
   /**
-   * Whether to keep this value's body: it was proposed for this round or the next, or a quorum
-   * names it.
+   * Returns whether to keep this block's body: it was proposed for a round no later than the next,
+   * or a quorum voted for it.
    */
   public boolean wants(Hash value) {
     return proposals.rounds().entrySet().stream()
@@ -167,12 +176,15 @@ public final class Driver {
         || backed(value);
   }
 
-  /** Whether this round is over, under way, or the next. */
+  /** Returns whether the round is in the past, the current round or the next round. */
   private boolean isDue(int of) {
     return of == 0 || !round.isLater(of - 1);
   }
 
-  /** Values that matter now and are not validated, with the validators that have them. */
+  /**
+   * Returns the blocks that are needed now but not validated yet, with the validators that should
+   * have them.
+   */
   public List<DriverOutput.MissingValue> missing() {
     List<DriverOutput.MissingValue> found = new ArrayList<>();
     for (VoteType type : VoteType.values()) {
@@ -199,8 +211,8 @@ public final class Driver {
   }
 
   /**
-   * Every vote, proposal and polka for a peer's height query; at most {@code limit} votes, the
-   * latest rounds first.
+   * Builds the response to a height query from all proposals, all polkas and at most {@code limit}
+   * votes, latest rounds first.
    */
   public ConsensusMessage.HeightAnswer answer(int limit) {
     return new ConsensusMessage.HeightAnswer(
@@ -210,7 +222,10 @@ public final class Driver {
         polkas.values().stream().flatMap(List::stream).toList());
   }
 
-  /** The polka of a value in a round, from a certificate or from the counted votes. */
+  /**
+   * Returns the polka for a value in a round, from a received certificate or from the counted
+   * votes.
+   */
   public Optional<PolkaCertificate> polka(int of, Hash value) {
     Optional<PolkaCertificate> kept =
         polkas.getOrDefault(of, List.of()).stream()

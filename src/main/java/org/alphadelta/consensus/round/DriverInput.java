@@ -7,11 +7,13 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.Hash;
 
 /**
- * Inputs of the driver of one height. Signatures, membership and certificates are already verified.
+ * An input to the {@link Driver} of one height. Signatures, membership and certificates have
+ * already been verified.
  */
 public sealed interface DriverInput {
   /**
-   * Take part, or only listen. The first {@code true} enters the first round; a later one resumes.
+   * Switches between taking part and only listening. The first {@code true} enters the first round,
+   * and a later {@code true} resumes the current round.
    */
   record Act(boolean acting) implements DriverInput {}
 
@@ -21,7 +23,10 @@ public sealed interface DriverInput {
 
   record PolkaSeen(PolkaCertificate certificate) implements DriverInput {}
 
-  /** Our own signed message; when inputs were lost it also restores what it implies. */
+  /**
+   * This validator signed a message. If a crash lost the inputs that led to it, the message
+   * restores the round, step and lock.
+   */
   record OwnSigned(OwnMessage message) implements DriverInput {}
 
   record Validated(Hash value, Validity validity) implements DriverInput {}

@@ -10,9 +10,12 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 
-/** Outputs of the driver of one height, in order. */
+/** An output of the {@link Driver} of one height. Outputs must be performed in order. */
 public sealed interface DriverOutput {
-  /** With the polka of the valid round, if it has one: addition (a). */
+  /**
+   * Proposes a value. A re-proposal carries the polka certificate of its valid round (addition (a)
+   * to the paper).
+   */
   record Propose(
       int round, Hash value, Optional<Integer> validRound, Optional<PolkaCertificate> polka)
       implements DriverOutput {}
@@ -27,17 +30,23 @@ public sealed interface DriverOutput {
 
   record Decide(CommitCertificate certificate) implements DriverOutput {}
 
-  /** Addition (b). */
+  /**
+   * Broadcasts a polka certificate, so that peers that missed prevotes learn the valid value
+   * (addition (b) to the paper).
+   */
   record ShowPolka(PolkaCertificate certificate) implements DriverOutput {}
 
   record EvidenceFound(Evidence evidence) implements DriverOutput {}
 
-  /** A value that matters and is not validated here; {@code holders} have it. */
+  /**
+   * A block is needed but has not been validated on this node. The {@code holders} should have its
+   * body.
+   */
   record MissingValue(Hash value, List<PublicKey> holders) implements DriverOutput {}
 
   /**
-   * More than two thirds precommitted a value that is invalid here: others are faulty, or this node
-   * is.
+   * More than two thirds precommitted a block that this node finds invalid. Either they are faulty,
+   * or this node is.
    */
   record QuorumForInvalid(int round, Hash value, Rejection reason) implements DriverOutput {}
 }

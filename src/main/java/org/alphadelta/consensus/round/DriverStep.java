@@ -18,7 +18,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 
 /**
- * One step of a {@link Driver}: takes one input and evaluates until no condition holds. Used once.
+ * Computes one step of a {@link Driver}. It applies one input, then applies the algorithm's rules
+ * until none is enabled. Each instance is used once.
  */
 public final class DriverStep {
   private final Driver.Setup setup;
@@ -49,7 +50,7 @@ public final class DriverStep {
 
   void take(DriverInput input) {
     if (state.step() == Step.DECIDED) {
-      return; // rule 12
+      return; // consensus rule 12
     }
     switch (input) {
       case DriverInput.Act in -> onAct(in.acting());
@@ -82,7 +83,7 @@ public final class DriverStep {
     settle();
   }
 
-  /** Arms the timers again, which were lost with the process. */
+  /** Restarts the timers of the current round, which were lost when the process exited. */
   private void resume(int round) {
     outputs.add(new DriverOutput.EnteredRound(round));
     if (state.step() == Step.PROPOSE) {
@@ -230,7 +231,8 @@ public final class DriverStep {
         transition.outputs().forEach(this::emit);
       }
       case RoundState.Impossible wrong ->
-          throw new IllegalStateException("told " + wrong.input() + " in " + wrong.state());
+          throw new IllegalStateException(
+              "illegal round input " + wrong.input() + " in state " + wrong.state());
     }
   }
 
@@ -245,7 +247,9 @@ public final class DriverStep {
       case RoundOutput.Cast o -> emitVote(o);
       case RoundOutput.Arm o -> outputs.add(new DriverOutput.Arm(o.kind(), o.round()));
       case RoundOutput.EnterRound o -> {
-        state.valid().ifPresent(v -> show(v.round(), v.value())); // addition (b)
+        state
+            .valid()
+            .ifPresent(v -> show(v.round(), v.value())); // addition (b): broadcast the polka
         enter(o.round());
       }
       case RoundOutput.Decide o -> outputs.add(new DriverOutput.Decide(certificate(o)));
@@ -253,13 +257,14 @@ public final class DriverStep {
   }
 
   private Optional<PolkaCertificate> carried(RoundOutput.Propose o) {
-    return o.validRound().flatMap(vr -> now().polka(vr, o.value())); // addition (a)
+    return o.validRound()
+        .flatMap(vr -> now().polka(vr, o.value())); // addition (a): attach the polka
   }
 
   private void emitVote(RoundOutput.Cast o) {
     outputs.add(new DriverOutput.Cast(o.type(), o.round(), o.value()));
     if (o.type() == VoteType.PRECOMMIT && o.round() >= 1) {
-      o.value().ifPresent(v -> show(o.round(), v)); // addition (b)
+      o.value().ifPresent(v -> show(o.round(), v)); // addition (b): broadcast the polka
     }
   }
 

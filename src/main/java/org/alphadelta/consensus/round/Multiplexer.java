@@ -10,9 +10,10 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 
 /**
- * Combines proposals, votes and validity of values into inputs of the round state: the first row
- * that holds. {@link DriverStep} evaluates again after every change, until no row holds (rule 10).
- * Pure.
+ * Derives the next input of the {@link RoundState} from the stored proposals, votes and validation
+ * results. The first matching row of the table wins. {@link DriverStep} repeats the evaluation
+ * after every change until no row matches (consensus rule 10). In the table, "here" is the current
+ * round, v a value, vr a valid round, and "line" refers to the paper.
  *
  * <pre>
  * step      | votes                             | proposal               | input                           | new step  | line     | output
@@ -33,13 +34,13 @@ import org.alphadelta.core.Rejection;
  *           | round, r earlier                  |                        |                                 |           |          |
  * </pre>
  *
- * While not acting, and between two rounds, only the first row applies. A timer is armed once per
- * round (rule 8). A polka is known from its votes or from a certificate.
+ * While the node only listens, and between two rounds, only the first row applies. A timer is armed
+ * once per round (consensus rule 8). A polka is known from its votes or from a certificate.
  */
 public final class Multiplexer {
   /**
-   * The input for the round state, if a condition holds; {@code invalid} are quorums for invalid
-   * values, found on the way.
+   * The next input for the round state, if any rule is enabled. {@code invalid} reports precommit
+   * quorums for blocks that this node finds invalid.
    */
   record Result(Optional<RoundInput> input, List<DriverOutput> invalid) {
     Result {
@@ -54,7 +55,9 @@ public final class Multiplexer {
   private final boolean polkaIsNew;
 
   /**
-   * @param polkaIsNew whether a polka of the current round became known since the last look
+   * Creates a multiplexer for one evaluation.
+   *
+   * @param polkaIsNew whether a polka of the current round became known since the last evaluation
    */
   Multiplexer(Driver driver, boolean polkaIsNew) {
     this.driver = driver;
@@ -109,7 +112,10 @@ public final class Multiplexer {
     return votes.skippable(state.round()).map(RoundInput.Skip::new);
   }
 
-  /** L22 and L28 consider the first proposal of the round, because an honest proposer makes one. */
+  /**
+   * Evaluates paper lines 22 and 28. Only the first proposal of the round counts, because an honest
+   * proposer sends only one.
+   */
   private Optional<RoundInput> proposed(int here) {
     return proposals.of(here).stream()
         .findFirst()
@@ -129,7 +135,10 @@ public final class Multiplexer {
         : new RoundInput.ProposedInvalid();
   }
 
-  /** Rule 5: a valid round without its polka has no effect. */
+  /**
+   * Evaluates a re-proposal. It has no effect until the polka of its valid round is known
+   * (consensus rule 5).
+   */
   private Optional<RoundInput> again(int here, int validRound, Hash value) {
     if (!driver.knowsPolka(validRound, value) || validRound >= here) {
       return Optional.empty();
@@ -168,7 +177,7 @@ public final class Multiplexer {
         : Optional.empty();
   }
 
-  /** The latest of them. */
+  /** Returns the latest polka from an earlier round that would update the valid value. */
   private Optional<RoundInput> latePolka(int here) {
     int first = state.valid().map(v -> v.round() + 1).orElse(0);
     if (first >= here) {

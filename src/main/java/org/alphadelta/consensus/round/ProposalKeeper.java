@@ -13,9 +13,11 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 
 /**
- * The proposals of one height by round, in order of arrival. Bounded: two per round, more only with
- * a quorum behind them; per proposer the highest few future rounds. Bodies are kept elsewhere:
- * having the proposal and having the value are different facts (rule 15).
+ * Stores the proposals of one height by round, in order of arrival. Block bodies are stored
+ * elsewhere, because a proposal can arrive without its body (consensus rule 15).
+ *
+ * <p>Memory is bounded. A round keeps two proposals, plus any that a quorum voted for. Of a
+ * proposer's future rounds, only the highest few are kept.
  */
 public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
   public static final int MAX_PER_ROUND = 2;
@@ -33,7 +35,7 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
     return of(proposal.round()).stream().anyMatch(p -> p.proposal().equals(proposal));
   }
 
-  /** Whether {@link #with} would keep it. */
+  /** Returns whether the proposal is new and within the limit for its round. */
   boolean keeps(BlockProposal proposal, boolean quorumBehind) {
     return !names(proposal.round(), proposal.value())
         && (of(proposal.round()).size() < MAX_PER_ROUND || quorumBehind);
@@ -51,7 +53,7 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
     return new ProposalKeeper(more);
   }
 
-  /** The double proposal, if this is the second proposal of its round. */
+  /** Returns evidence of equivocation if this is the second, conflicting proposal of its round. */
   Optional<Evidence.DoubleProposal> evidence(SignedProposal proposal) {
     List<SignedProposal> here = of(proposal.proposal().round());
     return here.size() == 1

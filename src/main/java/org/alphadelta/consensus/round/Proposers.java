@@ -4,10 +4,13 @@ import java.util.List;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
-/** The proposer of a round: a pure function of height, round and committee (rule 26). */
+/**
+ * Selects the proposer of a round, as a pure function of height, round and committee (consensus
+ * rule 26).
+ */
 @FunctionalInterface
 public interface Proposers {
-  /** Members in the order of their key bytes; a round and a height each move on by one. */
+  /** Round-robin in key order. Each new height and each new round moves on to the next member. */
   Proposers ROTATING =
       (height, round, committee) -> {
         List<PublicKey> keys = committee.keys();

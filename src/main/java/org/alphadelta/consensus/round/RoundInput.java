@@ -3,51 +3,60 @@ package org.alphadelta.consensus.round;
 import org.alphadelta.core.Hash;
 
 /**
- * Inputs of a round, as meanings and not as packets. Line numbers are those of the paper's
- * Algorithm 1.
+ * An input to the {@link RoundState}. Each input is a condition of the paper's Algorithm 1 that has
+ * become true, not a network message.
  */
 public sealed interface RoundInput {
-  /** L11: enter a round, as its proposer or not. */
+  /** Enters a round, as its proposer or not (paper line 11). */
   record NewRound(int round, boolean proposer) implements RoundInput {}
 
-  /** L18: the requested value. */
+  /** The block that the proposer requested has been built (paper line 18). */
   record ProposeValue(Hash value) implements RoundInput {}
 
-  /** L22: a valid proposal of this round without a valid round. */
+  /** This round has a proposal for a new block, and the block is valid (paper line 22). */
   record Proposed(Hash value) implements RoundInput {}
 
-  /** L22, L26: a proposal of this round, without a valid round, whose value is invalid. */
+  /**
+   * This round has a proposal for a new block, and the block is invalid (paper lines 22 and 26).
+   */
   record ProposedInvalid() implements RoundInput {}
 
-  /** L28: a valid proposal of this round and the polka of the valid round it names. */
+  /**
+   * This round has a re-proposal of a valid block, and the polka of its valid round is known (paper
+   * line 28).
+   */
   record ProposalAndPolkaPrevious(Hash value, int validRound) implements RoundInput {}
 
-  /** L28, L32: the same with an invalid value. */
+  /**
+   * This round has a re-proposal with a known polka, but the block is invalid (paper lines 28 and
+   * 32).
+   */
   record InvalidProposalAndPolkaPrevious(int validRound) implements RoundInput {}
 
-  /** L34: a quorum of prevotes for anything. */
+  /** A quorum has prevoted, for any mix of values and nil (paper line 34). */
   record PolkaAny() implements RoundInput {}
 
-  /** L36: a valid proposal of this round and a quorum of prevotes for it. */
+  /** A quorum has prevoted for this round's proposal, and the block is valid (paper line 36). */
   record ProposalAndPolkaCurrent(Hash value) implements RoundInput {}
 
-  /** L44: a quorum of prevotes for nil. */
+  /** A quorum has prevoted nil (paper line 44). */
   record PolkaNil() implements RoundInput {}
 
-  /** L47: a quorum of precommits, nil and values counted together. */
+  /** A quorum has precommitted, for any mix of values and nil (paper line 47). */
   record PrecommitAny() implements RoundInput {}
 
-  /** L49: a valid proposal of any round and a quorum of precommits of that round for it. */
+  /** A quorum has precommitted a valid proposal, in any round (paper line 49). */
   record ProposalAndPrecommitQuorum(int round, Hash value) implements RoundInput {}
 
-  /** L55: more than a third is in a later round. */
+  /** More than a third of the validators have voted in a later round (paper line 55). */
   record Skip(int round) implements RoundInput {}
 
-  /** L57, L61, L65. */
+  /** A propose, prevote or precommit timer has expired (paper lines 57, 61 and 65). */
   record Elapsed(Timeout timeout) implements RoundInput {}
 
   /**
-   * Addition (b): the polka of an earlier round became known late; its value can be proposed again.
+   * The polka of an earlier round became known late, so its value can be proposed again (addition
+   * (b) to the paper).
    */
   record LatePolka(Hash value, int round) implements RoundInput {}
 }

@@ -4,21 +4,21 @@ import java.util.Optional;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 
-/** Outputs of a round for its driver. */
+/** An action that the {@link RoundState} asks the driver to perform. */
 public sealed interface RoundOutput {
-  /** L19: propose; a fresh value has no valid round. */
+  /** Proposes a value (paper line 19). {@code validRound} is empty for a new block. */
   record Propose(int round, Hash value, Optional<Integer> validRound) implements RoundOutput {}
 
-  /** L18: a value is needed. */
+  /** Requests a block to propose (paper line 18). */
   record GetValue(int round) implements RoundOutput {}
 
   record Cast(VoteType type, int round, Optional<Hash> value) implements RoundOutput {}
 
   record Arm(TimeoutKind kind, int round) implements RoundOutput {}
 
-  /** L55, L65: the round is over; enter this one. */
+  /** Ends the current round and enters this round (paper lines 55 and 65). */
   record EnterRound(int round) implements RoundOutput {}
 
-  /** L51. */
+  /** Decides the value for this height (paper line 51). */
   record Decide(int round, Hash value) implements RoundOutput {}
 }

@@ -15,17 +15,28 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 
 /**
- * One height of Algorithm 1 (arXiv 1807.04938) seen by one process: a pure function of state and
- * input. Votes are counted and signatures verified elsewhere.
+ * The Tendermint state machine for one height (arXiv 1807.04938, Algorithm 1), as a pure function
+ * of state and input. Votes are counted and signatures are verified elsewhere. "L22" means line 22
+ * of the algorithm.
  *
- * <p>Transitions: UNSTARTED to PROPOSE (L11); PROPOSE to PREVOTE (L22, L28, L57); PREVOTE to
- * PRECOMMIT (L36, L44, L61); any to UNSTARTED, to enter a later round (L55, L65); any to DECIDED
- * (L49), which is final. Two kinds of input are valid and change nothing: any input after the
- * decision (rule 12), and a timer whose height, round or step is over (rule 11). Any other input
- * that fits no transition is {@link Impossible}.
+ * <p>These are the legal transitions:
  *
- * <p>{@code round} is the round entered last, empty before the first. The two flags tell that the
- * timer of L34 or L47 was armed in this round.
+ * <ul>
+ *   <li>UNSTARTED to PROPOSE: a round starts (L11).
+ *   <li>PROPOSE to PREVOTE: a proposal arrives (L22, L28), or the propose timer expires (L57).
+ *   <li>PREVOTE to PRECOMMIT: there is a polka for a value (L36) or for nil (L44), or the prevote
+ *       timer expires (L61).
+ *   <li>Any step to UNSTARTED: over a third are in a later round (L55), or the precommit timer
+ *       expires (L65).
+ *   <li>Any step to DECIDED: a quorum has precommitted a valid proposal (L49). This step is final.
+ * </ul>
+ *
+ * <p>Inputs after the decision (consensus rule 12) and stale timers (consensus rule 11) change
+ * nothing. An input that matches no rule is {@link Impossible}.
+ *
+ * @param round the round entered last, or empty before the first round
+ * @param prevoteArmed whether the prevote timer was started in this round (L34)
+ * @param precommitArmed whether the precommit timer was started in this round (L47)
  */
 public record RoundState(
     long height,
@@ -36,24 +47,24 @@ public record RoundState(
     boolean prevoteArmed,
     boolean precommitArmed) {
 
-  /** Result of an input. */
+  /** The result of applying an input. */
   public sealed interface Applied {}
 
-  /** The next state and what to do, in order. */
+  /** The next state, and the outputs to perform in order. */
   public record Transition(RoundState state, List<RoundOutput> outputs) implements Applied {}
 
-  /** The input is impossible in this state: a bug of the driver. */
+  /** The input is illegal in this state, which means that the driver has a bug. */
   public record Impossible(RoundState state, RoundInput input) implements Applied {}
 
   private record Arm(Step step, RoundInput input) {}
 
   public RoundState {
     if (round.filter(r -> r < 0).isPresent()) {
-      throw new IllegalArgumentException("rounds start at 0, found " + round);
+      throw new IllegalArgumentException("a round must not be negative, found " + round);
     }
   }
 
-  /** L1 to L9. */
+  /** Returns the state before the first round (paper lines 1 to 9). */
   public static RoundState initial(long height) {
     return new RoundState(
         height, Optional.empty(), UNSTARTED, Optional.empty(), Optional.empty(), false, false);
@@ -61,7 +72,7 @@ public record RoundState(
 
   public Applied apply(RoundInput input) {
     return switch (new Arm(step, input)) {
-      case Arm(Step s, RoundInput in) when s == DECIDED -> unchanged(); // rule 12
+      case Arm(Step s, RoundInput in) when s == DECIDED -> unchanged(); // consensus rule 12
 
       case Arm(Step s, RoundInput.NewRound in) when s == UNSTARTED && isLater(in.round()) ->
           in.proposer() ? enterAsProposer(in.round()) : enter(in.round()); // L11, L14, L20
@@ -100,15 +111,19 @@ public record RoundState(
           when isRunning(t, TimeoutKind.PRECOMMIT) && t.round() < Integer.MAX_VALUE -> // L65
           leave(t.round() + 1);
 
-      case Arm(Step s, RoundInput.LatePolka in) when isEarlier(in.round()) && isNews(in) -> // (b)
+      case Arm(Step s, RoundInput.LatePolka in)
+          when isEarlier(in.round()) && isNews(in) -> // addition (b)
           to(withValid(new RoundValue(in.round(), in.value())));
 
-      case Arm(Step s, RoundInput.Elapsed in) -> unchanged(); // rule 11
+      case Arm(Step s, RoundInput.Elapsed in) -> unchanged(); // consensus rule 11
       case Arm(Step s, RoundInput in) -> new Impossible(this, in);
     };
   }
 
-  /** Restores the effects of an own vote whose inputs were lost (rule 24). */
+  /**
+   * Restores the round, step and lock that this validator's own vote implies, after a crash lost
+   * the inputs that led to it (consensus rule 24).
+   */
   RoundState restored(Vote own) {
     RoundState there = isLater(own.round()) ? entered(own.round()) : this;
     if (there.round.filter(r -> own.round() < r).isPresent()) {
@@ -123,17 +138,19 @@ public record RoundState(
     };
   }
 
-  /** Restores that this process has proposed in a round. */
+  /** Restores the round that this validator's own proposal implies. */
   RoundState restored(BlockProposal own) {
     return isLater(own.round()) ? entered(own.round()) : this;
   }
 
-  /** Whether this is the round entered last. */
+  /** Returns whether this is the round entered last. */
   public boolean isCurrent(int candidate) {
     return round.filter(r -> r == candidate).isPresent();
   }
 
-  /** Whether this round comes after the one entered last; every round does before the first. */
+  /**
+   * Returns whether this round is after the current round. Before the first round, every round is.
+   */
   public boolean isLater(int candidate) {
     return round.filter(r -> candidate <= r).isEmpty();
   }
@@ -146,12 +163,18 @@ public record RoundState(
     return valid.filter(v -> polka.round() <= v.round()).isEmpty();
   }
 
-  /** L29, rule 6. */
+  /**
+   * Returns whether there is no lock from a round after {@code validRound} (paper line 29,
+   * consensus rule 6).
+   */
   private boolean unlockedBy(int validRound) {
     return locked.filter(l -> l.round() > validRound).isEmpty();
   }
 
-  /** Rule 11: a timer of another height, round or kind is stale. */
+  /**
+   * Returns whether the timer is of this kind and belongs to the current height and round
+   * (consensus rule 11).
+   */
   private boolean isRunning(Timeout timeout, TimeoutKind kind) {
     return timeout.kind() == kind && timeout.height() == height && isCurrent(timeout.round());
   }
@@ -177,7 +200,10 @@ public record RoundState(
     return to(this, new RoundOutput.Propose(current(), value, Optional.empty())); // L19
   }
 
-  /** L23, L29: for the value when nothing is locked against it, otherwise for nil. */
+  /**
+   * Prevotes the value unless this validator is locked on another value, and nil otherwise (paper
+   * lines 23 and 29).
+   */
   private Transition prevote(Hash value, boolean unlocked) {
     return unlocked || locked.filter(l -> l.value().equals(value)).isPresent()
         ? prevote(Optional.of(value))
@@ -241,7 +267,7 @@ public record RoundState(
         height, round, step, locked, Optional.of(value), prevoteArmed, precommitArmed);
   }
 
-  /** Neither lock nor valid value goes back to an earlier round. */
+  /** Sets the locked value and the valid value, unless they are already from a later round. */
   private RoundState relocked(RoundValue value) {
     boolean laterValid = valid.filter(v -> v.round() > value.round()).isPresent();
     boolean laterLock = locked.filter(l -> l.round() > value.round()).isPresent();

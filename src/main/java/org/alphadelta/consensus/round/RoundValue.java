@@ -6,7 +6,7 @@ import org.alphadelta.core.Hash;
 public record RoundValue(int round, Hash value) {
   public RoundValue {
     if (round < 0) {
-      throw new IllegalArgumentException("rounds start at 0, found " + round);
+      throw new IllegalArgumentException("a round must not be negative, found " + round);
     }
   }
 }

@@ -2,7 +2,7 @@ package org.alphadelta.consensus.round;
 
 import org.alphadelta.core.Hash;
 
-/** A threshold that a vote crossed. Each is reported once per round. */
+/** A voting threshold that a new vote has crossed. Each threshold is reported once per round. */
 public sealed interface Threshold {
   int round();
 
@@ -14,9 +14,9 @@ public sealed interface Threshold {
 
   record PrecommitValue(int round, Hash value) implements Threshold {}
 
-  /** Precommits for nil and for values, together. */
+  /** A quorum has precommitted, for any mix of values and nil. */
   record PrecommitAny(int round) implements Threshold {}
 
-  /** More than a third of distinct validators has voted in a round above the current one. */
+  /** More than a third of the validators have voted in a round above the current round. */
   record Skip(int round) implements Threshold {}
 }

@@ -7,7 +7,7 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Identity of a timer: height, round and kind, so that a stale one is recognised and ignored (rule
+ * Identifies a timer by height, round and kind, so that stale timers can be ignored (consensus rule
  * 11).
  */
 public record Timeout(long height, int round, TimeoutKind kind) implements Canonical {
@@ -23,7 +23,7 @@ public record Timeout(long height, int round, TimeoutKind kind) implements Canon
   public Timeout {
     if (height < 1 || round < 0) {
       throw new IllegalArgumentException(
-          "a timeout has height >= 1 and round >= 0, found " + height + "/" + round);
+          "a timeout must have height >= 1 and round >= 0, found " + height + "/" + round);
     }
   }
 

@@ -4,7 +4,8 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
 /**
- * Kind of timer: the paper's three, and our own for repairing lost messages while a round lasts.
+ * The kinds of consensus timer: the paper's three, and REPAIR, which resends and requests lost
+ * messages while a round is stalled.
  */
 public enum TimeoutKind implements Numbered {
   PROPOSE,
@@ -12,7 +13,7 @@ public enum TimeoutKind implements Numbered {
   PRECOMMIT,
   REPAIR;
 
-  /** As a field of a value. */
+  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<TimeoutKind> TYPE =
       Numbered.type("timeout kind", TimeoutKind.class);
 }

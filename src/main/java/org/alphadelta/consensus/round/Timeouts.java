@@ -1,8 +1,8 @@
 package org.alphadelta.consensus.round;
 
 /**
- * Durations of the timers in milliseconds: a base and an increment per round, so that rounds become
- * long enough for any finite delay (rule 11).
+ * The durations of the consensus timers. Each grows by {@code growthMillis} per round, so that
+ * rounds eventually outlast any network delay (consensus rule 11).
  */
 public record Timeouts(
     long proposeMillis,
@@ -11,7 +11,8 @@ public record Timeouts(
     long repairMillis,
     long growthMillis) {
   /**
-   * The longest timer. Rounds stop growing here: after an hour without progress people must act.
+   * The maximum duration of a timer. After an hour without progress, operators must intervene
+   * anyway.
    */
   public static final long MAX_MILLIS = 3_600_000;
 
@@ -23,11 +24,12 @@ public record Timeouts(
         || precommitMillis < 1
         || repairMillis < 1
         || growthMillis < 1) {
-      throw new IllegalArgumentException("every timeout and its growth is at least 1 millisecond");
+      throw new IllegalArgumentException(
+          "every timeout and its growth per round must be at least 1 millisecond");
     }
   }
 
-  /** The duration of a timer of this kind in this round. */
+  /** Returns the duration of a timer of this kind in this round, in milliseconds. */
   public long millis(TimeoutKind kind, int round) {
     long base =
         switch (kind) {

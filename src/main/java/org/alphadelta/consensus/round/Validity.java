@@ -3,13 +3,13 @@ package org.alphadelta.consensus.round;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
 
-/** Result of validating a value. */
+/** The result of validating a proposed block. */
 public sealed interface Validity {
   record Valid() implements Validity {}
 
   record Invalid(Rejection reason) implements Validity {}
 
-  /** Valid without a refusal. */
+  /** Returns {@link Invalid} if there is a rejection, and {@link Valid} otherwise. */
   static Validity of(Optional<Rejection> refusal) {
     return refusal.<Validity>map(Invalid::new).orElseGet(Valid::new);
   }

@@ -10,7 +10,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 
 /**
- * The votes of one type in one round: the first of each validator, and the weight per value or nil.
+ * The prevotes or the precommits of one round: each validator's first vote, and the total weight
+ * for each value and for nil.
  */
 public record VoteCount(
     SortedMap<PublicKey, SignedVote> votes, SortedMap<Hash, Long> values, long nil, long total) {

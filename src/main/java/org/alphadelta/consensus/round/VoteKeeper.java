@@ -16,21 +16,22 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Every vote of one height, by round, and the thresholds crossed. Immutable. The first vote of a
- * validator for a step counts; a conflicting one is evidence and adds no weight (rule 2).
- * Signatures are verified before.
+ * Counts the verified votes of one height by round, and reports the thresholds that they cross.
+ * Immutable. Only a validator's first vote for a step counts. A conflicting vote is evidence and
+ * adds no weight (consensus rule 2).
  *
- * <p>When one vote crosses several thresholds: a precommit quorum for a value before a skip, before
- * a quorum for a value or nil, before a quorum for anything (rule 4).
+ * <p>If one vote crosses several thresholds, the first of these is reported (consensus rule 4): a
+ * precommit quorum for a value, a round skip, a prevote quorum for a value or nil, a quorum for
+ * anything.
  */
 public final class VoteKeeper {
   /**
-   * Rounds above the current one in which a validator's votes are kept; its lowest are dropped
-   * first.
+   * The maximum number of future rounds in which a validator's votes are kept. The lowest rounds
+   * are dropped first.
    */
   public static final int MAX_FUTURE_ROUNDS = 4;
 
-  /** Result of adding a vote. {@code counted} is false when it changed no count. */
+  /** The result of adding a vote. {@code counted} is false if the vote changed no count. */
   public record Added(
       VoteKeeper keeper,
       boolean counted,
@@ -72,7 +73,7 @@ public final class VoteKeeper {
     this.rounds = rounds;
   }
 
-  /** Every member has weight 1. */
+  /** Creates an empty keeper in which every member has weight 1. */
   public static VoteKeeper of(Committee committee) {
     SortedMap<PublicKey, Long> weights = new TreeMap<>();
     committee.keys().forEach(k -> weights.put(k, 1L));
@@ -85,8 +86,8 @@ public final class VoteKeeper {
   }
 
   /**
-   * Counts a vote whose signature was verified; {@code currentRound} is the process's own, empty
-   * before the first.
+   * Counts a vote whose signature has been verified. {@code currentRound} is this node's round, or
+   * empty before the first round.
    */
   public Added add(SignedVote signed, Optional<Integer> currentRound) {
     Vote vote = signed.vote();
@@ -115,19 +116,19 @@ public final class VoteKeeper {
     return new Added(new VoteKeeper(weights, total, more), true, crossed, Optional.empty());
   }
 
-  /** Whether there is a quorum of this type in this round for the value, or for nil when empty. */
+  /** Returns whether a quorum voted for the value in this round. An empty value means nil. */
   public boolean quorum(VoteType type, int round, Optional<Hash> value) {
     return agree(count(type, round).weight(value));
   }
 
-  /** Whether a quorum of this type has voted in this round, for anything. */
+  /** Returns whether a quorum voted in this round, for any mix of values and nil. */
   public boolean quorumAny(VoteType type, int round) {
     return agree(count(type, round).total());
   }
 
   /**
-   * L55: the highest round above this one in which more than a third of distinct validators has
-   * voted.
+   * Returns the highest future round in which more than a third of the validators have voted (paper
+   * line 55).
    */
   public Optional<Integer> skippable(Optional<Integer> currentRound) {
     Optional<Integer> highest = Optional.empty();
@@ -139,7 +140,7 @@ public final class VoteKeeper {
     return highest;
   }
 
-  /** The values with a quorum of this type, by round. */
+  /** Returns the values that have a quorum of this vote type, ordered by round. */
   public List<RoundValue> quorums(VoteType type) {
     List<RoundValue> found = new ArrayList<>();
     for (var entry : rounds.entrySet()) {
@@ -156,12 +157,12 @@ public final class VoteKeeper {
     return count(type, round).of(validator);
   }
 
-  /** The counted votes of one type and round for one value, by key. */
+  /** Returns the counted votes for a value in a round, ordered by validator key. */
   public List<SignedVote> votesFor(VoteType type, int round, Hash value) {
     return count(type, round).forValue(value);
   }
 
-  /** Every counted vote, latest rounds first, at most {@code limit}. */
+  /** Returns at most {@code limit} counted votes, latest rounds first. */
   public List<SignedVote> latest(int limit) {
     List<SignedVote> all = new ArrayList<>();
     new TreeMap<>(rounds)
@@ -175,7 +176,7 @@ public final class VoteKeeper {
     return List.copyOf(all.subList(0, Math.min(limit, all.size())));
   }
 
-  /** The rounds that have votes. */
+  /** Returns the rounds that have votes. */
   public List<Integer> rounds() {
     return List.copyOf(rounds.keySet());
   }
@@ -209,19 +210,21 @@ public final class VoteKeeper {
         });
   }
 
-  /** Rule 1: more than two thirds. */
+  /** Returns whether the weight is more than two thirds of the total (consensus rule 1). */
   private boolean agree(long weight) {
     return Quorum.agreement(weight, total);
   }
 
-  /** Rules 1 and 3: more than a third has voted in this round. */
+  /**
+   * Returns whether more than a third of the weight has voted in this round (consensus rules 1, 3).
+   */
   private boolean oneHonest(RoundVotes votes) {
     return Quorum.oneHonest(present(votes), total);
   }
 
   /**
-   * The weight of the distinct validators that voted in a round, prevotes and precommits pooled
-   * (rule 3).
+   * Returns the weight of the validators that prevoted or precommitted in a round, counting each
+   * validator once (consensus rule 3).
    */
   private long present(RoundVotes votes) {
     long weight = votes.prevotes().total();
@@ -234,8 +237,8 @@ public final class VoteKeeper {
   }
 
   /**
-   * Limits a validator's votes in future rounds: drops those in the lowest of too many rounds (rule
-   * 13).
+   * Drops a validator's votes in its lowest future round if it has voted in too many future rounds
+   * (consensus rule 13).
    */
   private static void dropLowestFuture(
       SortedMap<Integer, RoundVotes> rounds,

@@ -15,8 +15,8 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * Signs consensus messages; nothing else does. It asks the sign-state first and stores it before a
- * signature is released (rules 20, 21, 24).
+ * Signs all consensus messages. It checks the signing state first, and stores the new state before
+ * it releases a signature (consensus rules 20, 21, 24).
  */
 public final class MessageSigner {
   private static final Signature NONE = Signature.of(new byte[Signature.LENGTH]);
@@ -27,7 +27,7 @@ public final class MessageSigner {
   private Optional<SignRecord> record = Optional.empty();
   private boolean signed;
 
-  /** Result of a signing request. */
+  /** The result of a signing request. */
   public sealed interface Outcome {
     record Signed(OwnMessage message) implements Outcome {}
 
@@ -44,12 +44,17 @@ public final class MessageSigner {
     return signer.publicKey();
   }
 
-  /** Whether anything new was signed since this process started (rule 25). */
+  /**
+   * Returns whether this process has created a new signature since it started (consensus rule 25).
+   */
   public boolean hasSigned() {
     return signed;
   }
 
-  /** Loads the record once; a chain without one has lost its disk (rule 25). */
+  /**
+   * Loads the signing state on first use. A missing state means that the disk was lost or restored
+   * (consensus rule 25).
+   */
   SignRecord open() throws IOException, SafetyViolation {
     if (record.isEmpty()) {
       record = state.load();
@@ -58,10 +63,13 @@ public final class MessageSigner {
         record.orElseThrow(
             () ->
                 new SafetyViolation(
-                    "the sign-state of " + chain + " is missing; was a disk restored?"));
+                    "the signing state of "
+                        + chain
+                        + " is missing. Was the disk restored from a backup? Refusing to sign; see "
+                        + "docs/damage.md"));
     if (!found.chain().equals(chain) || !found.key().equals(key())) {
       throw new SafetyViolation(
-          "the sign-state is of "
+          "the signing state belongs to "
               + found.chain()
               + " and key "
               + found.key()
@@ -112,30 +120,37 @@ public final class MessageSigner {
     };
   }
 
-  /** Compares a valid signature of our own key from outside with the sign-state (rule 25). */
+  /**
+   * Checks a valid signature of this validator's key, received from the network, against the
+   * signing state (consensus rule 25).
+   *
+   * @throws SafetyViolation if this node cannot have created the signature
+   */
   public void compare(OwnMessage seen) throws IOException, SafetyViolation {
     if (open().contradicts(seen)) {
       throw new SafetyViolation(
-          "a valid signature of our own key at "
+          "received a valid signature of this validator's key at height/round/step "
               + seen.position()
-              + " is not ours, the sign-state stands at "
+              + " that this node did not create (its signing state is at "
               + open().watermark()
-              + "; was a disk restored, or does another process hold the key?");
+              + "). Was the disk restored, or does another process hold the key? See "
+              + "docs/damage.md");
     }
   }
 
   /**
-   * Compares the own messages in the log of a height with the sign-state (rule 24).
+   * Checks this validator's messages in the write-ahead log of a height against the signing state
+   * (consensus rule 24).
    *
-   * @return the message missing in the log, if exactly the last one is
+   * @return the last signed message, if it is the only message that the log lacks
    */
   public Optional<OwnMessage> missingIn(List<OwnMessage> logged, long height)
       throws IOException, SafetyViolation {
     SignRecord here = open();
     Position end = logged.isEmpty() ? Position.NONE : logged.getLast().position();
     if (here.last().isEmpty() && end.compareTo(here.watermark()) <= 0) {
-      // Nothing signed yet, or an operator raised it: nothing is missing. The log may have lacked
-      // the last message then, and never gets it.
+      // Nothing has been signed yet, or the operator raised the watermark. There is no message to
+      // restore, even if the log lacked its last message at that time.
       if (here.watermark().height() == height) {
         record = Optional.of(here.counting(logged.size()));
       }
@@ -143,7 +158,11 @@ public final class MessageSigner {
     }
     if (here.watermark().height() > height) {
       throw new SafetyViolation(
-          "the sign-state stands at " + here.watermark() + ", the ledger only at height " + height);
+          "the signing state (height/round/step "
+              + here.watermark()
+              + ") is ahead of the block store (next height "
+              + height
+              + "). Refusing to sign; see docs/damage.md");
     }
     if (here.watermark().height() < height) {
       return agreed(logged.isEmpty(), Optional.empty(), end, here);
@@ -163,13 +182,14 @@ public final class MessageSigner {
       throws SafetyViolation {
     if (!agree) {
       throw new SafetyViolation(
-          "log and sign-state disagree: the log ends at "
+          "the consensus log and the signing state disagree: the log ends at "
+              + "height/round/step "
               + end
-              + ", the sign-state stands at "
+              + ", but the signing state is at "
               + record.watermark()
               + " with "
               + record.ordinal()
-              + " messages at that height");
+              + " messages at that height. Refusing to sign; see docs/damage.md");
     }
     return missing;
   }

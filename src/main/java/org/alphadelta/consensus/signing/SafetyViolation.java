@@ -1,6 +1,6 @@
 package org.alphadelta.consensus.signing;
 
-/** Signing cannot safely continue. The engine catches this and stops. */
+/** Signals that signing cannot safely continue. The engine catches it and stops. */
 public final class SafetyViolation extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -13,13 +13,25 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The last thing one key signed on one chain, and the rule that keeps it from signing twice (rules
- * 21 and 24): a lower position is refused; the same with the same content gives the same signature;
- * the same with other content is refused; nothing above the terminal mark. It only rises.
+ * The signing state of one key on one chain, which prevents double signing (consensus rules 21,
+ * 24). The watermark is the position (height, round, step) of the last signature.
  *
- * <p>{@code ordinal} counts the messages signed at the watermark's height, so that a log can tell
- * whether exactly the last one is missing. {@code last} is absent before the first signature and
- * after an operator raised the watermark.
+ * <p>These are the legal transitions. The watermark never falls.
+ *
+ * <ul>
+ *   <li>Signing above the watermark moves the watermark to that position.
+ *   <li>Signing the same content at the watermark returns the stored signature and changes nothing.
+ *   <li>Signing other content at the watermark, below it, or above the terminal mark is refused.
+ *   <li>{@link #raisedTo} raises the watermark without a signature.
+ *   <li>{@link #stoppedAfter} sets or lowers the terminal mark.
+ * </ul>
+ *
+ * @param last the last signed message; absent before the first signature and after the operator
+ *     raised the watermark
+ * @param ordinal the number of messages signed at the watermark's height, used to detect that the
+ *     write-ahead log lacks exactly the last message
+ * @param lastHeight the terminal mark: the last height at which this key may ever sign on this
+ *     chain
  */
 public record SignRecord(
     ChainId chain,
@@ -48,29 +60,31 @@ public record SignRecord(
 
   public SignRecord {
     if (last.isPresent() && !last.get().position().equals(watermark)) {
-      throw new IllegalArgumentException("the last message stands at the watermark");
+      throw new IllegalArgumentException(
+          "the last signed message must be at the watermark's position");
     }
     if (ordinal < 0
         || last.isPresent() && ordinal < 1
         || lastHeight.filter(h -> h < 0 || h == Long.MAX_VALUE).isPresent()) {
       throw new IllegalArgumentException(
-          "ordinal and last height are not negative, the last height below the greatest number");
+          "the message count or the last height of the signing state is out of range");
     }
   }
 
   /**
-   * Created once, when a genesis is accepted, and synced before anything else of that chain exists.
+   * Creates the initial signing state. It is created once, when a genesis is accepted, and synced
+   * before any other data of that chain.
    */
   public static SignRecord fresh(ChainId chain, PublicKey key) {
     return new SignRecord(chain, key, Position.NONE, Optional.empty(), 0, Optional.empty());
   }
 
-  /** Whether an operator raised the watermark and nothing was signed since. */
+  /** Returns whether the operator raised the watermark and nothing has been signed since. */
   public boolean isRaised() {
     return last.isEmpty() && !watermark.equals(Position.NONE);
   }
 
-  /** Whether this may be signed. The signature inside {@code wanted} is ignored. */
+  /** Decides whether a message may be signed. The signature inside {@code wanted} is ignored. */
   public SigningVerdict judge(OwnMessage wanted) {
     Position position = wanted.position();
     if (!wanted.author().equals(key)) {
@@ -93,28 +107,33 @@ public record SignRecord(
         : new SigningVerdict.Refused(ConsensusRejections.otherContent(position));
   }
 
-  /** The same record when the log holds so many own messages at the watermark's height. */
+  /**
+   * Returns this record with its message count set to the number of this validator's messages in
+   * the log.
+   */
   SignRecord counting(long messages) {
     return new SignRecord(chain, key, watermark, last, messages, lastHeight);
   }
 
-  /** Whether the terminal mark forbids every signature at this height. */
+  /** Returns whether the height is above the terminal mark, so that nothing may be signed there. */
   boolean isPastMark(long height) {
     return lastHeight.filter(last -> height > last).isPresent();
   }
 
-  /** The record after signing a message that {@link #judge} calls fresh. */
+  /** Returns the record after signing a message for which {@link #judge} returned {@code Fresh}. */
   public SignRecord signed(OwnMessage message) {
     if (!(judge(message) instanceof SigningVerdict.Fresh)) {
-      throw new IllegalStateException("signed against the rule: " + message + " over " + this);
+      throw new IllegalStateException(
+          "the signing state does not allow signing " + message + "; the state is " + this);
     }
     long next = message.position().height() == watermark.height() ? ordinal + 1 : 1;
     return new SignRecord(chain, key, message.position(), Optional.of(message), next, lastHeight);
   }
 
   /**
-   * Whether a valid signature of this key, seen elsewhere, proves that another process or an older
-   * disk signs with it: it is above the watermark, or at it with other content.
+   * Returns whether a valid signature of this key contradicts the record: it is above the
+   * watermark, or at the watermark with different content. Then another process uses the key, or
+   * this disk is out of date.
    */
   public boolean contradicts(OwnMessage seen) {
     int order = seen.position().compareTo(watermark);
@@ -122,8 +141,8 @@ public record SignRecord(
   }
 
   /**
-   * Sets the terminal mark: no signature above this height, ever. Marks only fall; a second, higher
-   * one changes nothing.
+   * Sets the terminal mark, after which the key never signs above {@code height}. An existing mark
+   * can only be lowered.
    */
   public SignRecord stoppedAfter(long height) {
     long mark = Math.min(height, lastHeight.orElse(height));
@@ -131,14 +150,14 @@ public record SignRecord(
   }
 
   /**
-   * Raises the watermark for an operator.
+   * Raises the watermark at the operator's request.
    *
-   * @throws IllegalArgumentException when the new watermark is not above the present one
+   * @throws IllegalArgumentException if the new watermark is not above the current watermark
    */
   public SignRecord raisedTo(Position raised) {
     if (raised.compareTo(watermark) <= 0) {
       throw new IllegalArgumentException(
-          "a watermark only rises: found " + raised + ", expected above " + watermark);
+          "the watermark can only be raised: found " + raised + ", expected above " + watermark);
     }
     long counted = raised.height() == watermark.height() ? ordinal : 0;
     return new SignRecord(chain, key, raised, Optional.empty(), counted, lastHeight);

@@ -4,20 +4,22 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Port to the durable sign-state of one key on one chain, outside chain directories, never deleted.
- * One caller at a time; calls may block on the disk. After any {@link IOException} the engine stops
- * signing (rule 20).
+ * Durable storage for the signing state of one key on one chain. It lives outside the chain
+ * directories and is never deleted.
+ *
+ * <p>Calls may block on the disk and must not be concurrent. After any {@link IOException} the
+ * engine stops signing (consensus rule 20).
  */
 public interface SignState {
   /**
-   * The record; empty when none was ever created, which for an existing chain means a restored or
-   * lost disk.
+   * Returns the stored record, or empty if there is none. For an existing chain, empty means that
+   * the disk was lost or restored.
    */
   Optional<SignRecord> load() throws IOException;
 
   /**
-   * Replaces the record atomically. On return the new one survives a crash; after a crash it is the
-   * old or the new one.
+   * Replaces the record atomically and durably. A crash during the call leaves either the old or
+   * the new record.
    */
   void store(SignRecord record) throws IOException;
 }

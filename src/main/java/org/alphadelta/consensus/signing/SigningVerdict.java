@@ -3,12 +3,14 @@ package org.alphadelta.consensus.signing;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
 
-/** The sign-state's answer to a signing request. */
+/** The signing state's decision on a signing request. */
 public sealed interface SigningVerdict {
-  /** Not signed yet: sign, store the new record durably, then release the signature. */
+  /**
+   * The message is new. Sign it, store the new record durably, and only then release the signature.
+   */
   record Fresh() implements SigningVerdict {}
 
-  /** Signed before with the same bytes: use this signature again. */
+  /** The same bytes were signed before. Reuse this signature. */
   record Repeat(Signature signature) implements SigningVerdict {}
 
   record Refused(Rejection reason) implements SigningVerdict {}

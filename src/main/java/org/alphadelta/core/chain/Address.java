@@ -5,14 +5,14 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 
 /**
- * Public name of a validator or an account: bech32m of its 32-byte public key with the network's
+ * The address of a validator or an account: its 32-byte public key in bech32m, with the network's
  * prefix.
  */
 public record Address(NetworkId network, PublicKey key) {
   /**
-   * Reads an address of one network.
+   * Parses an address of the given network.
    *
-   * @throws IllegalArgumentException with what was found and what was expected
+   * @throws IllegalArgumentException if the text is malformed or belongs to another network
    */
   public static Address parse(NetworkId network, String text) {
     Bech32m.Decoded decoded =

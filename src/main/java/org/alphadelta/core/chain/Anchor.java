@@ -7,7 +7,10 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** The Alpha block that a Delta block (or Delta's genesis, height 0) rests on. */
+/**
+ * The Alpha block that a Delta block refers to. Delta's genesis is anchored at Alpha's genesis,
+ * height 0.
+ */
 public record Anchor(long height, Hash hash) implements Canonical {
   public static final Codec<Anchor> CODEC =
       Codec.of(
@@ -19,7 +22,7 @@ public record Anchor(long height, Hash hash) implements Canonical {
 
   public Anchor {
     if (height < 0) {
-      throw new IllegalArgumentException("a height is not negative, found " + height);
+      throw new IllegalArgumentException("a height must not be negative, found " + height);
     }
   }
 

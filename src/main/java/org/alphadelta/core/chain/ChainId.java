@@ -8,8 +8,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Identifies a chain: network, generation, kind and, decisive, the hash of its genesis header. Part
- * of all signed bytes.
+ * Identifies a chain by network, generation, kind and the hash of its genesis header. It is
+ * included in signed bytes, so a signature is valid on one chain only.
  */
 public record ChainId(NetworkId network, int generation, ChainKind kind, Hash genesis)
     implements Canonical {
@@ -25,7 +25,7 @@ public record ChainId(NetworkId network, int generation, ChainKind kind, Hash ge
 
   public ChainId {
     if (generation < 0) {
-      throw new IllegalArgumentException("a generation is not negative, found " + generation);
+      throw new IllegalArgumentException("a generation must not be negative, found " + generation);
     }
   }
 
@@ -34,7 +34,7 @@ public record ChainId(NetworkId network, int generation, ChainKind kind, Hash ge
     return CODEC.encode(this);
   }
 
-  /** As people read it: "testnet g1 alpha 3f9c21aa". */
+  /** Returns a short form for display, such as "testnet g1 alpha 3f9c21aa". */
   @Override
   public String toString() {
     return network + " g" + generation + " " + kind + " " + genesis.brief();

@@ -5,12 +5,15 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
-/** One of the two chains of a network. */
+/**
+ * The two chains of a network. Alpha has accounts and governance. Delta has accounts, and its
+ * blocks are anchored at Alpha blocks.
+ */
 public enum ChainKind implements Numbered, Labeled {
   ALPHA,
   DELTA;
 
-  /** As a field of a value. */
+  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<ChainKind> TYPE = Numbered.type("chain kind", ChainKind.class);
 
   public static Optional<ChainKind> ofLabel(String label) {

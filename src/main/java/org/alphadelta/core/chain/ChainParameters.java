@@ -7,17 +7,16 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Numbers of a chain that its genesis fixes. Periods are in Alpha blocks, times in milliseconds,
- * the fee in credits.
+ * The parameters of a chain, fixed by its genesis. Periods are measured in Alpha blocks.
  *
- * @param blockIntervalMillis pause before an empty block is proposed
- * @param votingPeriod blocks from the inclusion of a proposal to the last height at which votes
- *     count
- * @param notice least number of blocks between the end of voting and activation
- * @param freeze blocks before activation after which readiness no longer counts
- * @param horizon most blocks between inclusion and activation
- * @param resubmissionPause blocks a proposer waits after its last proposal closed
- * @param transferFee flat fee of a transfer
+ * @param blockIntervalMillis the delay before an empty block is proposed
+ * @param votingPeriod the number of blocks after a proposal's inclusion in which votes count
+ * @param notice the minimum number of blocks between the end of voting and activation
+ * @param freeze the number of blocks before activation in which readiness is no longer accepted
+ * @param horizon the maximum number of blocks between a proposal's inclusion and its activation
+ * @param resubmissionPause the number of blocks that a proposer must wait after its last proposal
+ *     closed
+ * @param transferFee the flat fee of a transfer, in credits
  */
 public record ChainParameters(
     long blockIntervalMillis,
@@ -50,8 +49,8 @@ public record ChainParameters(
         || horizon < votingPeriod
         || horizon - votingPeriod < notice) {
       throw new IllegalArgumentException(
-          "expected block interval, voting period and freeze of at least 1, notice >= freeze,"
-              + " horizon >= voting period + notice, found interval "
+          "block interval, voting period and freeze must be at least 1, with notice >= "
+              + "freeze and horizon >= voting period + notice; found interval "
               + blockIntervalMillis
               + ", voting "
               + votingPeriod
@@ -64,7 +63,7 @@ public record ChainParameters(
     }
     if (resubmissionPause < 0 || transferFee < 0) {
       throw new IllegalArgumentException(
-          "expected a pause and a fee of at least 0, found "
+          "resubmission pause and transfer fee must not be negative, found "
               + resubmissionPause
               + ", "
               + transferFee);

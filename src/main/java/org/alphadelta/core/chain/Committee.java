@@ -17,14 +17,14 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The validators of a chain at some height, sorted by key bytes, each with one vote of weight 1. It
- * may be empty: a chain whose next committee is empty is concluded.
+ * The validator set of a chain at some height, sorted by key. Every member has voting weight 1. A
+ * chain whose next committee is empty has concluded and produces no more blocks.
  */
 public record Committee(List<Member> members) implements Canonical {
-  /** Genesis and proposals with more members are refused. */
+  /** The maximum committee size. A genesis or an upgrade proposal with more members is rejected. */
   public static final int MAX_MEMBERS = 200;
 
-  /** Cap of a committee, or of a value that holds one or two. Bytes. */
+  /** The size limit in bytes for a committee, or for a value that contains up to two committees. */
   public static final int MAX_BYTES = 32 * 1024;
 
   public static final Codec<Committee> CODEC =
@@ -41,15 +41,15 @@ public record Committee(List<Member> members) implements Canonical {
     Ascending.require("a committee names each key once", members, Member::key);
     if (members.size() > MAX_MEMBERS) {
       throw new IllegalArgumentException(
-          "a committee has at most " + MAX_MEMBERS + " members, found " + members.size());
+          "a committee may have at most " + MAX_MEMBERS + " members, found " + members.size());
     }
     members = List.copyOf(members);
   }
 
   /**
-   * Sorts the members.
+   * Creates a committee from members in any order.
    *
-   * @throws IllegalArgumentException when a key is named twice, or there are too many
+   * @throws IllegalArgumentException if a key occurs twice, or there are too many members
    */
   public static Committee of(Collection<Member> members) {
     return new Committee(Ascending.sorted(members, Member::key));
@@ -64,7 +64,7 @@ public record Committee(List<Member> members) implements Canonical {
   }
 
   public Optional<Member> member(PublicKey key) {
-    for (Member member : members) { // asked for every vote
+    for (Member member : members) { // no stream: this runs for every vote
       if (member.key().equals(key)) {
         return Optional.of(member);
       }
@@ -80,7 +80,7 @@ public record Committee(List<Member> members) implements Canonical {
     return member(key).map(Member::role);
   }
 
-  /** The keys of every member, in committee order. */
+  /** Returns the keys of all members, in committee order. */
   public List<PublicKey> keys() {
     return members.stream().map(Member::key).toList();
   }
@@ -91,20 +91,21 @@ public record Committee(List<Member> members) implements Canonical {
     return keys;
   }
 
-  /** This committee without the named keys; keys of non-members are ignored. */
+  /** Returns this committee without the given keys. Keys of non-members are ignored. */
   public Committee without(Set<PublicKey> leaving) {
     return new Committee(members.stream().filter(m -> !leaving.contains(m.key())).toList());
   }
 
   /**
-   * How many Byzantine members agreement tolerates: the largest f with 3f < n; 0 for one to three
-   * members.
+   * Returns the number of Byzantine members that consensus tolerates: the largest f with 3f < n.
    */
   public int tolerates() {
     return isEmpty() ? 0 : (size() - 1) / 3;
   }
 
-  /** Identity of a committee, also of an empty one. */
+  /**
+   * Returns the hash by which headers identify this committee. An empty committee has a hash too.
+   */
   public Hash hash() {
     return Sha256.tagged("adn/committee", canonical());
   }

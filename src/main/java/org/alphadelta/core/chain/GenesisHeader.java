@@ -10,10 +10,11 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The header of a chain's genesis; its hash is the chain's identity. {@code predecessor} is the
- * source chain's Alpha genesis hash, absent in a first generation. {@code anchor} (Alpha genesis,
- * height 0) is present for Delta only. {@code deltaMinAlphaBlocks} is the Alpha height below which
- * Delta block 1 is not valid.
+ * The header of a chain's genesis block. Its hash identifies the chain.
+ *
+ * @param predecessor the Alpha genesis hash of the source chain, if an upgrade created this chain
+ * @param deltaMinAlphaBlocks the lowest Alpha height at which Delta's block 1 may be anchored
+ * @param anchor Alpha's genesis at height 0; present only for Delta
  */
 public record GenesisHeader(
     NetworkId network,
@@ -46,22 +47,25 @@ public record GenesisHeader(
     requireNotNegative(generation, deltaMinAlphaBlocks);
     if (anchor.isPresent() != (kind == ChainKind.DELTA)) {
       throw new IllegalArgumentException(
-          "an anchor belongs to delta alone, found " + kind + " with " + anchor);
+          "a Delta header must have an anchor and an Alpha header must not, found "
+              + kind
+              + " with "
+              + anchor);
     }
   }
 
-  /** The numbers that a header repeats from its parameters. */
+  /** Checks the two numbers that appear both in a genesis header and in its parameters. */
   public static void requireNotNegative(int generation, long deltaMinAlphaBlocks) {
     if (generation < 0 || deltaMinAlphaBlocks < 0) {
       throw new IllegalArgumentException(
-          "generation and delta_min_alpha_blocks are not negative, found "
+          "generation and delta_min_alpha_blocks must not be negative, found "
               + generation
               + ", "
               + deltaMinAlphaBlocks);
     }
   }
 
-  /** The identity of the chain. */
+  /** Returns the genesis hash, which identifies the chain. */
   public Hash hash() {
     return Sha256.tagged("adn/genesis-header", canonical());
   }

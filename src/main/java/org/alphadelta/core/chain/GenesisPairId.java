@@ -24,7 +24,10 @@ public record GenesisPairId(NetworkId network, int generation, Hash alpha, Hash 
           Field.of(4, "delta", FieldType.HASH, GenesisPairId::delta),
           GenesisPairId::new);
 
-  /** The order in which upgrades may follow each other: towards mainnet, then by generation. */
+  /**
+   * Orders chain pairs as upgrades can follow each other: devnet, testnet, mainnet, and by
+   * generation within a network.
+   */
   public static final Comparator<GenesisPairId> BY_SUCCESSION =
       Comparator.comparing(GenesisPairId::network, Comparator.reverseOrder())
           .thenComparing(GenesisPairId::generation);
@@ -40,12 +43,14 @@ public record GenesisPairId(NetworkId network, int generation, Hash alpha, Hash 
     };
   }
 
-  /** Whether upgrades may lead from another pair to this one. */
+  /** Returns whether this pair comes after {@code other} in upgrade order. */
   public boolean isLaterThan(GenesisPairId other) {
     return BY_SUCCESSION.compare(this, other) > 0;
   }
 
-  /** The directory of this pair's chains: {@code testnet-g0-3f9c21aa}. */
+  /**
+   * Returns the name of the directory for this pair's chains, such as {@code testnet-g0-3f9c21aa}.
+   */
   public String directory() {
     return network.label() + "-g" + generation + "-" + alpha.brief();
   }

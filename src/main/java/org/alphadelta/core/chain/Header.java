@@ -11,10 +11,13 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A block's header. {@code timeMillis} is informative only (milliseconds since 1970-01-01 UTC,
- * greater than the parent's). {@code previous} is the parent's header hash, at height 1 the genesis
- * hash. {@code upgrade} names the approved proposal in the activation block. {@code anchor} is
- * present for Delta only.
+ * The header of a block.
+ *
+ * @param timeMillis milliseconds since the Unix epoch; informational, but greater than the parent's
+ *     time
+ * @param previous the parent's header hash, or the genesis hash at height 1
+ * @param upgrade the id of the approved upgrade proposal; present only in its activation block
+ * @param anchor the Alpha block that this block refers to; present only for Delta
  */
 public record Header(
     ChainId chain,
@@ -49,18 +52,21 @@ public record Header(
   public Header {
     if (height < 1 || timeMillis < 0) {
       throw new IllegalArgumentException(
-          "a block has height 1 or more and a time, found height "
+          "a block must have height >= 1 and time >= 0, found height "
               + height
               + ", time "
               + timeMillis);
     }
     if (anchor.isPresent() != (chain.kind() == ChainKind.DELTA)) {
       throw new IllegalArgumentException(
-          "an anchor belongs to delta alone, found " + chain.kind() + " with " + anchor);
+          "a Delta header must have an anchor and an Alpha header must not, found "
+              + chain.kind()
+              + " with "
+              + anchor);
     }
   }
 
-  /** The identity of the block, which votes and certificates name. */
+  /** Returns the block hash, which votes and certificates refer to. */
   public Hash hash() {
     return Sha256.tagged("adn/block-header", canonical());
   }

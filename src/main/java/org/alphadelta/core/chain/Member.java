@@ -7,7 +7,7 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** One validator of a committee: its key and its electorate, with one vote of weight 1. */
+/** One validator of a committee: its key, and its role in governance. */
 public record Member(PublicKey key, Role role) implements Canonical {
   public static final Codec<Member> CODEC =
       Codec.of(

@@ -7,13 +7,16 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
-/** A network, by its number in every signed byte string. Lower numbers are nearer to production. */
+/**
+ * The networks that adn knows. The number is included in signed bytes. Lower numbers are closer to
+ * production.
+ */
 public enum NetworkId implements Numbered, Labeled {
   MAINNET(0, "ax"),
   TESTNET(1, "axtest"),
   DEVNET(2, "axdev");
 
-  /** As a field of a value. */
+  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<NetworkId> TYPE = Numbered.type("network", NetworkId.class);
 
   private final int number;
@@ -29,7 +32,7 @@ public enum NetworkId implements Numbered, Labeled {
     return number;
   }
 
-  /** The human-readable part of this network's bech32m addresses. */
+  /** Returns the human-readable prefix of this network's bech32m addresses. */
   public String addressPrefix() {
     return addressPrefix;
   }
@@ -38,7 +41,7 @@ public enum NetworkId implements Numbered, Labeled {
     return Labeled.of(NetworkId.class, label);
   }
 
-  /** "mainnet, testnet, devnet", for error messages. */
+  /** Returns "mainnet, testnet, devnet", for error messages. */
   public static String labels() {
     return Arrays.stream(values()).map(NetworkId::label).collect(Collectors.joining(", "));
   }

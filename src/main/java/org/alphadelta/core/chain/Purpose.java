@@ -3,7 +3,10 @@ package org.alphadelta.core.chain;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.CanonicalWriter;
 
-/** Purpose of a signature, which is valid for one purpose, network, generation and chain only. */
+/**
+ * The domain separation tags for signatures. A signature is valid for only one purpose and one
+ * chain.
+ */
 public enum Purpose {
   PROPOSAL("adn/sign/proposal"),
   PREVOTE("adn/sign/prevote"),
@@ -23,9 +26,7 @@ public enum Purpose {
     return tag;
   }
 
-  /**
-   * The bytes to sign: purpose, network, generation, genesis hash of the chain, then the content.
-   */
+  /** Returns the bytes to sign: the purpose tag, the chain id and then the content. */
   public Bytes signingBytes(ChainId chain, Bytes content) {
     return new CanonicalWriter().text(1, tag).message(2, chain).bytes(3, content).toBytes();
   }

@@ -5,15 +5,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
-/** Order of lists that have one byte form only: strictly ascending by a key. */
+/**
+ * Sorts and checks lists that must be strictly ascending by a key, so that they have only one
+ * encoding.
+ */
 public final class Ascending {
   private Ascending() {}
 
   /**
-   * Refuses a list that is not sorted or names a key twice.
+   * Checks that a list is sorted and has no duplicate keys.
    *
-   * @param rule the invariant, without its order: "a committee names each key once"
-   * @throws IllegalArgumentException with the rule and the first element that is out of place
+   * @param rule the requirement to quote in the error, such as "a committee names each key once"
+   * @throws IllegalArgumentException naming the first element that is out of order
    */
   public static <E, K extends Comparable<? super K>> void require(
       String rule, List<E> elements, Function<E, K> key) {
@@ -30,7 +33,7 @@ public final class Ascending {
     }
   }
 
-  /** The elements by ascending key. Duplicates are kept, for a constructor to refuse. */
+  /** Sorts the elements by key. Duplicates are kept so that {@link #require} can reject them. */
   public static <E, K extends Comparable<? super K>> List<E> sorted(
       Collection<E> elements, Function<E, K> key) {
     return elements.stream().sorted(Comparator.comparing(key)).toList();

@@ -2,7 +2,7 @@ package org.alphadelta.core.codec;
 
 import org.alphadelta.core.Bytes;
 
-/** A value with exactly one byte form, that of its {@link Codec}. */
+/** A value with exactly one binary encoding, which its {@link Codec} defines. */
 public interface Canonical {
   Bytes canonical();
 }

@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import org.alphadelta.core.Bytes;
 
 /**
- * Reads protobuf wire format and accepts only what {@link CanonicalWriter} writes: ascending
- * fields, the shortest varints, no explicit zeros, lengths that fit. The first byte that differs
- * ends the reading with {@link Refused}, which {@link Codec#decode} turns into a value. Memory for
- * a length is allocated only once that many bytes are known to be there. Source: the protobuf
- * encoding specification.
+ * Reads the protobuf wire format and accepts only the canonical encoding that {@link
+ * CanonicalWriter} writes: ascending field numbers, shortest varints and no explicit zeros.
+ *
+ * <p>The first non-canonical byte throws {@link Refused}, which {@link Codec#decode} turns into a
+ * rejection. A length prefix is checked against the input before any memory is allocated.
  */
 public final class CanonicalReader {
   static final int VARINT = 0;
@@ -19,7 +19,7 @@ public final class CanonicalReader {
   private static final int MAX_VARINT_BYTES = 10;
   private static final int REPLACEMENT_CHARACTER = 0xFFFD;
 
-  /** Ends the reading of one input; never leaves {@link Codec}. */
+  /** Aborts decoding. {@link Codec} always catches it. */
   static final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -42,7 +42,7 @@ public final class CanonicalReader {
     this.bytes = bytes;
   }
 
-  /** How many bytes have been read. */
+  /** Returns the number of bytes read so far. */
   int at() {
     return at;
   }
@@ -51,13 +51,16 @@ public final class CanonicalReader {
     return bytes.length();
   }
 
-  /** A varint of at most 64 bits in its shortest form; it may be negative as a {@code long}. */
+  /**
+   * Reads a varint of at most 64 bits in its shortest form. The result may be negative as a {@code
+   * long}.
+   */
   long varint(String type, int end) {
     int start = at;
     long value = 0;
     for (int i = 0; i < MAX_VARINT_BYTES; i++) {
       if (at >= end) {
-        throw refused(type, start, "a varint that is cut off", "a whole one");
+        throw refused(type, start, "a truncated varint", "a complete varint");
       }
       byte next = bytes.at(at++);
       if (i == MAX_VARINT_BYTES - 1 && (next & 0xFE) != 0) {
@@ -66,7 +69,7 @@ public final class CanonicalReader {
       value |= (long) (next & 0x7F) << (7 * i);
       if (next >= 0) {
         if (next == 0 && i > 0) {
-          throw refused(type, start, "a varint with a needless last byte", "the shortest one");
+          throw refused(type, start, "a varint padded with a zero byte", "the shortest encoding");
         }
         return value;
       }
@@ -74,7 +77,10 @@ public final class CanonicalReader {
     throw refused(type, start, "a varint of more than 64 bits", "at most 64 bits");
   }
 
-  /** A number from 1 to {@code greatest}; a writer leaves out a zero. */
+  /**
+   * Reads a number from 1 to {@code greatest}. Zero is rejected because the canonical encoding
+   * omits it.
+   */
   long number(String type, int field, int end, long greatest) {
     int start = at;
     long value = varint(type, end);
@@ -83,12 +89,12 @@ public final class CanonicalReader {
           type,
           start,
           Long.toUnsignedString(value) + " in field " + field,
-          "1 to " + greatest + " (a zero is left out)");
+          "1 to " + greatest + " (zero must be omitted)");
     }
     return value;
   }
 
-  /** The end of the length-delimited value that begins here. */
+  /** Reads a length prefix and returns the offset at which its value ends. */
   int delimited(String type, int end) {
     int start = at;
     long length = varint(type, end);
@@ -99,21 +105,21 @@ public final class CanonicalReader {
     return at + (int) length;
   }
 
-  /** The bytes up to {@code end}. */
+  /** Reads the bytes up to offset {@code end}. */
   Bytes bytes(int end) {
     Bytes value = bytes.slice(at, end);
     at = end;
     return value;
   }
 
-  /** The UTF-8 text up to {@code end}. */
+  /** Reads UTF-8 text up to offset {@code end}. */
   String text(String type, int end) {
     int start = at;
     at = end;
     Bytes encoded = bytes.slice(start, end);
     String lenient = encoded.utf8();
     if (lenient.indexOf(REPLACEMENT_CHARACTER) < 0) {
-      return lenient; // nothing was malformed, and a strict decoder is slow to make
+      return lenient; // Valid UTF-8: skip the slow strict decoder.
     }
     try {
       return StandardCharsets.UTF_8
@@ -123,7 +129,7 @@ public final class CanonicalReader {
           .decode(ByteBuffer.wrap(encoded.toArray()))
           .toString();
     } catch (CharacterCodingException e) {
-      throw refused(type, start, "bytes that are no text", "UTF-8");
+      throw refused(type, start, "malformed text", "UTF-8");
     }
   }
 
@@ -131,7 +137,7 @@ public final class CanonicalReader {
     return new Refused(DecodingRejection.badLayout(type, offset, found, expected));
   }
 
-  /** The number of the next field, without consuming it. */
+  /** Returns the number of the next field without consuming it. */
   int peekField(String type, int end) {
     int start = at;
     long number = varint(type, end) >>> 3;

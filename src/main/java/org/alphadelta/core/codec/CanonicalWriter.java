@@ -4,11 +4,12 @@ import java.util.Arrays;
 import org.alphadelta.core.Bytes;
 
 /**
- * Writes protobuf wire format in one fixed layout: ascending fields; a zero scalar and an absent or
- * empty byte string are left out (as in proto3); repeated elements are always written. Numbers are
- * unsigned 64-bit varints; a negative one is a bug of the caller. Values are written by their
- * {@link Codec}; this class is used directly only for bytes that are hashed or signed and never
- * read. Source: the protobuf encoding specification.
+ * Writes the protobuf wire format in its canonical form. Fields are in ascending order. Zero
+ * scalars and empty byte strings are omitted, as in proto3, but elements of repeated fields are
+ * always written. Numbers must not be negative.
+ *
+ * <p>Most values are written through their {@link Codec}. Use this class directly only for bytes
+ * that are hashed or signed and never decoded.
  */
 public final class CanonicalWriter {
   private static final int MAX_VARINT = 10;
@@ -18,10 +19,10 @@ public final class CanonicalWriter {
   private int size;
   private int lastField;
 
-  /** An unsigned number; zero is left out. */
+  /** Writes an unsigned number, or nothing if it is zero. */
   public CanonicalWriter uint(int field, long value) {
     if (value < 0) {
-      throw new IllegalStateException("field " + field + " is unsigned, found " + value);
+      throw new IllegalStateException("field " + field + " must not be negative, found " + value);
     }
     ascend(field);
     if (value != 0) {
@@ -31,7 +32,7 @@ public final class CanonicalWriter {
     return this;
   }
 
-  /** A byte string; an empty one is left out. */
+  /** Writes a byte string, or nothing if it is empty. */
   public CanonicalWriter bytes(int field, Bytes value) {
     ascend(field);
     if (!value.isEmpty()) {
@@ -44,24 +45,24 @@ public final class CanonicalWriter {
     return bytes(field, Bytes.utf8(value));
   }
 
-  /** A nested message or one element of a repeated one; written even when empty. */
+  /** Writes a nested message or one element of a repeated message field, even if it is empty. */
   public CanonicalWriter message(int field, Canonical value) {
     return element(field, value.canonical());
   }
 
-  /** One element of a repeated byte string; written even when empty. */
+  /** Writes one element of a repeated bytes field, even if it is empty. */
   public CanonicalWriter element(int field, Bytes value) {
     ascend(field);
     delimited(field, value);
     return this;
   }
 
-  /** A nested message, written in place. */
+  /** Writes a nested message directly into this buffer. */
   <V> void nested(int field, V value, Codec<V> codec) {
     ascend(field);
     tag(field, CanonicalReader.LENGTH_DELIMITED);
-    // Most values are shorter than 128 bytes: reserve one byte for the length, and move the value
-    // when its length takes more.
+    // Most values are shorter than 128 bytes, so reserve one byte for the length. Shift the value
+    // afterwards if its length needs more bytes.
     reserve(1);
     int start = ++size;
     lastField = 0;
@@ -86,7 +87,8 @@ public final class CanonicalWriter {
 
   private void ascend(int field) {
     if (field < lastField) {
-      throw new IllegalStateException("field " + field + " written after field " + lastField);
+      throw new IllegalStateException(
+          "field " + field + " must be written before field " + lastField);
     }
     lastField = field;
   }

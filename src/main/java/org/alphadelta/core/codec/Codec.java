@@ -5,16 +5,17 @@ import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 
 /**
- * The one definition of a type's bytes: its fields in ascending order, the constructor that takes
- * them, and the most bytes of one value. Writing and strict reading follow from it. Decoding is
- * total: the result for any bytes is a value whose canonical form they are, or a rejection. Whether
- * a decoded value's claims are true is checked elsewhere.
+ * Defines the canonical binary encoding of a type: its fields, its constructor and its maximum
+ * size.
  *
- * <p>A codec is made with {@link #of} (fields and constructor, for the numbers of fields that some
- * type has) or with {@link #union} (a sealed family whose members have no field number in common).
+ * <p>Decoding never throws. It returns a value if the input is exactly that value's canonical
+ * encoding, and a rejection otherwise. It does not verify signatures or hashes.
+ *
+ * <p>Create a codec with {@link #of} for a record, or with {@link #union} for a sealed type whose
+ * subtypes use different field numbers.
  */
 public abstract class Codec<T> {
-  /** Cap of a value without lists: headers, votes, transfers, parameters. Bytes. */
+  /** The size limit in bytes for values without lists, such as headers, votes and transfers. */
   public static final int SMALL_BYTES = 1024;
 
   private final String type;
@@ -25,15 +26,12 @@ public abstract class Codec<T> {
     this.cap = cap;
   }
 
-  /** The noun that rejections use for this type. */
+  /** Returns the name of this type, as it appears in rejections. */
   public final String type() {
     return type;
   }
 
-  /**
-   * Most bytes of one value, unless the caller of {@link #decode(Bytes, int)} chooses another
-   * limit.
-   */
+  /** Returns the default size limit of an encoded value, in bytes. */
   public final int cap() {
     return cap;
   }
@@ -44,12 +42,12 @@ public abstract class Codec<T> {
     return out.toBytes();
   }
 
-  /** Decodes with this type's own cap. */
+  /** Decodes the input, applying this type's default size limit. */
   public final Decoded<T> decode(Bytes input) {
     return decode(input, cap);
   }
 
-  /** Decodes at most {@code most} bytes, which may be less or more than this type's cap. */
+  /** Decodes the input, applying a size limit of {@code most} bytes instead of the default. */
   public final Decoded<T> decode(Bytes input, int most) {
     if (input.length() > most) {
       return new Decoded.Malformed<>(DecodingRejection.tooLarge(type, input.length(), most));
@@ -66,7 +64,9 @@ public abstract class Codec<T> {
     }
   }
 
-  /** The lines of this type's message in the published schema, by ascending number. */
+  /**
+   * Returns this type's fields as the published protobuf schema declares them, by ascending number.
+   */
   public abstract List<Field.Line> lines();
 
   abstract void write(CanonicalWriter out, T value);
@@ -74,7 +74,7 @@ public abstract class Codec<T> {
   /** Reads a value from the reader's position up to {@code end}. */
   abstract T read(CanonicalReader in, int end);
 
-  /** Whether this type has a field {@code number}. */
+  /** Returns whether this type has a field with this number. */
   abstract boolean holds(int number);
 
   @Override
@@ -82,38 +82,42 @@ public abstract class Codec<T> {
     return type;
   }
 
-  /** The same bytes for values of another type. */
+  /**
+   * Returns a codec for another type that uses this encoding, given conversions in both directions.
+   */
   public final <R> Codec<R> as(Function<T, R> from, Function<R, T> to) {
     return new MappedCodec<>(this, from, to);
   }
 
   /**
-   * A sealed family whose members' fields share one message and have different numbers. A family
-   * with default methods defines its members' codecs itself, because a member's class is
-   * initialized after its family's.
+   * Starts a codec for a sealed type whose subtypes share one protobuf message and use different
+   * field numbers.
+   *
+   * <p>A sealed interface with default methods must create the codecs of its subtypes itself,
+   * because Java initializes the interface before the subtypes.
    */
   public static <T> UnionCodec.Members<T> union(String type, int cap, Class<T> sealed) {
     return new UnionCodec.Members<>(type, cap, sealed);
   }
 
-  /** A value without fields. */
+  /** Creates a codec for a type without fields. */
   public static <T> Codec<T> of(String type, int cap, Constructors.Of0<T> make) {
     return made(type, cap, read -> make.of(), List.of());
   }
 
-  /** A value of 1 field. */
+  /** Creates a codec for a type with 1 field. */
   public static <T, A> Codec<T> of(
       String type, int cap, Field<T, A> a, Constructors.Of1<T, A> make) {
     return made(type, cap, r -> make.of(r.of(a)), List.of(a));
   }
 
-  /** A value of 2 fields. */
+  /** Creates a codec for a type with 2 fields. */
   public static <T, A, B> Codec<T> of(
       String type, int cap, Field<T, A> a, Field<T, B> b, Constructors.Of2<T, A, B> make) {
     return made(type, cap, r -> make.of(r.of(a), r.of(b)), List.of(a, b));
   }
 
-  /** A value of 3 fields. */
+  /** Creates a codec for a type with 3 fields. */
   public static <T, A, B, C> Codec<T> of(
       String type,
       int cap,
@@ -124,7 +128,7 @@ public abstract class Codec<T> {
     return made(type, cap, r -> make.of(r.of(a), r.of(b), r.of(c)), List.of(a, b, c));
   }
 
-  /** A value of 4 fields. */
+  /** Creates a codec for a type with 4 fields. */
   public static <T, A, B, C, D> Codec<T> of(
       String type,
       int cap,
@@ -136,7 +140,7 @@ public abstract class Codec<T> {
     return made(type, cap, r -> make.of(r.of(a), r.of(b), r.of(c), r.of(d)), List.of(a, b, c, d));
   }
 
-  /** A value of 5 fields. */
+  /** Creates a codec for a type with 5 fields. */
   public static <T, A, B, C, D, E> Codec<T> of(
       String type,
       int cap,
@@ -153,7 +157,7 @@ public abstract class Codec<T> {
         List.of(a, b, c, d, e));
   }
 
-  /** A value of 6 fields. */
+  /** Creates a codec for a type with 6 fields. */
   public static <T, A, B, C, D, E, F> Codec<T> of(
       String type,
       int cap,
@@ -171,7 +175,7 @@ public abstract class Codec<T> {
         List.of(a, b, c, d, e, f));
   }
 
-  /** A value of 7 fields. */
+  /** Creates a codec for a type with 7 fields. */
   public static <T, A, B, C, D, E, F, G> Codec<T> of(
       String type,
       int cap,
@@ -190,7 +194,7 @@ public abstract class Codec<T> {
         List.of(a, b, c, d, e, f, g));
   }
 
-  /** A value of 8 fields. */
+  /** Creates a codec for a type with 8 fields. */
   public static <T, A, B, C, D, E, F, G, H> Codec<T> of(
       String type,
       int cap,
@@ -210,7 +214,7 @@ public abstract class Codec<T> {
         List.of(a, b, c, d, e, f, g, h));
   }
 
-  /** A value of 9 fields. */
+  /** Creates a codec for a type with 9 fields. */
   public static <T, A, B, C, D, E, F, G, H, I> Codec<T> of(
       String type,
       int cap,
@@ -233,7 +237,7 @@ public abstract class Codec<T> {
         List.of(a, b, c, d, e, f, g, h, i));
   }
 
-  /** A value of 11 fields. */
+  /** Creates a codec for a type with 11 fields. */
   public static <T, A, B, C, D, E, F, G, H, I, J, K> Codec<T> of(
       String type,
       int cap,
@@ -259,7 +263,7 @@ public abstract class Codec<T> {
         List.of(a, b, c, d, e, f, g, h, i, j, k));
   }
 
-  /** A value of 15 fields. */
+  /** Creates a codec for a type with 15 fields. */
   public static <T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O> Codec<T> of(
       String type,
       int cap,

@@ -1,76 +1,79 @@
 package org.alphadelta.core.codec;
 
-/** Constructors by their number of components. */
+/**
+ * Functional interfaces for record constructors, one for each number of arguments that {@link
+ * Codec#of} supports.
+ */
 public final class Constructors {
   private Constructors() {}
 
-  /** Makes a value without components. */
+  /** A constructor without arguments. */
   @FunctionalInterface
   public interface Of0<T> {
     T of();
   }
 
-  /** Makes a value of 1 component. */
+  /** A constructor with 1 argument. */
   @FunctionalInterface
   public interface Of1<T, A> {
     T of(A a);
   }
 
-  /** Makes a value of 2 components. */
+  /** A constructor with 2 arguments. */
   @FunctionalInterface
   public interface Of2<T, A, B> {
     T of(A a, B b);
   }
 
-  /** Makes a value of 3 components. */
+  /** A constructor with 3 arguments. */
   @FunctionalInterface
   public interface Of3<T, A, B, C> {
     T of(A a, B b, C c);
   }
 
-  /** Makes a value of 4 components. */
+  /** A constructor with 4 arguments. */
   @FunctionalInterface
   public interface Of4<T, A, B, C, D> {
     T of(A a, B b, C c, D d);
   }
 
-  /** Makes a value of 5 components. */
+  /** A constructor with 5 arguments. */
   @FunctionalInterface
   public interface Of5<T, A, B, C, D, E> {
     T of(A a, B b, C c, D d, E e);
   }
 
-  /** Makes a value of 6 components. */
+  /** A constructor with 6 arguments. */
   @FunctionalInterface
   public interface Of6<T, A, B, C, D, E, F> {
     T of(A a, B b, C c, D d, E e, F f);
   }
 
-  /** Makes a value of 7 components. */
+  /** A constructor with 7 arguments. */
   @FunctionalInterface
   public interface Of7<T, A, B, C, D, E, F, G> {
     T of(A a, B b, C c, D d, E e, F f, G g);
   }
 
-  /** Makes a value of 8 components. */
+  /** A constructor with 8 arguments. */
   @FunctionalInterface
   public interface Of8<T, A, B, C, D, E, F, G, H> {
     T of(A a, B b, C c, D d, E e, F f, G g, H h);
   }
 
-  /** Makes a value of 9 components. */
+  /** A constructor with 9 arguments. */
   @FunctionalInterface
   public interface Of9<T, A, B, C, D, E, F, G, H, I> {
     T of(A a, B b, C c, D d, E e, F f, G g, H h, I i);
   }
 
-  /** Makes a value of 11 components. */
+  /** A constructor with 11 arguments. */
   @FunctionalInterface
   public interface Of11<T, A, B, C, D, E, F, G, H, I, J, K> {
     T of(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j, K k);
   }
 
-  /** Makes a value of 15 components. */
+  /** A constructor with 15 arguments. */
   @FunctionalInterface
   public interface Of15<T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O> {
     T of(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j, K k, L l, M m, N n, O o);

@@ -3,15 +3,15 @@ package org.alphadelta.core.codec;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Result of decoding bytes that somebody else chose: a value or a rejection. */
+/** The result of decoding untrusted bytes: a value or a rejection. */
 public sealed interface Decoded<T> {
-  /** The bytes were exactly the canonical form of {@code value}. */
+  /** The input was exactly the canonical encoding of {@code value}. */
   record Ok<T>(T value) implements Decoded<T> {}
 
-  /** The bytes are not a value's canonical form. */
+  /** The input is not the canonical encoding of any value. */
   record Malformed<T>(DecodingRejection rejection) implements Decoded<T> {}
 
-  /** The value, or empty, for callers to whom the reason does not matter. */
+  /** Returns the value, or empty if decoding failed. */
   default Optional<T> toOptional() {
     return switch (this) {
       case Ok<T> ok -> Optional.of(ok.value);
@@ -27,9 +27,9 @@ public sealed interface Decoded<T> {
   }
 
   /**
-   * The value of bytes that this node wrote and checked before.
+   * Returns the value. Use this only for bytes that this node wrote or has already checked.
    *
-   * @throws IllegalArgumentException with the rejection's sentence
+   * @throws IllegalArgumentException if decoding failed
    */
   default T orThrow() {
     return switch (this) {

@@ -2,17 +2,17 @@ package org.alphadelta.core.codec;
 
 import org.alphadelta.core.Rejection;
 
-/** Why bytes cannot be decoded. */
+/** The reason why bytes could not be decoded. */
 public record DecodingRejection(Kind kind, String found, String expected) implements Rejection {
-  /** Kinds that callers treat differently. */
+  /** The kinds of decoding failure that callers tell apart. */
   public enum Kind {
-    /** More bytes than the type may have; nothing was parsed. */
+    /** The input exceeds the type's size limit, so nothing was parsed. */
     TOO_LARGE("too-large"),
-    /** A list has more elements than its field may. */
+    /** A list has more elements than its field allows. */
     TOO_MANY("too-many"),
-    /** The bytes are not in the layout of the type. */
+    /** The input is not a canonical encoding of the type. */
     BAD_LAYOUT("bad-layout"),
-    /** The layout is right, but the value is impossible. */
+    /** The encoding is correct, but the type's constructor rejected the values. */
     IMPOSSIBLE("impossible-value");
 
     private final String code;
@@ -39,7 +39,10 @@ public record DecodingRejection(Kind kind, String found, String expected) implem
         "at most " + cap);
   }
 
-  /** {@code offset} is the first wrong byte, counted from 0 over the whole input. */
+  /**
+   * Rejects a non-canonical encoding. {@code offset} is the position of the first wrong byte in the
+   * whole input, counted from 0.
+   */
   public static DecodingRejection badLayout(
       String type, int offset, String found, String expected) {
     return new DecodingRejection(
@@ -47,10 +50,6 @@ public record DecodingRejection(Kind kind, String found, String expected) implem
   }
 
   public static DecodingRejection impossible(String type, String reason) {
-    String found = "found ";
-    return new DecodingRejection(
-        Kind.IMPOSSIBLE,
-        reason.startsWith(found) ? reason.substring(found.length()) : reason,
-        "a possible " + type);
+    return new DecodingRejection(Kind.IMPOSSIBLE, "invalid " + type + ": " + reason, "");
   }
 }

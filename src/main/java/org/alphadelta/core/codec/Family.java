@@ -10,9 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The members of a sealed family, each with its field number, its name in the published schema and
- * its codec. A member of the sealed type without a case here is a bug that ends the program at its
- * first use.
+ * Maps each subtype of a sealed type to a field number, a schema name and a codec, like a protobuf
+ * {@code oneof}. A missing subtype is a bug and throws when the table is built.
  */
 public final class Family<V> {
   private record Case<V>(
@@ -38,12 +37,12 @@ public final class Family<V> {
     cases.forEach(c -> byNumber.put(c.number, c));
   }
 
-  /** Starts the table of a sealed type's members. */
+  /** Starts the table for a sealed type. */
   public static <V> Builder<V> of(Class<V> sealed) {
     return new Builder<>(sealed);
   }
 
-  /** Collects members by ascending field number. */
+  /** Collects the subtypes, which must be added by ascending field number. */
   public static final class Builder<V> {
     private final Class<V> sealed;
     private final List<Case<V>> cases = new ArrayList<>();
@@ -54,29 +53,36 @@ public final class Family<V> {
 
     public <W extends V> Builder<V> with(int number, String name, Class<W> type, Codec<W> codec) {
       if (!cases.isEmpty() && number <= cases.getLast().number) {
-        throw new IllegalStateException("field numbers ascend, found " + number + " of " + sealed);
+        throw new IllegalStateException(
+            "field numbers must ascend, found " + number + " of " + sealed);
       }
       cases.add(
-          new Case<>(number, name, type, Objects.requireNonNull(codec, "a cycle of classes")));
+          new Case<>(
+              number,
+              name,
+              type,
+              Objects.requireNonNull(
+                  codec, "codec is not initialized yet; check for a class initialization cycle")));
       return this;
     }
 
     /**
-     * Completes the family.
+     * Builds the table.
      *
-     * @throws IllegalStateException when a member of the sealed type has no case
+     * @throws IllegalStateException if a subtype of the sealed type was not added
      */
     public Family<V> complete() {
       Set<Class<?>> missing = members(sealed);
       cases.forEach(c -> missing.remove(c.type));
       if (!missing.isEmpty() || cases.isEmpty()) {
-        throw new IllegalStateException("no field for " + missing + " of " + sealed);
+        throw new IllegalStateException(
+            "no field number is assigned to " + missing + " of " + sealed);
       }
       return new Family<>(sealed, cases);
     }
   }
 
-  /** The concrete members of a sealed type. */
+  /** Returns all concrete subtypes of a sealed type. */
   static Set<Class<?>> members(Class<?> sealed) {
     Class<?>[] permitted = sealed.getPermittedSubclasses();
     if (permitted == null) {
@@ -102,7 +108,7 @@ public final class Family<V> {
   Codec<? extends V> codec(int number) {
     Case<V> found = byNumber.get(number);
     if (found == null) {
-      throw new IllegalStateException("no field " + number + " in " + sealed);
+      throw new IllegalStateException("there is no field number " + number + " in " + sealed);
     }
     return found.codec;
   }
@@ -114,7 +120,8 @@ public final class Family<V> {
         return;
       }
     }
-    throw new IllegalStateException("no field for " + value.getClass() + " of " + sealed);
+    throw new IllegalStateException(
+        "no field number is assigned to " + value.getClass() + " of " + sealed);
   }
 
   List<Field.Line> lines() {

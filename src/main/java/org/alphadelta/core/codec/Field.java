@@ -7,11 +7,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One component of a value of type {@code T}: its field number, its bytes and its accessor. Made
- * once, in the value's {@link Codec}.
+ * Describes one field of type {@code T} for its {@link Codec}: the field number, the encoding and
+ * the accessor.
  */
 public abstract class Field<T, V> {
-  /** One line of the published schema. {@code most} is 0 for a field that is not repeated. */
+  /**
+   * One field declaration of the published protobuf schema. {@code most} is the maximum length of a
+   * repeated field, and 0 for other fields.
+   */
   public record Line(
       int number, String name, FieldType.Schema schema, int most, Optional<Codec<?>> message) {}
 
@@ -26,31 +29,31 @@ public abstract class Field<T, V> {
     this.last = last;
   }
 
-  /** A component that is always present; a zero or empty scalar is left out. */
+  /** Creates a required field. A zero or empty scalar is omitted from the encoding. */
   public static <T, V> Field<T, V> of(
       int number, String name, FieldType<V> type, Function<T, V> get) {
     return new Single<>(number, name, type, get);
   }
 
   /**
-   * A component that may be absent. When present, its bytes are not empty and its number is not
-   * zero.
+   * Creates an optional field. A present scalar must not be zero or empty, because it would be read
+   * back as absent.
    */
   public static <T, V> Field<T, Optional<V>> optional(
       int number, String name, FieldType<V> type, Function<T, Optional<V>> get) {
     return new Maybe<>(number, name, type, get);
   }
 
-  /** A list of at most {@code most} elements, each written even when empty. */
+  /** Creates a repeated field of at most {@code most} elements. Empty elements are written too. */
   public static <T, V> Field<T, List<V>> list(
       int number, String name, int most, FieldType<V> type, Function<T, List<V>> get) {
     return new Many<>(number, name, most, type, get);
   }
 
   /**
-   * Exactly one member of a closed family, each under a field number of its own.
+   * Creates a {@code oneof} field that holds exactly one subtype of a sealed type.
    *
-   * @param cases every member, by ascending field number
+   * @param cases the field number of each subtype
    */
   public static <T, V> Field<T, V> oneOf(Family<V> cases, Function<T, V> get) {
     return new OneOf<>(cases, get);
@@ -70,11 +73,14 @@ public abstract class Field<T, V> {
 
   abstract boolean isRepeated();
 
-  /** The component so far, after another occurrence of the field. */
+  /**
+   * Reads one occurrence of the field and combines it with the earlier occurrences in {@code
+   * before}.
+   */
   abstract Object read(
       CanonicalReader in, String type, int number, int end, @Nullable Object before);
 
-  /** The component, when all fields have been read. */
+  /** Returns the field's final value once the whole message has been read. */
   abstract V finished(CanonicalReader in, String type, @Nullable Object read);
 
   abstract void write(CanonicalWriter out, T value);
@@ -238,7 +244,7 @@ public abstract class Field<T, V> {
     @Override
     Object read(CanonicalReader in, String owner, int field, int end, @Nullable Object before) {
       if (before != null) {
-        throw in.refused(owner, in.at(), "a second member in field " + field, "one");
+        throw in.refused(owner, in.at(), "a second oneof alternative in field " + field, "one");
       }
       return family.codec(field).read(in, in.delimited(owner, end));
     }
@@ -247,7 +253,8 @@ public abstract class Field<T, V> {
     @SuppressWarnings("unchecked")
     V finished(CanonicalReader in, String owner, @Nullable Object read) {
       if (read == null) {
-        throw in.refused(owner, in.at(), "none of the fields " + first() + " to " + last(), "one");
+        throw in.refused(
+            owner, in.at(), "none of the oneof fields " + first() + " to " + last(), "one");
       }
       return (V) read;
     }

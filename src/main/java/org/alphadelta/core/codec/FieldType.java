@@ -11,11 +11,11 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 
 /**
- * How a component is encoded in a field: its type in the published schema, its bytes, and the
- * meaning of an absent field. As in proto3, a zero or empty scalar is left out.
+ * Defines how a field's value is encoded: its protobuf type, its bytes, and its default when
+ * absent. As in proto3, a zero or empty scalar is omitted.
  */
 public abstract class FieldType<V> {
-  /** Scalar types of the published schema. */
+  /** The field types that the published protobuf schema uses. */
   public enum Schema {
     BOOL,
     UINT32,
@@ -25,10 +25,10 @@ public abstract class FieldType<V> {
     MESSAGE
   }
 
-  /** 63 of the 64 bits: our numbers are not negative. */
+  /** A {@code uint64} limited to 63 bits, so that it fits a non-negative {@code long}. */
   public static final FieldType<Long> UINT64 = new Unsigned(Schema.UINT64, Long.MAX_VALUE);
 
-  /** 31 of the 32 bits. */
+  /** A {@code uint32} limited to 31 bits, so that it fits a non-negative {@code int}. */
   public static final FieldType<Integer> UINT32 =
       new Unsigned(Schema.UINT32, Integer.MAX_VALUE).as(Math::toIntExact, Integer::longValue);
 
@@ -49,26 +49,29 @@ public abstract class FieldType<V> {
     this.schema = schema;
   }
 
-  /** The member of an enum, or of another closed family, that a 32-bit number stands for. */
+  /** Returns the field type for an enum that is encoded as a 32-bit number. */
   public static <E> FieldType<E> numbered(
       String what, LongFunction<Optional<E>> ofNumber, ToIntFunction<E> number) {
     return UINT32.as(
         found ->
             ofNumber
                 .apply(found)
-                .orElseThrow(
-                    () ->
-                        new IllegalArgumentException(
-                            "found " + what + " " + found + ", expected a known one")),
+                .orElseThrow(() -> new IllegalArgumentException("unknown " + what + found)),
         number::applyAsInt);
   }
 
-  /** A nested value; always written, and refused when absent. */
+  /**
+   * Returns the field type for a nested message. It is always written, and decoding fails if it is
+   * absent.
+   */
   public static <V> FieldType<V> message(Codec<V> codec) {
     return new Nested<>(codec);
   }
 
-  /** The same bytes for values of another type. */
+  /**
+   * Returns a field type for another Java type that uses this encoding, given conversions in both
+   * directions.
+   */
   public final <R> FieldType<R> as(Function<V, R> from, Function<R, V> to) {
     return new Mapped<>(this, from, to);
   }
@@ -77,7 +80,7 @@ public abstract class FieldType<V> {
     return schema;
   }
 
-  /** The codec of a nested message; empty for a scalar. */
+  /** Returns the codec of a nested message, or empty for a scalar. */
   Optional<Codec<?>> nested() {
     return Optional.empty();
   }
@@ -89,17 +92,17 @@ public abstract class FieldType<V> {
     };
   }
 
-  /** Reads a value whose first byte after the tag is next. */
+  /** Reads a value. The reader is positioned just after the field's tag. */
   abstract V read(CanonicalReader in, String type, int field, int end);
 
-  /** Reads one element of a list, where nothing is left out. */
+  /** Reads one element of a repeated field. Unlike a scalar field, an element may be empty. */
   abstract V readElement(CanonicalReader in, String type, int field, int end);
 
   abstract void write(CanonicalWriter out, int field, V value);
 
   abstract void writeElement(CanonicalWriter out, int field, V value);
 
-  /** The value of an absent field. */
+  /** Returns the default value of an absent field. */
   abstract V absent(CanonicalReader in, String type, int field);
 
   private static final class Unsigned extends FieldType<Long> {
@@ -117,7 +120,7 @@ public abstract class FieldType<V> {
 
     @Override
     Long readElement(CanonicalReader in, String type, int field, int end) {
-      throw new IllegalStateException("lists of numbers have no layout here");
+      throw new IllegalStateException("repeated numeric fields are not supported");
     }
 
     @Override
@@ -127,7 +130,7 @@ public abstract class FieldType<V> {
 
     @Override
     void writeElement(CanonicalWriter out, int field, Long value) {
-      throw new IllegalStateException("lists of numbers have no layout here");
+      throw new IllegalStateException("repeated numeric fields are not supported");
     }
 
     @Override
@@ -281,13 +284,14 @@ public abstract class FieldType<V> {
   }
 
   /**
-   * The end of a length-delimited scalar; an empty one is refused, because a writer leaves it out.
+   * Returns the end offset of a length-delimited scalar. An empty scalar is rejected because the
+   * canonical encoding omits it.
    */
   private static int filled(CanonicalReader in, String type, int field, int end) {
     int start = in.at();
     int stop = in.delimited(type, end);
     if (stop == in.at()) {
-      throw in.refused(type, start, "an empty field " + field, "it left out");
+      throw in.refused(type, start, "an empty field " + field, "empty fields to be omitted");
     }
     return stop;
   }

@@ -3,7 +3,9 @@ package org.alphadelta.core.codec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The codec of a type with fields in ascending order and a constructor that takes them. */
+/**
+ * The codec of a record: it reads the fields in ascending order and passes them to the constructor.
+ */
 final class FieldsCodec<T> extends Codec<T> {
   private final List<Field<T, ?>> fields;
   private final Constructor<T> constructor;
@@ -13,7 +15,8 @@ final class FieldsCodec<T> extends Codec<T> {
     int last = 0;
     for (Field<T, ?> field : fields) {
       if (field.first() <= last) {
-        throw new IllegalStateException(type + ": field " + field.first() + " after field " + last);
+        throw new IllegalStateException(
+            type + ": field " + field.first() + " must be declared before field " + last);
       }
       last = field.last();
     }
@@ -81,9 +84,7 @@ final class FieldsCodec<T> extends Codec<T> {
         : in.refused(type(), start, "unknown field " + number, "a field of " + type());
   }
 
-  /**
-   * The decoded components of one value, which its constructor takes in the order of the fields.
-   */
+  /** The decoded fields of one value, which the constructor takes in field order. */
   static final class Components {
     private final CanonicalReader in;
     private final String type;
@@ -96,13 +97,13 @@ final class FieldsCodec<T> extends Codec<T> {
       this.read = read;
     }
 
-    /** The next component, which is that of this field. */
+    /** Returns the value of the next field, which must be {@code field}. */
     <V> V of(Field<?, V> field) {
       return field.finished(in, type, read[taken++]);
     }
   }
 
-  /** Makes a value of what was read. */
+  /** Creates a value from its decoded fields. */
   @FunctionalInterface
   interface Constructor<T> {
     T make(Components read);

@@ -3,7 +3,7 @@ package org.alphadelta.core.codec;
 import java.util.List;
 import java.util.function.Function;
 
-/** The bytes of one type for the values of another. */
+/** A codec that converts values to another type and uses that type's encoding. */
 final class MappedCodec<T, R> extends Codec<R> {
   private final Codec<T> inner;
   private final Function<T, R> from;

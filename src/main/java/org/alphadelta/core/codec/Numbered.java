@@ -2,17 +2,20 @@ package org.alphadelta.core.codec;
 
 import java.util.Optional;
 
-/** A member of a closed family that a number stands for in bytes. */
+/** An enum constant that is encoded as a number. */
 public interface Numbered {
-  /** The place in the source, which an enum has. */
+  /** Returns the position of the constant, as {@link Enum#ordinal} does. */
   int ordinal();
 
-  /** From 1, in the order of the source. A test lists the numbers: a new member comes last. */
+  /**
+   * Returns the encoded number, counting from 1 in declaration order. Add new constants at the end,
+   * because a test pins the numbers.
+   */
   default int number() {
     return ordinal() + 1;
   }
 
-  /** The member with this number. */
+  /** Returns the constant with this number, if there is one. */
   static <E extends Enum<E> & Numbered> Optional<E> of(Class<E> family, long number) {
     return among(family.getEnumConstants(), number);
   }
@@ -27,12 +30,12 @@ public interface Numbered {
   }
 
   /**
-   * The members of a family as a field of a value.
+   * Returns the field type that encodes the constants of an enum.
    *
-   * @param what the noun of a member, for rejections
+   * @param what the name of the enum, as it appears in rejections
    */
   static <E extends Enum<E> & Numbered> FieldType<E> type(String what, Class<E> family) {
-    E[] members = family.getEnumConstants(); // a copy at each call
+    E[] members = family.getEnumConstants(); // Each call copies the array, so call it once.
     return FieldType.numbered(what, number -> among(members, number), Numbered::number);
   }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The codec of a sealed family whose members have no field number in common. */
+/** The codec of a sealed type whose subtypes use different field numbers. */
 public final class UnionCodec<T> extends Codec<T> {
   private final List<Class<?>> types;
   private final List<Codec<? extends T>> codecs;
@@ -44,7 +44,7 @@ public final class UnionCodec<T> extends Codec<T> {
     throw in.refused(type(), start, "field " + number, "a field of " + type());
   }
 
-  /** Collects the members of a family that {@link Codec#union} began. */
+  /** Collects the subtypes for {@link Codec#union}. */
   public static final class Members<T> {
     private final String type;
     private final int cap;
@@ -60,18 +60,25 @@ public final class UnionCodec<T> extends Codec<T> {
 
     public <W extends T> Members<T> with(Class<W> member, Codec<W> codec) {
       types.add(member);
-      codecs.add(Objects.requireNonNull(codec, "a cycle of classes"));
+      codecs.add(
+          Objects.requireNonNull(
+              codec, "codec is not initialized yet; check for a class initialization cycle"));
       return this;
     }
 
     /**
-     * Completes the codec.
+     * Builds the codec.
      *
-     * @throws IllegalStateException when a member is missing, or two have a field in common
+     * @throws IllegalStateException if a subtype is missing, or two subtypes share a field number
      */
     public Codec<T> complete() {
       if (!types.containsAll(Family.members(sealed))) {
-        throw new IllegalStateException("found " + types + " of " + sealed + ", expected all");
+        throw new IllegalStateException(
+            "the union has codecs only for "
+                + types
+                + " of "
+                + sealed
+                + "; add the missing subtypes");
       }
       long numbers = codecs.stream().flatMap(c -> c.lines().stream()).count();
       if (codecs.stream()
@@ -80,7 +87,7 @@ public final class UnionCodec<T> extends Codec<T> {
               .distinct()
               .count()
           != numbers) {
-        throw new IllegalStateException("two members of " + sealed + " have a field in common");
+        throw new IllegalStateException("two subtypes of " + sealed + " share a field number");
       }
       return new UnionCodec<>(type, cap, types, codecs);
     }

@@ -9,9 +9,11 @@ import org.alphadelta.ledger.LedgerRejections;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what a pool holds, and for whom. Governance has room of its own, with places for each
- * member. Of the room for transfers, sources that are no members take three quarters together and
- * half alone; a sender's queue is bounded whoever brings it.
+ * Counts the transactions in the mempool and enforces its limits.
+ *
+ * <p>Governance transactions have their own quota, so transfers cannot crowd them out. Sources that
+ * are not committee members may fill three quarters of the transfer quota together, and half of it
+ * each. Every sender also has its own limit.
  */
 final class PoolCapacity {
   static final int MAX_PER_SENDER = 1_000;
@@ -25,26 +27,36 @@ final class PoolCapacity {
   private int governance;
 
   /**
-   * @param most transfers
+   * Creates the counters for an empty mempool.
+   *
+   * @param most the maximum number of transfers
    */
   PoolCapacity(int most) {
     this.most = most;
   }
 
-  /** Why one more transaction of this sender and source has no room. */
+  /**
+   * Returns a rejection if another transaction from this sender and source would exceed a limit.
+   */
   Optional<Rejection> check(boolean governs, SenderQueue queue, TransactionPool.Source source) {
-    Optional<Rejection> ofSender = full("of this sender", queue.size(), MAX_PER_SENDER);
+    Optional<Rejection> ofSender =
+        full("transactions of this sender", queue.size(), MAX_PER_SENDER);
     if (governs) {
       return ofSender
-          .or(() -> full("governance of this sender", queue.governing(), MAX_GOVERNANCE_PER_SENDER))
-          .or(() -> full("governance", governance, MAX_GOVERNANCE));
+          .or(
+              () ->
+                  full(
+                      "governance transactions of this sender",
+                      queue.governing(),
+                      MAX_GOVERNANCE_PER_SENDER))
+          .or(() -> full("governance transactions", governance, MAX_GOVERNANCE));
     }
     Optional<Rejection> found = ofSender.or(() -> full("transfers", transfers, most));
     return source.member()
         ? found
         : found
-            .or(() -> full("transfers of others than members", transfersOfOthers, most - most / 4))
-            .or(() -> full("transfers of this source", of(source), most - most / 2));
+            .or(() -> full("transfers from non-members", transfersOfOthers, most - most / 4))
+            .or(() -> full("transfers from this source", of(source), most - most / 2));
   }
 
   private static Optional<Rejection> full(String what, int found, int most) {
@@ -77,7 +89,7 @@ final class PoolCapacity {
     }
   }
 
-  /** Nothing is kept of a source that has nothing here. */
+  /** Adds to a source's count. Returning null at zero removes the source from the map. */
   private static @Nullable Integer sum(int before, int by) {
     return before + by == 0 ? null : before + by;
   }

@@ -5,11 +5,11 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * A transaction that waits for a block.
+ * A transaction in the mempool.
  *
- * @param size canonical bytes
- * @param cost what its sender needs for it: amount and fee, nothing for governance
- * @param source who brought it
+ * @param size its encoded size in bytes
+ * @param cost the balance that it needs: amount plus fee for a transfer, or 0 for governance
+ * @param source the peer or local port that delivered it
  */
 record PooledTransaction(
     SignedTransaction signed, int size, long cost, TransactionPool.Source source) {

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.alphadelta.ledger.Account;
 
 /**
- * The waiting transactions of one sender: an unbroken line of sequence numbers from its next one
- * on, which its balance covers.
+ * The pending transactions of one sender. Their sequence numbers are consecutive, starting at the
+ * account's next number, and the account's balance covers them all.
  */
 final class SenderQueue {
   private final TreeMap<Long, PooledTransaction> waiting = new TreeMap<>();
@@ -22,7 +22,7 @@ final class SenderQueue {
     return waiting.size();
   }
 
-  /** How many of them are of governance. */
+  /** Returns the number of pending governance transactions. */
   int governing() {
     return governing;
   }
@@ -35,7 +35,7 @@ final class SenderQueue {
     return Optional.ofNullable(waiting.get(sequence));
   }
 
-  /** The account after everything that waits. */
+  /** Returns the account as it will be after all pending transactions. */
   Account after(Account account) {
     return waiting.isEmpty()
         ? account
@@ -48,7 +48,10 @@ final class SenderQueue {
     governing += last.governs() ? 1 : 0;
   }
 
-  /** Removes and returns what the account's new state has used up or no longer covers. */
+  /**
+   * Removes and returns the transactions whose sequence number the account has passed, or that its
+   * balance no longer covers.
+   */
   List<PooledTransaction> settle(Account account) {
     List<PooledTransaction> removed = remove(waiting.headMap(account.nextSequence()));
     while (reserved > account.balance()) {
@@ -57,7 +60,7 @@ final class SenderQueue {
     return removed;
   }
 
-  /** Removes and returns a transaction and those behind it, which cannot apply without it. */
+  /** Removes and returns a transaction and all later ones, which would be invalid without it. */
   List<PooledTransaction> cut(long sequence) {
     return remove(waiting.tailMap(sequence));
   }

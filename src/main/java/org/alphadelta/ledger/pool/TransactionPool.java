@@ -26,64 +26,71 @@ import org.alphadelta.ledger.Transaction;
 import org.alphadelta.ledger.TransactionRules;
 
 /**
- * One chain's transactions that wait for a block, each checked against the state that those before
- * it lead to. Confined to one thread.
+ * The mempool of one chain. Each transaction is validated against the state that the earlier
+ * pending transactions lead to. Not thread-safe.
  *
- * <p>A new transaction costs one signature and O(log n), whatever waits; a new block costs what it
- * holds. That works because a sender's queue is an unbroken line that its balance covers ({@link
- * SenderQueue}); money that is on its way to the sender counts once it is in a block. Only
- * governance, which has little room and depends on what others do, is judged again after each
- * block.
+ * <p>Adding a transaction costs one signature check and O(log n) work. A new block costs work in
+ * proportion to its own size. This is possible because a sender's balance must cover its whole
+ * {@link SenderQueue}, and incoming transfers count only once they are in a block. Only the few
+ * governance transactions are validated again after each block.
  */
 public final class TransactionPool {
-  /** Whoever brought a transaction: a peer by name, or a port of this node. */
+  /**
+   * The origin of a transaction: a peer or a port of this node, and whether it has a committee
+   * member's quota.
+   */
   public record Source(String name, boolean member) {}
 
-  /** Result of the checks that need no signature. */
+  /** The result of checking a transaction. */
   public sealed interface Check {
-    /** It applies after what waits, if its signature is valid. */
+    /** The transaction is valid after the pending ones, provided that its signature is valid. */
     record Applies() implements Check {}
 
-    /** It waits already. */
+    /** The transaction is already in the mempool. */
     record Known() implements Check {}
 
     record Refused(Rejection rejection) implements Check {}
   }
 
-  private final PoolCapacity room;
+  private final PoolCapacity capacity;
   private final Map<PublicKey, SenderQueue> queues = new LinkedHashMap<>();
 
-  /** What waits of governance, in the order in which it came. */
+  /** The pending governance transactions, in order of arrival. */
   private final Set<PooledTransaction> governing = new LinkedHashSet<>();
 
   private ChainState state;
   private BlockContext next;
 
-  /** After everything that waits. */
+  /** The governance state after all pending transactions. */
   private GovernanceState governance;
 
   /**
-   * @param most transfers that may wait
-   * @param next context of the next block on this state
+   * Creates an empty mempool.
+   *
+   * @param most the maximum number of pending transfers
+   * @param next the context of the next block on this state
    */
   public TransactionPool(int most, ChainState state, BlockContext next) {
-    this.room = new PoolCapacity(most);
+    this.capacity = new PoolCapacity(most);
     this.state = state;
     this.next = next;
     this.governance = opening();
   }
 
-  /** How many transactions wait. */
+  /** Returns the number of pending transactions. */
   public int size() {
-    return room.taken();
+    return capacity.taken();
   }
 
-  /** The sequence number that a sender's next transaction must carry. */
+  /**
+   * Returns the sequence number that a sender's next transaction must carry, counting its pending
+   * transactions.
+   */
   public long nextSequence(PublicKey sender) {
     return queue(sender).after(state.account(sender)).nextSequence();
   }
 
-  /** Everything but the signature. */
+  /** Checks everything about a transaction except its signature. */
   public Check check(SignedTransaction signed, Source source) {
     Transaction transaction = signed.transaction();
     SenderQueue queue = queue(transaction.sender());
@@ -98,7 +105,7 @@ public final class TransactionPool {
     }
     Account account = queue.after(state.account(transaction.sender()));
     return TransactionRules.checkForm(signed, signed.canonical().length(), next.chain(), account)
-        .or(() -> room.check(PooledTransaction.governs(transaction), queue, source))
+        .or(() -> capacity.check(PooledTransaction.governs(transaction), queue, source))
         .or(() -> checkPayload(transaction, account))
         .<Check>map(Check.Refused::new)
         .orElseGet(Check.Applies::new);
@@ -115,7 +122,10 @@ public final class TransactionPool {
         : Optional.empty();
   }
 
-  /** A recipient may have become too rich since the transaction came. */
+  /**
+   * Checks that a transfer does not overflow the recipient's balance, which may have grown since
+   * the transfer arrived.
+   */
   private Optional<Rejection> checkRecipient(Transaction transaction) {
     return transaction.payload()
                 instanceof Payload.TransferPublic(PublicKey to, long amount, var memo)
@@ -129,8 +139,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Everything but the signatures of transactions that came together, each after those before it.
-   * The pool does not change.
+   * Checks a batch without verifying signatures or changing the mempool. Each transaction is
+   * checked as if the valid ones before it had been added.
    */
   public List<Check> check(List<SignedTransaction> batch, Source source) {
     GovernanceState before = governance;
@@ -143,12 +153,12 @@ public final class TransactionPool {
         held.add(hold(signed, source));
       }
     }
-    held.reversed().forEach(this::cut); // each is the last of its sender
+    held.reversed().forEach(this::cut); // undo: each is its sender's last
     governance = before;
     return List.copyOf(checks);
   }
 
-  /** Checks everything, and holds the transaction if it applies. */
+  /** Checks a transaction, including its signature, and adds it if it is valid. */
   public Check add(SignedTransaction signed, Source source, SignatureVerifier verifier) {
     Check check = check(signed, source);
     if (!(check instanceof Check.Applies)) {
@@ -169,7 +179,7 @@ public final class TransactionPool {
     PooledTransaction one =
         new PooledTransaction(signed, signed.canonical().length(), cost, source);
     queues.computeIfAbsent(signed.transaction().sender(), key -> new SenderQueue()).add(one);
-    room.added(one);
+    capacity.added(one);
     if (one.governs()) {
       governing.add(one);
       govern(one);
@@ -177,7 +187,10 @@ public final class TransactionPool {
     return one;
   }
 
-  /** A new state, after a block with these transactions. */
+  /**
+   * Moves to the state after a new block, and drops the transactions that are included or no longer
+   * valid.
+   */
   public void advance(ChainState after, BlockContext context, List<SignedTransaction> included) {
     state = after;
     next = context;
@@ -194,8 +207,8 @@ public final class TransactionPool {
   }
 
   /**
-   * What the next block may hold, in the order to try it: senders take turns, those with governance
-   * first.
+   * Returns the candidates for the next block, round-robin over senders. Senders with governance
+   * transactions come first.
    */
   public List<SignedTransaction> candidates() {
     Set<PublicKey> senders = new LinkedHashSet<>();
@@ -223,7 +236,10 @@ public final class TransactionPool {
     return List.copyOf(chosen);
   }
 
-  /** Applies governance that waits; false when it no longer applies. */
+  /**
+   * Applies a pending transaction to the projected governance state. Returns false if it is no
+   * longer valid.
+   */
   private boolean govern(PooledTransaction one) {
     return switch (TransactionRules.govern(
         next.governance(), governance, one.signed().transaction())) {
@@ -249,7 +265,7 @@ public final class TransactionPool {
   }
 
   private void removed(PublicKey sender, List<PooledTransaction> gone) {
-    gone.forEach(room::removed);
+    gone.forEach(capacity::removed);
     gone.forEach(governing::remove);
     if (queue(sender).size() == 0) {
       queues.remove(sender);

@@ -14,65 +14,74 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 
 /**
- * Decides which peer is asked for which final blocks, and keeps responses until they are applied.
- * Time comes in as an argument; {@link Ledger} decides whether a block is valid, and the result is
- * reported back here. Confined to one thread.
+ * Decides which peer to ask for missing blocks, and buffers the responses until they are applied.
+ * The caller passes in the time and reports whether each block was valid. Not thread-safe.
  *
- * <p>Peers lie about heights (rule 18). A claimed height is a reason to ask and nothing else:
- * however high it is, claimants take turns, newcomers come last, one is asked at a time, and each
- * has one answer per request. A peer that does not answer in time, or only with useless blocks, is
- * suspended, twice as long each time, and is asked only when every other claimant is suspended too.
- * So a stalling peer costs one timeout and then nothing while any other can help.
+ * <p>Peers can lie about their height (consensus rule 18), so a higher claim gives no priority.
+ * Peers that claim to be ahead are asked round-robin, one at a time, with newly connected peers
+ * last.
  *
- * <p>Strangers are as many as they like, so they have no turn while another claimant is awake, and
- * the answer of one is not waited for then.
+ * <p>A peer that times out or sends useless blocks is suspended, with exponential backoff. It is
+ * asked during its suspension only if all other candidates are suspended too.
  *
- * @param <P> a connection; a peer that reconnects is another one
+ * <p>An attacker can create any number of untrusted peers. They are therefore asked only if no
+ * member or configured peer is available, and their pending response never delays a request to such
+ * a peer.
+ *
+ * @param <P> a connection; a peer that reconnects counts as a new peer
  */
 public final class BlockSync<P> {
-  /** Most blocks of one response. */
+  /** The maximum number of blocks in one response. */
   public static final int MAX_BLOCKS = 50;
 
-  /** A node one block behind gives agreement this long before it requests the block from peers. */
+  /**
+   * How long a node that is one block behind waits for consensus before it requests the block from
+   * peers.
+   */
   static final long PATIENCE_MILLIS = 400;
 
   static final long ANSWER_MILLIS = 3_000;
   static final long REST_MILLIS = 3_000;
   private static final int MOST_DOUBLINGS = 4;
 
-  /** Before every time of a clock that may begin anywhere. */
+  /** A time before all others. Zero would not do, because a monotonic clock may be negative. */
   private static final long NEVER = Long.MIN_VALUE;
 
-  /** While every peer is suspended, a failure is followed by a pause of this length. */
+  /** The delay after a failure before a suspended peer may be asked. */
   static final long PAUSE_MILLIS = 150;
 
-  /** Request blocks from this height on from this peer. */
+  /**
+   * A request to send to {@code peer}, for up to {@code count} blocks starting at height {@code
+   * from}.
+   */
   public record Ask<P>(P peer, long from, int count) {}
 
   /**
-   * @param askedFrom the request that is not answered yet; 0 when there is none
+   * The sync state of one peer.
+   *
+   * @param askedFrom the first height of the pending request, or 0 if there is none
    */
-  private record Standing(
-      long claim, long turn, int failures, long restsUntilMillis, long askedFrom) {
-    Standing claiming(long height) {
-      return new Standing(height, turn, failures, restsUntilMillis, askedFrom);
+  private record PeerState(
+      long claim, long turn, int failures, long suspendedUntilMillis, long askedFrom) {
+    PeerState claiming(long height) {
+      return new PeerState(height, turn, failures, suspendedUntilMillis, askedFrom);
     }
 
-    Standing asked(long next, long from) {
-      return new Standing(claim, next, failures, restsUntilMillis, from);
+    PeerState asked(long next, long from) {
+      return new PeerState(claim, next, failures, suspendedUntilMillis, from);
     }
 
-    Standing answered() {
-      return new Standing(claim, turn, failures, restsUntilMillis, 0);
+    PeerState answered() {
+      return new PeerState(claim, turn, failures, suspendedUntilMillis, 0);
     }
 
-    Standing helped() {
-      return new Standing(claim, turn, 0, NEVER, askedFrom);
+    PeerState helped() {
+      return new PeerState(claim, turn, 0, NEVER, askedFrom);
     }
 
-    Standing failed(long nowMillis) {
+    PeerState failed(long nowMillis) {
       long rest = REST_MILLIS << Math.min(failures, MOST_DOUBLINGS);
-      return new Standing(claim, turn, failures + 1, nowMillis + rest, askedFrom);
+      return new PeerState(claim, turn, failures + 1, nowMillis + rest, askedFrom);
     }
   }
 
@@ -81,8 +90,8 @@ public final class BlockSync<P> {
   private record Asked<P>(P peer, long untilMillis) {}
 
   private final Optional<PublicKey> self;
-  private final Predicate<P> stranger;
-  private final Map<P, Standing> standings = new LinkedHashMap<>();
+  private final Predicate<P> untrusted;
+  private final Map<P, PeerState> states = new LinkedHashMap<>();
   private final Deque<Offer<P>> offers = new ArrayDeque<>();
   private Optional<Asked<P>> asked = Optional.empty();
   private long turns;
@@ -90,43 +99,45 @@ public final class BlockSync<P> {
   private long silentUntilMillis;
 
   /**
-   * @param self this validator, which may leave the chain
-   * @param stranger whether a peer is neither a member nor pinned
+   * Creates the sync state of one chain.
+   *
+   * @param self this node's validator key, used to stop syncing if the validator leaves the chain
+   * @param untrusted tests whether a peer is neither a committee member nor a configured peer
    */
-  public BlockSync(Optional<PublicKey> self, Predicate<P> stranger, long nowMillis) {
+  public BlockSync(Optional<PublicKey> self, Predicate<P> untrusted, long nowMillis) {
     this.self = self;
-    this.stranger = stranger;
+    this.untrusted = untrusted;
     this.advancedAtMillis = nowMillis;
     this.silentUntilMillis = nowMillis;
   }
 
   public void joined(P peer) {
-    standings.put(peer, new Standing(0, turns++, 0, NEVER, 0));
+    states.put(peer, new PeerState(0, turns++, 0, NEVER, 0));
   }
 
   public void left(P peer) {
-    standings.remove(peer);
+    states.remove(peer);
     asked = asked.filter(a -> !a.peer().equals(peer));
   }
 
-  /** The peers to tell when this node has another block. */
+  /** Returns the peers to notify when this node has a new block. */
   public List<P> peers() {
-    return List.copyOf(standings.keySet());
+    return List.copyOf(states.keySet());
   }
 
   public void claimed(P peer, long height) {
-    standings.computeIfPresent(peer, (p, s) -> s.claiming(Math.max(s.claim(), height)));
+    states.computeIfPresent(peer, (p, s) -> s.claiming(Math.max(s.claim(), height)));
   }
 
   /**
-   * A leaver needs this chain up to the split and no further; nobody needs more than a concluded
-   * chain has.
+   * Returns whether no more blocks are needed, because the chain has concluded or this validator
+   * has left it in an upgrade.
    */
   public boolean finished(ChainHead head) {
     return head.concluded() || self.filter(head::departed).isPresent();
   }
 
-  /** The request to send now, if any; called periodically and after each answer. */
+  /** Returns the request to send now, if any. Call it periodically and after each response. */
   public Optional<Ask<P>> due(ChainHead head, long nowMillis) {
     giveUp(nowMillis);
     if (finished(head) || next(head).isPresent()) {
@@ -137,14 +148,14 @@ public final class BlockSync<P> {
         choose(head.height() + (patient ? 1 : 0), nowMillis).filter(this::mayBeAsked);
     chosen.ifPresent(
         peer -> {
-          standings.computeIfPresent(peer, (p, s) -> s.asked(turns++, head.nextHeight()));
+          states.computeIfPresent(peer, (p, s) -> s.asked(turns++, head.nextHeight()));
           asked = Optional.of(new Asked<>(peer, nowMillis + ANSWER_MILLIS));
         });
     return chosen.map(peer -> new Ask<>(peer, head.nextHeight(), MAX_BLOCKS));
   }
 
   private boolean mayBeAsked(P peer) {
-    return asked.isEmpty() || (stranger.test(asked.get().peer()) && !stranger.test(peer));
+    return asked.isEmpty() || (untrusted.test(asked.get().peer()) && !untrusted.test(peer));
   }
 
   private void giveUp(long nowMillis) {
@@ -154,41 +165,45 @@ public final class BlockSync<P> {
   }
 
   private Optional<P> choose(long above, long nowMillis) {
-    List<Map.Entry<P, Standing>> claimants =
-        standings.entrySet().stream().filter(e -> e.getValue().claim() > above).toList();
+    List<Map.Entry<P, PeerState>> claimants =
+        states.entrySet().stream().filter(e -> e.getValue().claim() > above).toList();
     Optional<P> awake =
         claimants.stream()
-            .filter(e -> e.getValue().restsUntilMillis() <= nowMillis)
+            .filter(e -> e.getValue().suspendedUntilMillis() <= nowMillis)
             .min(
-                Comparator.comparing((Map.Entry<P, Standing> e) -> stranger.test(e.getKey()))
+                Comparator.comparing((Map.Entry<P, PeerState> e) -> untrusted.test(e.getKey()))
                     .thenComparingLong(e -> e.getValue().turn()))
             .map(Map.Entry::getKey);
     if (awake.isPresent() || nowMillis < silentUntilMillis) {
       return awake;
     }
     return claimants.stream()
-        .min(Comparator.comparingLong(e -> e.getValue().restsUntilMillis()))
+        .min(Comparator.comparingLong(e -> e.getValue().suspendedUntilMillis()))
         .map(Map.Entry::getKey);
   }
 
-  /** Whether this peer owes an answer; of others none need be read. */
+  /**
+   * Returns whether a response from this peer is pending. Responses from other peers need not be
+   * decoded.
+   */
   public boolean awaits(P peer) {
-    return Optional.ofNullable(standings.get(peer)).filter(s -> s.askedFrom() > 0).isPresent();
+    return Optional.ofNullable(states.get(peer)).filter(s -> s.askedFrom() > 0).isPresent();
   }
 
   /**
-   * An answer, also a late one. Blocks that were not requested, or that do not follow, are dropped.
+   * Handles a response, even a late one. Blocks that were not requested or are not consecutive are
+   * dropped.
    */
   public void answered(P peer, List<CertifiedBlock> blocks, ChainHead head, long nowMillis) {
-    long from = Optional.ofNullable(standings.get(peer)).map(Standing::askedFrom).orElse(0L);
+    long from = Optional.ofNullable(states.get(peer)).map(PeerState::askedFrom).orElse(0L);
     if (from == 0) {
       return;
     }
-    standings.computeIfPresent(peer, (p, s) -> s.answered());
+    states.computeIfPresent(peer, (p, s) -> s.answered());
     asked = asked.filter(a -> !a.peer().equals(peer));
     List<CertifiedBlock> following = following(blocks, head.nextHeight());
     if (following.isEmpty() && from == head.nextHeight()) {
-      standings.computeIfPresent(peer, (p, s) -> s.claiming(0));
+      states.computeIfPresent(peer, (p, s) -> s.claiming(0));
       failed(peer, nowMillis);
     } else if (next(head).isEmpty()) {
       following.forEach(block -> offers.add(new Offer<>(block, Optional.of(peer))));
@@ -205,13 +220,16 @@ public final class BlockSync<P> {
     return following;
   }
 
-  /** Agreement decided this block here, and it cannot be applied yet. */
+  /** Buffers a block that local consensus decided but that cannot be applied yet. */
   public void keep(CertifiedBlock decided) {
     offers.clear();
     offers.add(new Offer<>(decided, Optional.empty()));
   }
 
-  /** The block to apply next; it stays until {@link #advanced} or {@link #refused}. */
+  /**
+   * Returns the block to apply next. It stays buffered until {@link #advanced} or {@link #refused}
+   * is called.
+   */
   public Optional<CertifiedBlock> next(ChainHead head) {
     if (finished(head)) {
       offers.clear();
@@ -222,17 +240,22 @@ public final class BlockSync<P> {
     return Optional.ofNullable(offers.peekFirst()).map(Offer::block);
   }
 
-  /** A block from here or from agreement was applied; {@code head} is the head after it. */
+  /**
+   * Records that a block from sync or from consensus was applied. {@code head} is the head after
+   * it.
+   */
   public void advanced(ChainHead head, long nowMillis) {
     advancedAtMillis = nowMillis;
     Optional.ofNullable(offers.peekFirst())
         .filter(offer -> offer.block().block().height() == head.height())
         .flatMap(Offer::from)
-        .ifPresent(peer -> standings.computeIfPresent(peer, (p, s) -> s.helped()));
+        .ifPresent(peer -> states.computeIfPresent(peer, (p, s) -> s.helped()));
     next(head);
   }
 
-  /** The block from {@link #next} is not final; returns its sender, if that was a peer. */
+  /**
+   * Records that the block from {@link #next} was rejected. Returns the peer that sent it, if any.
+   */
   public Optional<P> refused(long nowMillis) {
     Optional<P> from = Optional.ofNullable(offers.peekFirst()).flatMap(Offer::from);
     offers.clear();
@@ -241,7 +264,7 @@ public final class BlockSync<P> {
   }
 
   private void failed(P peer, long nowMillis) {
-    standings.computeIfPresent(peer, (p, s) -> s.failed(nowMillis));
+    states.computeIfPresent(peer, (p, s) -> s.failed(nowMillis));
     silentUntilMillis = nowMillis + PAUSE_MILLIS;
   }
 }

@@ -18,8 +18,8 @@ import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.tree.StateTree;
 
 /**
- * Snapshots of both chains of a pair. Delta's is anchored at Alpha's or later, so that a node that
- * begins with them has every Alpha block that Delta's next ones can name.
+ * Snapshots of both chains of a pair. The Delta block is anchored at or above the Alpha block, so a
+ * node that starts here can get every Alpha block that later Delta blocks refer to.
  */
 public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements Canonical {
   public static final int MAX_BYTES = 2 * StateSnapshot.MAX_BYTES + Codec.SMALL_BYTES;
@@ -39,7 +39,7 @@ public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements 
     };
   }
 
-  /** The trees of both chains that have entries. */
+  /** Returns the distinct roots of the non-empty state trees of both chains. */
   public Stream<Hash> trees() {
     return Stream.of(alpha, delta)
         .flatMap(snapshot -> snapshot.trees().stream())
@@ -47,7 +47,7 @@ public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements 
         .distinct();
   }
 
-  /** Why a node must not begin here. */
+  /** Verifies both snapshots and Delta's anchor. Returns empty if a node may start from them. */
   public Optional<Rejection> check(
       GenesisPairId pair, Committee founders, SignatureVerifier verifier) {
     long anchor = delta.header().anchor().map(Anchor::height).orElse(0L);
@@ -61,8 +61,8 @@ public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements 
                     : Optional.of(
                         Rejection.of(
                             "snapshot-wrong",
-                            "a delta block anchored at " + anchor,
-                            "one anchored at " + alpha.header().height() + " or later")));
+                            "a Delta snapshot anchored at Alpha height " + anchor,
+                            "an anchor at " + alpha.header().height() + " or later")));
   }
 
   @Override

@@ -9,17 +9,20 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 
 /**
- * All entries below one node of a {@link StateTree}, in the order of their paths: the unit in which
- * a state travels. A {@link StatePart} says which node that is.
+ * All entries below one node of a {@link StateTree}, ordered by path. State is transferred between
+ * nodes in these chunks. A {@link StatePart} identifies the tree node.
  */
 public record StateChunk(List<Entry> entries) implements Canonical {
-  /** Keys and values of a chunk together, unless it has a single entry. Bytes. */
+  /** The maximum total size of a chunk's keys and values in bytes, unless it has a single entry. */
   public static final int CONTENT_BYTES = 192 * 1024;
 
-  /** A chunk with its framing, or the largest value alone. */
+  /**
+   * The size limit of an encoded chunk. It leaves space for framing, or for the largest single
+   * value.
+   */
   public static final int MAX_BYTES = 2 * CONTENT_BYTES;
 
-  /** No key is shorter than 32 bytes. */
+  /** The maximum number of entries, given that every key has at least 32 bytes. */
   private static final int MAX_ENTRIES = CONTENT_BYTES / 32;
 
   /** A key in UTF-8 and the canonical bytes of its value. */

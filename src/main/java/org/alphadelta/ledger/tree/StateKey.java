@@ -3,8 +3,8 @@ package org.alphadelta.ledger.tree;
 import java.util.Comparator;
 
 /**
- * Key in a chain's state: program, mapping and key, as queries name them. Sorted by these, in that
- * order.
+ * A key in a chain's state, as queries name it: program, mapping and key. Keys sort by these three
+ * fields in that order.
  */
 public record StateKey(String program, String mapping, String key) implements Comparable<StateKey> {
   private static final Comparator<StateKey> ORDER =

@@ -4,14 +4,14 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 
-/** A node of a {@link StateTree}; nodes never change and are shared by all trees that hold them. */
+/** A node of a {@link StateTree}. Nodes are immutable and shared between versions of a tree. */
 public sealed interface StateNode {
   Bytes LEAF = Bytes.of((byte) 0);
   Bytes BRANCH = Bytes.of((byte) 1);
 
   Hash hash();
 
-  /** What is above no entry: 32 zero bytes. */
+  /** An empty subtree. Its hash is 32 zero bytes. */
   record Empty() implements StateNode {
     private static final Hash ZERO = Hash.of(new byte[Hash.LENGTH]);
 
@@ -21,7 +21,10 @@ public sealed interface StateNode {
     }
   }
 
-  /** An entry. {@code path}, the hash of its key, leads from the root to it, highest bit first. */
+  /**
+   * One entry. {@code path} is the hash of its key, whose bits lead from the root to this leaf,
+   * highest bit first.
+   */
   record Leaf(Bytes key, Bytes value, Hash path, Hash hash) implements StateNode {
     public static Leaf of(Bytes key, Bytes value) {
       Hash path = Sha256.plain(key);
@@ -33,7 +36,10 @@ public sealed interface StateNode {
     }
   }
 
-  /** Two or more entries: {@code zero} holds those whose path has 0 at this depth. */
+  /**
+   * A subtree of two or more entries. {@code zero} holds those whose path has a 0 bit at this
+   * depth, and {@code one} the others.
+   */
   record Branch(StateNode zero, StateNode one, Hash hash) implements StateNode {
     public static Branch of(StateNode zero, StateNode one) {
       return new Branch(zero, one, hash(zero.hash(), one.hash()));
@@ -44,6 +50,6 @@ public sealed interface StateNode {
     }
   }
 
-  /** A leaf or branch that a store keeps under this number, and which is read when it is needed. */
+  /** A reference to a leaf or branch that the store keeps under this number and loads on demand. */
   record Stored(long number, Hash hash) implements StateNode {}
 }

@@ -12,11 +12,12 @@ import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 
 /**
- * A {@link StateTree} in parts that together hold all of its entries, in the order of their paths.
- * Its {@link #root} tells whether the outline is that of a tree; each part then proves its chunk.
+ * The table of contents for downloading a {@link StateTree}: a list of parts, ordered by path, that
+ * together cover all entries. The outline is verified against the tree's root, and each chunk
+ * against its part.
  */
 public record StateOutline(List<StatePart> parts) implements Canonical {
-  /** Enough for 25 million accounts. */
+  /** The maximum number of parts, enough for 25 million accounts. */
   public static final int MAX_PARTS = 16 * 1024;
 
   public static final int MAX_BYTES = 96 * MAX_PARTS;
@@ -34,15 +35,18 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
   }
 
   /**
-   * The hash of the tree's root.
+   * Computes the tree's root hash from the parts.
    *
-   * @throws IllegalArgumentException when parts overlap or leave something out
+   * @throws IllegalArgumentException if the parts overlap or leave a gap
    */
   public Hash root() {
     return tree(part -> new Stored(0, part.hash())).hash();
   }
 
-  /** Whether this is an outline of the tree with that root, as a peer says. */
+  /**
+   * Returns whether this outline, which may come from an untrusted peer, describes the tree with
+   * the given root.
+   */
   public boolean isOf(Hash root) {
     try {
       return root().equals(root);
@@ -51,12 +55,15 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
     }
   }
 
-  /** The number of entries in the tree. */
+  /** Returns the number of entries in the tree. */
   public long entries() {
     return parts.stream().mapToLong(StatePart::entries).sum();
   }
 
-  /** The tree's root, made of the nodes of its parts, which are asked for in their order. */
+  /**
+   * Builds the tree and returns its root. {@code nodes} is called for each part in order, and
+   * supplies that part's subtree.
+   */
   public StateNode tree(Function<StatePart, StateNode> nodes) {
     return new Walk(parts, nodes).whole();
   }
@@ -66,7 +73,7 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
     return CODEC.encode(this);
   }
 
-  /** Joins parts to the nodes above them, from left to right. */
+  /** Builds the branches above the parts, from left to right. */
   private static final class Walk {
     private final List<StatePart> parts;
     private final Function<StatePart, StateNode> nodes;
@@ -82,7 +89,10 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
     StateNode whole() {
       StateNode root = node(0);
       if (next < parts.size()) {
-        throw new IllegalArgumentException("found " + parts.get(next) + " after the last part");
+        throw new IllegalArgumentException(
+            "the state outline has the extra part "
+                + parts.get(next)
+                + " after the tree is complete");
       }
       return root;
     }
@@ -92,7 +102,7 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
           || parts.get(next).depth() < depth
           || !parts.get(next).prefix().equals(Hash.of(prefix))) {
         throw new IllegalArgumentException(
-            "found no part at " + Hash.of(prefix) + " and depth " + depth);
+            "the state outline has no part at prefix " + Hash.of(prefix) + " and depth " + depth);
       }
       StatePart part = parts.get(next);
       if (part.depth() == depth) {
@@ -107,7 +117,8 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
       StateNode one = node(depth + 1);
       prefix[depth / Byte.SIZE] &= (byte) ~bit;
       if (entries - before < 2) {
-        throw new IllegalArgumentException("found a branch above fewer than two entries");
+        throw new IllegalArgumentException(
+            "the state outline has a branch with fewer than two entries");
       }
       return Branch.of(zero, one);
     }

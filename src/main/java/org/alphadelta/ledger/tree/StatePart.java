@@ -12,10 +12,11 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 
 /**
- * A node of a {@link StateTree} whose entries travel as one {@link StateChunk}.
+ * Describes a subtree of a {@link StateTree} whose entries are transferred as one {@link
+ * StateChunk}.
  *
- * @param prefix the path to the node, its bits from {@code depth} on zero
- * @param entries how many are below it; the hash proves only whether there are any
+ * @param prefix the path to the subtree; its bits from {@code depth} on are zero
+ * @param entries the claimed number of entries; the hash proves only whether it is zero
  */
 public record StatePart(Hash prefix, int depth, int entries, Hash hash) implements Canonical {
   private static final int MAX_DEPTH = Hash.LENGTH * Byte.SIZE;
@@ -34,11 +35,17 @@ public record StatePart(Hash prefix, int depth, int entries, Hash hash) implemen
     boolean empty = hash.equals(StateTree.EMPTY.root().hash());
     if (depth < 0 || depth > MAX_DEPTH || entries < 0 || empty != (entries == 0)) {
       throw new IllegalArgumentException(
-          "found a part with hash " + hash + " at depth " + depth + " of " + entries + " entries");
+          "inconsistent state part: hash "
+              + hash
+              + " at depth "
+              + depth
+              + " with "
+              + entries
+              + " entries");
     }
   }
 
-  /** The node, made of its entries; a rejection when they are others. */
+  /** The result of verifying a chunk: the subtree built from its entries, or a rejection. */
   public sealed interface Content {
     default Optional<StateNode> node() {
       return this instanceof Right(StateNode made) ? Optional.of(made) : Optional.empty();
@@ -49,7 +56,10 @@ public record StatePart(Hash prefix, int depth, int entries, Hash hash) implemen
     record Wrong(Rejection why) implements Content {}
   }
 
-  /** Compares a chunk with this node. Never throws, whatever chunk a peer chose. */
+  /**
+   * Verifies that a chunk holds exactly this subtree's entries. A malformed chunk is rejected and
+   * never throws.
+   */
   public Content check(StateChunk chunk) {
     List<Leaf> leaves = chunk.leaves();
     Optional<Leaf> astray = leaves.stream().filter(leaf -> !isAbove(leaf.path())).findAny();
@@ -58,7 +68,10 @@ public record StatePart(Hash prefix, int depth, int entries, Hash hash) implemen
       ascending &= leaves.get(i - 1).path().compareTo(leaves.get(i).path()) < 0;
     }
     if (astray.isPresent() || !ascending) {
-      return wrong("a chunk of " + leaves.size() + " entries that are not those below it");
+      return wrong(
+          "a chunk of "
+              + leaves.size()
+              + " entries that are out of order or outside the requested subtree");
     }
     StateNode node = StateTree.subtree(depth, leaves);
     return node.hash().equals(hash)

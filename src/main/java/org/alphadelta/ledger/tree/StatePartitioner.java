@@ -10,8 +10,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 
 /**
- * Divides the entries of a {@link StateTree} into its largest parts that fit a {@link StateChunk}.
- * It reads them once, in the order of their paths, and holds few of them.
+ * Divides a {@link StateTree} into the largest subtrees that fit in a {@link StateChunk}. It reads
+ * the entries once, in path order, and keeps only a few chunks in memory.
  */
 public final class StatePartitioner {
   private final Iterator<Leaf> sorted;
@@ -26,17 +26,20 @@ public final class StatePartitioner {
     this.second = read();
   }
 
-  /** {@code out} takes the parts, perhaps not in their order. */
+  /**
+   * Divides the sorted leaves into parts and returns their outline. {@code out} receives each part
+   * with its chunk, not necessarily in order.
+   */
   public static StateOutline divide(Iterator<Leaf> sorted, BiConsumer<StatePart, StateChunk> out) {
     StatePartitioner division = new StatePartitioner(sorted, out);
     Piece all = division.first.isEmpty() ? Open.EMPTY : division.below(0);
     return new StateOutline(division.parts(all, 0, Hash.of(new byte[Hash.LENGTH])));
   }
 
-  /** What is below a node. */
+  /** The result of partitioning one subtree. */
   private sealed interface Piece {}
 
-  /** Few entries, which may still become one part with others. */
+  /** A small subtree that may still be merged with its sibling into one part. */
   private record Open(List<Leaf> leaves, long bytes) implements Piece {
     static final Open EMPTY = new Open(List.of(), 0);
 
@@ -62,7 +65,10 @@ public final class StatePartitioner {
     return taken;
   }
 
-  /** Takes all entries that share the first bits of the next one's path, as many as the depth. */
+  /**
+   * Consumes and partitions all entries whose paths share their first {@code depth} bits with the
+   * next entry.
+   */
   private Piece below(int depth) {
     Hash path = first.orElseThrow().path();
     if (second.filter(leaf -> StateTree.share(leaf.path(), path, depth)).isEmpty()) {
@@ -93,7 +99,7 @@ public final class StatePartitioner {
     };
   }
 
-  /** The first bits of a path, as many as the depth, then one more, then zeros. */
+  /** Returns the first {@code depth} bits of a path, followed by {@code bit} and then zeros. */
   private static Hash prefix(Hash path, int depth, boolean bit) {
     byte[] prefix = new byte[Hash.LENGTH];
     for (int i = 0; i <= depth; i++) {

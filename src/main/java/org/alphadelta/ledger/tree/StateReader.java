@@ -5,19 +5,19 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 
-/** Port to the stored nodes of one {@link StateTree}. */
+/** Loads the stored nodes of one {@link StateTree}. */
 @FunctionalInterface
 public interface StateReader {
   /**
-   * The content of a node.
+   * Loads a node.
    *
-   * @throws IllegalArgumentException when it is damaged, or no longer kept
+   * @throws IllegalArgumentException if the node is damaged or has been pruned
    */
   StateNode read(Stored node);
 
   /**
-   * An entry, and the numbers of the stored nodes above it. Nodes never change, so the entry is
-   * also in every other version of the tree that has one of them.
+   * A lookup result: an entry and the numbers of the stored nodes on its path. Nodes are immutable,
+   * so any version of the tree that contains one of these nodes has the same entry.
    */
   record Found(Bytes key, Bytes value, List<Long> above) {
     public Found {
@@ -25,10 +25,12 @@ public interface StateReader {
     }
   }
 
-  /** A reader may remember this; no result changes. */
+  /** Offers a lookup result for caching. A reader may ignore it. */
   default void remember(Found found) {}
 
-  /** What was found for this key in some version of the tree, if it is remembered. */
+  /**
+   * Returns the cached lookup result for a key, if any. It may be from another version of the tree.
+   */
   default Optional<Found> recall(Bytes key) {
     return Optional.empty();
   }

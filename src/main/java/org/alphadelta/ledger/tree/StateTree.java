@@ -19,17 +19,19 @@ import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 
 /**
- * The entries of one mapping as a compact sparse Merkle tree, in the manner of the Jellyfish Merkle
- * Tree (Diem, 2021): a subtree of one entry is that entry's leaf. Immutable; a changed tree shares
- * all nodes that lead to no change, so k changes among n entries cost O(k log n) hashes and reads.
- * No entry is ever removed.
+ * The entries of one mapping as an immutable, compact sparse Merkle tree, like Diem's Jellyfish
+ * Merkle Tree (2021). A subtree with one entry is just that entry's leaf.
+ *
+ * <p>An updated tree shares all unchanged nodes, so k changes among n entries cost O(k log n)
+ * hashes and reads. Entries are never removed.
  */
 public final class StateTree {
   public static final StateTree EMPTY =
       new StateTree(
           new Empty(),
           stored -> {
-            throw new IllegalStateException("a tree in memory has no stored node, found " + stored);
+            throw new IllegalStateException(
+                "an in-memory tree cannot load the stored node " + stored);
           },
           List.of());
 
@@ -43,7 +45,7 @@ public final class StateTree {
     this.replaced = replaced;
   }
 
-  /** A tree that a store keeps; {@code reader} returns the content of its nodes. */
+  /** Returns a tree whose nodes are loaded from a store through {@code reader}. */
   public static StateTree stored(StateNode root, StateReader reader) {
     return new StateTree(root, reader, List.of());
   }
@@ -52,7 +54,9 @@ public final class StateTree {
     return root;
   }
 
-  /** Numbers of the stored nodes that the tree once read from a store has and this one has not. */
+  /**
+   * Returns the numbers of the stored nodes that updates have replaced since the tree was loaded.
+   */
   public List<Long> replaced() {
     return replaced;
   }
@@ -81,7 +85,10 @@ public final class StateTree {
     }
   }
 
-  /** The nodes beside the way to a path, from the root down, and where it ends: no branch. */
+  /**
+   * The result of following a path: the sibling hashes from the root down, and the leaf or empty
+   * node at its end.
+   */
   public record Way(List<Hash> siblings, StateNode end) {}
 
   public Way way(Hash path) {
@@ -107,11 +114,13 @@ public final class StateTree {
         forEach(branch.one(), action);
       }
       case Empty empty -> {}
-      case Stored stored -> throw new IllegalStateException("read twice: " + stored);
+      case Stored stored ->
+          throw new IllegalStateException(
+              "the store returned a reference instead of a node: " + stored);
     }
   }
 
-  /** All entries in the order of their paths, each read when it is taken. */
+  /** Iterates over all entries in path order, loading them lazily. */
   public Iterator<Leaf> leaves() {
     Deque<StateNode> ahead = new ArrayDeque<>(List.of(root));
     return new Iterator<>() {
@@ -139,7 +148,7 @@ public final class StateTree {
     };
   }
 
-  /** This tree with some values added or replaced, by key. */
+  /** Returns this tree with the given entries added or replaced. */
   public StateTree with(Map<Bytes, Bytes> values) {
     if (values.isEmpty()) {
       return this;
@@ -156,14 +165,14 @@ public final class StateTree {
     return after == root ? this : new StateTree(after, reader, List.copyOf(gone));
   }
 
-  /** A leaf, or what stands for it, and where it belongs. */
+  /** A leaf, or a reference to a stored leaf, with its path. */
   private record Placed(Hash path, StateNode leaf) {
     static final Comparator<Placed> ORDER = Comparator.comparing(Placed::path);
   }
 
   /**
-   * The node at a depth after changes that all belong below it, sorted by path; the same one when
-   * they change nothing.
+   * Applies changes, sorted by path, to the subtree {@code at}. Returns the same node if they
+   * change nothing.
    */
   private StateNode with(StateNode at, int depth, List<Placed> changes, List<Long> gone) {
     if (changes.isEmpty()) {
@@ -185,11 +194,13 @@ public final class StateTree {
         forget(at, gone);
         yield Branch.of(zero, one);
       }
-      case Stored stored -> throw new IllegalStateException("read twice: " + stored);
+      case Stored stored ->
+          throw new IllegalStateException(
+              "the store returned a reference instead of a node: " + stored);
     };
   }
 
-  /** The changes and, unless one of them replaces it, the leaf that was there alone. */
+  /** Returns the changes plus the existing leaf {@code at}, unless a change replaces that leaf. */
   private static List<Placed> withLeaf(
       StateNode at, Hash path, List<Placed> changes, List<Long> gone) {
     if (changes.stream().anyMatch(change -> change.path().equals(path))) {
@@ -208,7 +219,7 @@ public final class StateTree {
     }
   }
 
-  /** The subtree of these leaves alone. */
+  /** Builds the subtree that holds exactly these leaves. */
   private static StateNode join(int depth, List<Placed> leaves) {
     if (leaves.isEmpty()) {
       return new Empty();
@@ -222,7 +233,7 @@ public final class StateTree {
         join(depth + 1, leaves.subList(split, leaves.size())));
   }
 
-  /** How many of these, sorted by path, have 0 at a depth. */
+  /** Returns how many of the sorted leaves have a 0 bit at this depth. */
   private static int split(int depth, List<Placed> sorted) {
     int low = 0;
     int high = sorted.size();
@@ -237,12 +248,12 @@ public final class StateTree {
     return low;
   }
 
-  /** The node at a depth above these leaves alone, which are sorted by path. */
+  /** Builds the subtree at a depth from leaves that are sorted by path. */
   static StateNode subtree(int depth, List<Leaf> leaves) {
     return join(depth, leaves.stream().map(leaf -> new Placed(leaf.path(), leaf)).toList());
   }
 
-  /** Whether the first bits of two paths are equal, as many as the depth. */
+  /** Returns whether two paths share their first {@code depth} bits. */
   static boolean share(Hash one, Hash other, int depth) {
     return common(one, other) >= depth;
   }

@@ -203,7 +203,7 @@ public class CrashStories {
   void rule24_aGapBetweenSignStateAndLogStops() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2);
-    stage.logCutTo(1).powerLoss().start(1).stops("log and sign-state disagree");
+    stage.logCutTo(1).powerLoss().start(1).stops("disagree");
   }
 
   @Test
@@ -212,10 +212,7 @@ public class CrashStories {
     SignRecord ahead =
         SignRecord.fresh(EngineStage.CHAIN, stage.keys.get(3))
             .signed(new OwnMessage.OfVote(stage.vote(VoteType.PREVOTE, 7, 0, NIL, 3)));
-    new EngineStage(4, 3)
-        .withRecord(Optional.of(ahead))
-        .start(1)
-        .stops("the ledger only at height 1");
+    new EngineStage(4, 3).withRecord(Optional.of(ahead)).start(1).stops("ahead of the block store");
   }
 
   /** The log lacked the last message when the operator raised the watermark. */
@@ -253,7 +250,7 @@ public class CrashStories {
         .withRecord(Optional.of(SignRecord.fresh(EngineStage.CHAIN, stage.keys.get(3))))
         .restart()
         .start(1)
-        .stops("log and sign-state disagree");
+        .stops("disagree");
   }
 
   @Test
@@ -319,7 +316,9 @@ public class CrashStories {
   @Test
   void rule25_aLaterSignatureOfOurOwnStops() {
     EngineStage stage = new EngineStage(4, 3).start(1);
-    stage.answers(1, 0, List.of(stage.vote(VoteType.PREVOTE, 1, 2, VALUE_A, 3))).stops("not ours");
+    stage
+        .answers(1, 0, List.of(stage.vote(VoteType.PREVOTE, 1, 2, VALUE_A, 3)))
+        .stops("did not create");
   }
 
   @Test
@@ -336,7 +335,7 @@ public class CrashStories {
     EngineStage stage = new EngineStage(4, 3).start(1);
     stage
         .on(new EngineInput.SeeOwn(stage.vote(VoteType.PRECOMMIT, 9, 0, VALUE_A, 3)))
-        .stops("not ours");
+        .stops("did not create");
     assertThat(stage.start(10).effects()).isEmpty();
   }
 
@@ -361,12 +360,12 @@ public class CrashStories {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PROPOSE, 0);
     stage
         .hears(1, new ConsensusMessage.VoteMessage(stage.vote(VoteType.PREVOTE, 1, 0, VALUE_A, 3)))
-        .stops("not ours");
+        .stops("did not create");
   }
 
   @Test
   void rule25_aMissingSignStateStops() {
-    new EngineStage(4, 3).withRecord(Optional.empty()).start(1).stops("sign-state");
+    new EngineStage(4, 3).withRecord(Optional.empty()).start(1).stops("is missing");
   }
 
   @Test
@@ -375,6 +374,6 @@ public class CrashStories {
     SignRecord old = stage.record();
     stage.hearsVotes(VoteType.PREVOTE, 0, NIL, 0, 1, 2);
     assertThat(stage.votesSaid()).extracting(Vote::type).contains(VoteType.PRECOMMIT);
-    stage.withRecord(Optional.of(old)).restart().start(1).stops("log and sign-state disagree");
+    stage.withRecord(Optional.of(old)).restart().start(1).stops("disagree");
   }
 }

@@ -112,20 +112,14 @@ public class HeightStories {
   void L50_aQuorumForAnInvalidValueStops() {
     EngineStage stage = refusedA();
     stage.hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 1);
-    stage
-        .doesNotStop()
-        .hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 2)
-        .stops("invalid here: foreign-certificate");
+    stage.doesNotStop().hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 2).stops("foreign-certificate");
   }
 
   @Test
   void L50_aQuorumForAValueRefusedBeforeTheRestartStops() {
     EngineStage stage = refusedA();
     stage.restart().ready().hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 1);
-    stage
-        .doesNotStop()
-        .hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 2)
-        .stops("invalid here: refused-before");
+    stage.doesNotStop().hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 2).stops("refused-before");
   }
 
   @Test

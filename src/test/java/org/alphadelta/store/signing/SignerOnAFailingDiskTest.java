@@ -279,7 +279,7 @@ class SignerOnAFailingDiskTest {
     assertThat(effects.stream().filter(Effect.SafetyStop.class::isInstance).toList())
         .singleElement()
         .asString()
-        .contains("a valid signature of our own key", "restored");
+        .contains("this node did not create", "restored");
     assertThat(restored.signer.signatures).isZero();
     restored.staysSilent();
   }
