@@ -1,5 +1,7 @@
 package org.alphadelta.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -68,8 +70,11 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
     return send(HttpRequest.newBuilder(open.resolve(target)), BodyHandlers.ofByteArray());
   }
 
+  /** Sends a request, and checks the response against the OpenAPI document. */
   HttpResponse<String> send(HttpRequest.Builder request) {
-    return send(request, BodyHandlers.ofString());
+    HttpResponse<String> response = send(request, BodyHandlers.ofString());
+    assertThat(ApiSchemas.violations(response, response.body())).as(response.toString()).isEmpty();
+    return response;
   }
 
   private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {

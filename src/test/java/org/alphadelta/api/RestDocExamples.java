@@ -1,8 +1,6 @@
 package org.alphadelta.api;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -27,32 +25,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
 
 /**
- * The examples of {@code docs/rest.md}, fetched from a running node and compared with what the
- * document shows: the same keys and the same JSON types, whatever the values. An example is a
- * fenced block right after a comment that names its request:
+ * Sends the example requests of {@code docs/rest.md} to a running node. Both the real and the
+ * documented response must match the OpenAPI schema of the route. An example is a fenced block that
+ * follows a comment with its request:
  *
- * <pre>{@code <!-- GET /v1/proposals/{proposal} nullable=a.b,c[].d open=e -->}</pre>
+ * <pre>{@code <!-- GET /v1/proposals/{proposal} status=404 -->}</pre>
  *
- * <p>{@code nullable}: places that may be null; {@code open}: places that are not compared; {@code
- * status}: expected instead of 200 (GET) or 202 (POST); {@code body}: the JSON a POST carries;
- * {@code octets}: the bytes it carries, in hexadecimal digits. Braces are places that the caller
- * fills. A block of text is compared by the metric names in it; of those that are {@code nullable}
- * there may be none.
+ * <p>The caller supplies the placeholders in braces. The options are {@code status} (default: 200
+ * for GET, 202 for POST), {@code body} (JSON) and {@code octets} (a binary body in hexadecimal).
+ * Text blocks are compared by metric names, except for those that {@code optional} lists.
  */
 public final class RestDocExamples {
   private static final Pattern EXAMPLE =
       Pattern.compile(
           "<!-- (GET|POST) (\\S+)((?: \\S+=\\S+)*) -->\\s*```(json|text)\\n(.*?)```",
           Pattern.DOTALL);
-  private static final Pattern PLACE = Pattern.compile("\\{([a-z_]+)}");
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z_]+)}");
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final List<Example> examples;
 
-  /** One documented request and its answer. {@code options} are those of the comment. */
+  /** A documented request and its response. {@code options} come from the comment. */
   public record Example(
       String method, String target, Map<String, String> options, String kind, String answer) {
     boolean isAdmin() {
@@ -61,16 +57,6 @@ public final class RestDocExamples {
 
     int status() {
       return Integer.parseInt(options.getOrDefault("status", method.equals("GET") ? "200" : "202"));
-    }
-
-    JsonShape shape() {
-      return new JsonShape(places("nullable"), places("open"));
-    }
-
-    private Set<String> places(String option) {
-      return Optional.ofNullable(options.get(option))
-          .map(text -> Set.of(text.split(",")))
-          .orElse(Set.of());
     }
 
     @Override
@@ -126,17 +112,17 @@ public final class RestDocExamples {
     return only(Example::isAdmin);
   }
 
-  /** Without those that change something. */
+  /** Returns only the GET examples. */
   public RestDocExamples readOnly() {
     return only(example -> example.method().equals("GET"));
   }
 
-  /** The examples of one target, as it is written in the document. */
+  /** Returns the examples whose target is written exactly like this in the document. */
   public RestDocExamples at(String target) {
     return only(example -> example.target().equals(target));
   }
 
-  /** The examples that succeed, one at a time. */
+  /** Returns each successful example as a set of its own. */
   public List<RestDocExamples> each() {
     return examples.stream()
         .filter(example -> example.status() < 300)
@@ -144,27 +130,26 @@ public final class RestDocExamples {
         .toList();
   }
 
-  /** The examples that need no place but these, for a caller that cannot fill all. */
-  public RestDocExamples fillable(Set<String> places) {
-    return only(example -> places.containsAll(placesOf(example)));
+  /** Returns the examples that need only the given placeholders. */
+  public RestDocExamples fillable(Set<String> values) {
+    return only(example -> values.containsAll(placeholders(example)));
   }
 
   /**
-   * Fetches every example and says what differs, a line each; empty when the document tells the
-   * truth. A place that is not in {@code places} is a difference too.
+   * Sends every example and returns one line per mismatch or missing placeholder.
    *
-   * @param token of the admin port, if the examples are of that one
+   * @param token the admin token, for examples of the admin port
    */
-  public List<String> differences(URI base, Optional<String> token, Map<String, String> places) {
+  public List<String> differences(URI base, Optional<String> token, Map<String, String> values) {
     List<String> found = new ArrayList<>();
     try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       for (Example example : examples) {
-        Set<String> open = placesOf(example);
-        open.removeAll(places.keySet());
+        Set<String> open = placeholders(example);
+        open.removeAll(values.keySet());
         if (open.isEmpty()) {
-          compare(example, fetch(client, base, token, example, places), found);
+          compare(example, fetch(client, base, token, example, values), found);
         } else {
-          found.add(example + ": nobody says what to put for " + open);
+          found.add(example + ": no value for the placeholders " + open);
         }
       }
     }
@@ -186,17 +171,35 @@ public final class RestDocExamples {
     } else if (example.kind().equals("text")) {
       Set<String> documented = new TreeSet<>(metrics(example.answer()));
       Set<String> actual = new TreeSet<>(metrics(body));
-      documented.removeAll(example.places("nullable"));
-      actual.removeAll(example.places("nullable"));
+      List<String> optional = List.of(example.options().getOrDefault("optional", "").split(","));
+      documented.removeAll(optional);
+      actual.removeAll(optional);
       if (!documented.equals(actual)) {
         found.add(example + ": metrics " + actual + ", documented " + documented);
       }
     } else {
-      example
-          .shape()
-          .differences(json(example, example.answer()), json(example, body))
-          .forEach(difference -> found.add(example + ": " + difference));
+      String documented = unabbreviated(example.answer());
+      ApiSchemas.violations(answer, body).forEach(v -> found.add(example + ", response: " + v));
+      ApiSchemas.violations(answer, documented)
+          .forEach(v -> found.add(example + ", example: " + v));
+      if (!keys(documented).equals(keys(body))) {
+        found.add(example + ": keys " + keys(body) + ", documented " + keys(documented));
+      }
     }
+  }
+
+  /** Replaces the document's shortened hashes and addresses with values of the right form. */
+  private static String unabbreviated(String json) {
+    return json.replaceAll("\"[0-9a-f]+\\.{3}[0-9a-f]*\"", '"' + "0".repeat(64) + '"')
+        .replace("...", "");
+  }
+
+  /** Returns the keys that tell the alternatives of a schema apart. */
+  private static List<String> keys(String body) {
+    JsonNode json = Json.parse(body);
+    return Stream.of(json, json.path("value"))
+        .flatMap(node -> node.propertyStream().map(Map.Entry::getKey))
+        .toList();
   }
 
   private static HttpResponse<Stream<String>> fetch(
@@ -204,17 +207,17 @@ public final class RestDocExamples {
       URI base,
       Optional<String> token,
       Example example,
-      Map<String, String> places) {
+      Map<String, String> values) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(base.resolve(filled(example.target(), places))).timeout(PATIENCE);
+        HttpRequest.newBuilder(base.resolve(filled(example.target(), values))).timeout(TIMEOUT);
     token.ifPresent(secret -> request.header("Authorization", "Bearer " + secret));
     Map<String, String> options = example.options();
     if (options.containsKey("body")) {
       request
           .header("Content-Type", "application/json")
-          .POST(BodyPublishers.ofString(filled(options.get("body"), places)));
+          .POST(BodyPublishers.ofString(filled(options.get("body"), values)));
     } else if (options.containsKey("octets")) {
-      byte[] octets = HexFormat.of().parseHex(filled(options.get("octets"), places));
+      byte[] octets = HexFormat.of().parseHex(filled(options.get("octets"), values));
       request
           .header("Content-Type", "application/octet-stream")
           .POST(BodyPublishers.ofByteArray(octets));
@@ -231,7 +234,7 @@ public final class RestDocExamples {
     }
   }
 
-  /** An event stream has no end to wait for: its first lines stand for it. */
+  /** Reads the body, but only the first lines of an event stream, which never ends. */
   private static String body(HttpResponse<Stream<String>> answer) {
     boolean isEndless = answer.headers().allValues("content-type").contains("text/event-stream");
     try (Stream<String> lines = answer.body()) {
@@ -254,18 +257,18 @@ public final class RestDocExamples {
     return options;
   }
 
-  private static Set<String> placesOf(Example example) {
+  private static Set<String> placeholders(Example example) {
     String all =
         example.target()
             + example.options().getOrDefault("body", "")
             + example.options().getOrDefault("octets", "");
-    return PLACE.matcher(all).results().map(m -> m.group(1)).collect(Collectors.toSet());
+    return PLACEHOLDER.matcher(all).results().map(m -> m.group(1)).collect(Collectors.toSet());
   }
 
-  private static String filled(String template, Map<String, String> places) {
-    return PLACE
+  private static String filled(String template, Map<String, String> values) {
+    return PLACEHOLDER
         .matcher(template)
-        .replaceAll(place -> Matcher.quoteReplacement(places.getOrDefault(place.group(1), "")));
+        .replaceAll(place -> Matcher.quoteReplacement(values.getOrDefault(place.group(1), "")));
   }
 
   private static Set<String> metrics(String text) {
@@ -273,13 +276,5 @@ public final class RestDocExamples {
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(line -> line.split("[{ ]", 2)[0])
         .collect(Collectors.toSet());
-  }
-
-  private static JsonNode json(Example example, String text) {
-    try {
-      return JSON.readTree(text);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(example + ": no JSON: " + text, e);
-    }
   }
 }
