@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 public final class EventClient implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 60_000;
 
-  /** Keep-alives would let a test wait for ever. */
+  /** Limits the lines that are skipped, or keep-alive comments could make a test wait forever. */
   private static final int MOST_SKIPPED = 30;
 
   private final Socket socket;
@@ -27,7 +27,7 @@ public final class EventClient implements AutoCloseable {
         new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
   }
 
-  /** The rest of the next line that begins so. */
+  /** Returns the rest of the next line that starts with the prefix. */
   public String next(String beginning) throws IOException {
     for (int skipped = 0; skipped < MOST_SKIPPED; skipped++) {
       String line = lines.readLine();

@@ -48,8 +48,8 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * The port of a node that stands still at a {@link SmallWorld}; what it was asked to do is kept in
- * {@link #wishes}.
+ * A node that serves the fixed chains of a {@link SmallWorld} and records the commands that it
+ * receives.
  */
 public final class FakeNode implements NodePort {
   final SmallWorld world = new SmallWorld();
@@ -57,12 +57,12 @@ public final class FakeNode implements NodePort {
   volatile boolean genesisAccepted = true;
   volatile boolean silent;
 
-  /** How many votes stream {@code governor} has after its proposal. */
+  /** The number of votes that follow the proposal in the stream {@code governor}. */
   public volatile int votes = 1;
 
   volatile Optional<CommandResult.Refused> refusal = Optional.empty();
 
-  /** Forgets its orders, and is a running node again. */
+  /** Clears the recorded commands and restores the state of a running node. */
   void forget() {
     wishes.clear();
     genesisAccepted = true;

@@ -14,8 +14,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.wire.Scope;
 
 /**
- * What the node of a {@link SmallWorld} says of itself: v1 with one peer, before and after it knows
- * its genesis.
+ * The status of validator v1 of a {@link SmallWorld}, before and after it has accepted its genesis.
  */
 final class FakeStatus {
   private FakeStatus() {}

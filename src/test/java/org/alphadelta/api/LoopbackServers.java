@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Both ports of a {@link FakeNode}, listening on loopback, and a client for them. Registered as an
- * extension they serve all tests of a class.
+ * Both ports of a {@link FakeNode} on loopback, with a client for them. As a JUnit extension, it
+ * serves all tests of a class.
  */
 final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAllCallback {
   static final String TOKEN = "0123456789abcdef0123456789abcdef";

@@ -51,9 +51,11 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * A few blocks of both chains of a testnet with one proposal, all from fixed seeds and really
- * signed: v1 to v4 are governors, v5 is public; v1 and v2 said Yes, v1 is ready, v2 computed other
- * hashes, v4 said No.
+ * A few correctly signed blocks of both chains of a testnet, built from fixed seeds. Validators v1
+ * to v4 are governors, and v5 is public.
+ *
+ * <p>There is one proposal. v1 and v2 voted Yes, and v4 voted No. v1 is ready, but v2 computed
+ * other genesis hashes.
  */
 final class SmallWorld {
   static final NetworkId NETWORK = NetworkId.TESTNET;
@@ -111,7 +113,7 @@ final class SmallWorld {
     makeBlocks(terms, id);
   }
 
-  /** v1 to v6. */
+  /** Returns the key of validator {@code v1} to {@code v6}. */
   KeyPair key(int validator) {
     return keys.get(validator - 1);
   }
@@ -130,7 +132,7 @@ final class SmallWorld {
         .toList();
   }
 
-  /** A certificate in form, not in fact: its proposal was never approved. */
+  /** Returns a well-formed upgrade certificate, although its proposal was never approved. */
   UpgradeCertificate certificate() {
     CertifiedBlock last = alpha.get(alpha.size() - 1);
     return new UpgradeCertificate(
@@ -281,7 +283,7 @@ final class SmallWorld {
     return new VoteSignature(key.publicKey(), key.sign(vote.signingBytes(header.chain())));
   }
 
-  /** What the addresses of {@code docs/rest.md} leave open. */
+  /** Returns the values for the placeholders in the examples of {@code docs/rest.md}. */
   Map<String, String> places() {
     return Map.of(
         "proposal", proposal.id().hex(),

@@ -32,14 +32,15 @@ class RestExamplesIT {
   private static Optional<SoleValidator> started = Optional.empty();
   private static Map<String, String> places = Map.of();
 
-  /** Every documented POST is what brings it there; what differs is kept for a test of its own. */
+  /** Sends the documented POST requests. Their mismatches are collected and asserted in a test. */
   @BeforeAll
   static void bringEverythingIntoTheChain() throws IOException {
     SoleValidator validator = SoleValidator.onDemand(directory);
     started = Optional.of(validator);
     validator.start();
     validator.startDelta();
-    String transaction = transfer(); // first, while this validator's node signs nothing by itself
+    String transaction = transfer(); // This comes first, while the node signs no transactions of
+    // its own.
     String terms = hex(validator.draft("upgrade.terms", SoleValidator.FAR));
     for (String parameters : List.of("alpha.params", "delta.params")) {
       wish(
@@ -76,7 +77,7 @@ class RestExamplesIT {
     }
   }
 
-  /** A transfer for each documented way to send one; the last one's id. */
+  /** Sends a transfer in each documented form, and returns the id of the last transfer. */
   private static String transfer() {
     SoleValidator validator = started.orElseThrow();
     String last = "";

@@ -38,7 +38,9 @@ import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.Ballot;
 
 /**
  * Reads and writes the records of this package.
@@ -173,6 +175,9 @@ public final class Json {
     asText(values, PublicKey.class, PublicKey::hex, PublicKey::ofHex);
     asText(values, Bytes.class, Bytes::hex, Bytes::ofHex);
     asText(values, Address.class, Address::toString, Json::address);
+    // Jackson would also accept these request fields with white space around them.
+    values.addDeserializer(Ballot.class, parser(s -> Ballot.ofLabel(s).orElseThrow(), false));
+    values.addDeserializer(ChainKind.class, parser(s -> ChainKind.ofLabel(s).orElseThrow(), false));
     values.addDeserializer(long.class, parser(Digits::toLong, true));
     values.addDeserializer(Long.class, parser(Digits::toLong, true));
     JsonFormat.Value string = JsonFormat.Value.forShape(JsonFormat.Shape.STRING);

@@ -31,7 +31,7 @@ public interface NodeApi {
    * The node's overall status.
    *
    * @param pair the chain pair that the node runs; empty until it has accepted a genesis
-   * @param stalePeers the network addresses of the peers that are marked as stale
+   * @param stalePeers the network addresses of the peers that do not know of the scheduled upgrade
    * @param evidence the number of stored proofs of misbehaviour
    * @param seat present only on a machine of a clustered validator
    */
@@ -100,7 +100,7 @@ public interface NodeApi {
   /** A silent validator. {@code silentSeconds} is empty if no message ever arrived from it. */
   record MissingJson(Address validator, @Numeric Optional<Long> silentSeconds) {}
 
-  /** An approved upgrade and the height at which it activates. */
+  /** An approved upgrade. It is {@code stale} if peers announce it but the local chain lacks it. */
   record ScheduledJson(long activationHeight, boolean stale) {}
 
   /** The seat of a clustered validator: the exclusive right of one machine to sign. */

@@ -25,6 +25,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.governance.Ballot;
 import org.jspecify.annotations.Nullable;
 
 /** Derives JSON schemas from the records, following the mapping rules of {@link Json}. */
@@ -36,7 +37,7 @@ final class JsonSchemas {
           PublicKey.class,
           "^[0-9a-f]{64}$",
           Bytes.class,
-          "^([0-9a-f]{2})*$",
+          "^[0-9a-f]*$",
           Address.class,
           "^[a-z]+1[0-9a-z]+$");
 
@@ -47,12 +48,12 @@ final class JsonSchemas {
         new SchemaGeneratorConfigBuilder(SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
             .with(new JacksonModule(JacksonOption.INLINE_TRANSFORMED_SUBTYPES))
             .with(Option.DEFINITIONS_FOR_ALL_OBJECTS, Option.FLATTENED_ENUMS_FROM_TOSTRING)
+            .with(Option.INLINE_NULLABLE_SCHEMAS)
             .without(Option.FLATTENED_OPTIONALS);
     config
         .forTypesInGeneral()
         .withPropertySorter((first, second) -> 0)
-        .withDefinitionNamingStrategy(
-            (key, context) -> key.getType().getErasedType().getSimpleName().replace("Json", ""))
+        .withDefinitionNamingStrategy((key, context) -> name(key.getType().getErasedType()))
         .withCustomDefinitionProvider(JsonSchemas::definition);
     config
         .forFields()
@@ -82,6 +83,11 @@ final class JsonSchemas {
   /** Returns the schemas of all referenced records. Call it once, after the last reference. */
   ObjectNode definitions() {
     return builder.collectDefinitions("components/schemas");
+  }
+
+  /** Drops the suffix "Json". The enum {@code Ballot} needs another name than its record. */
+  private static String name(Class<?> type) {
+    return type == Ballot.class ? "BallotChoice" : type.getSimpleName().replace("Json", "");
   }
 
   private static boolean mayBeAbsent(FieldScope field) {
