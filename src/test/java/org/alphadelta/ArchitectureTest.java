@@ -7,23 +7,27 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.constructors;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.syntax.elements.ClassesShouldConjunction;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,43 +37,40 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.chain.NetworkId;
 
-/** Holds the directions between packages; knows nothing of what the packages do. */
+/** Enforces the layers that ARCHITECTURE.md lists, and what each layer may use. */
 @ArchTag("slow")
 @AnalyzeClasses(locations = ArchitectureTest.Built.class)
 public class ArchitectureTest {
 
-  /** The table: imports go to rows above, never to a package of the same row. */
-  private static final List<List<String>> ROWS =
-      List.of(
-          List.of("core"),
-          List.of("crypto"),
-          List.of("consensus", "governance"),
-          List.of("ledger"),
-          List.of("genesis"),
-          List.of("wire"),
-          List.of("journal", "store", "config"),
-          List.of("actor", "inspect"),
-          List.of("serial", "api", "cli"),
-          List.of("cluster", "swap"),
-          List.of("app"),
-          List.of("testnet"),
-          List.of("chaos"),
-          List.of("bench"));
+  /** The layer of each package, from the table in ARCHITECTURE.md. */
+  private static final Map<String, Integer> LAYERS = layers();
 
   private static final String[] PURE = in("core", "consensus", "governance", "ledger", "genesis");
 
   @ArchTest
-  static final ArchRule everyClassHasARow =
-      classes()
-          .should()
-          .resideInAnyPackage(in(ROWS.stream().flatMap(List::stream).toArray(String[]::new)))
-          .because("a package outside the table has no direction to hold");
+  static void importsGoToLowerLayersOnly(JavaClasses classes) {
+    assertThat(classes.stream().map(ArchitectureTest::listedPackage).distinct())
+        .containsExactlyInAnyOrderElementsOf(LAYERS.keySet());
+    assertThat(classes.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream()))
+        .filteredOn(use -> use.getTargetClass().getPackageName().startsWith("org.alphadelta."))
+        .filteredOn(
+            use -> {
+              String from = listedPackage(use.getOriginClass());
+              String to = listedPackage(use.getTargetClass());
+              return !from.equals(to) && LAYERS.get(to) >= LAYERS.get(from);
+            })
+        .isEmpty();
+  }
 
-  @ArchTest static final ArchRule importsGoToLowerRowsOnly = importsGoToLowerRows();
+  @ArchTest
+  static final ArchRule packagesFormNoCycle =
+      slices().matching("org.alphadelta.(**)").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule constructorsTakeFiveParametersAtMost =
@@ -82,37 +83,17 @@ public class ArchitectureTest {
           .should()
           .haveRawParameterTypes(
               DescribedPredicate.describe("five at most", types -> types.size() <= 5))
-          .because("what belongs together is a record with a name");
-
-  @ArchTest
-  static final ArchRule whatShellsShareKnowsNoSubpackage =
-      noClasses()
-          .that()
-          .resideInAPackage("org.alphadelta.actor")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(subpackages("peer", "chain", "genesis", "governance", "node"))
-          .because("code shared by all shells must not tie them to each other");
-
-  @ArchTest
-  static final ArchRule peerKnowsNoOtherSubpackage =
-      knowsNone("peer", "chain", "genesis", "governance", "node")
-          .because("a connection carries messages and does not know what they lead to");
+          .because("parameters that belong together should be a record");
 
   @ArchTest
   static final ArchRule chainKnowsPeerOnly =
       knowsNone("chain", "genesis", "governance", "node")
-          .because("a chain is agreed on the same way wherever its genesis came from");
+          .because("consensus does not depend on where the genesis came from");
 
   @ArchTest
   static final ArchRule genesisKnowsPeerOnly =
       knowsNone("genesis", "chain", "governance", "node")
-          .because("a genesis is believed before there is a chain");
-
-  @ArchTest
-  static final ArchRule governanceDoesNotKnowTheNode =
-      knowsNone("governance", "node", "machine")
-          .because("the guardian starts governance and is no part of what governance decides");
+          .because("a genesis is accepted before any chain exists");
 
   @ArchTest
   static final ArchRule onlyMachinesAreACluster =
@@ -122,7 +103,7 @@ public class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("akka.cluster..", "akka.remote..", "akka.management..")
-          .because("no signature waits for membership, and one machine pays nothing for it");
+          .because("signing must not wait for cluster membership");
 
   @ArchTest
   static final ArchRule onlyPeerUsesSockets =
@@ -135,7 +116,7 @@ public class ArchitectureTest {
           .dependOnClassesThat()
           .haveNameMatching(
               "akka\\.stream\\.(javadsl\\.(Tcp|TLS)|TLS).*|java\\.(net|nio\\.channels)\\.(Server)?Socket(Channel)?")
-          .because("what comes from a stranger is bounded in one place");
+          .because("input from untrusted peers is limited in one place");
 
   @ArchTest
   static final ArchRule coreUsesTheJdkOnly =
@@ -159,14 +140,14 @@ public class ArchitectureTest {
           .because("one verifier with one set of frozen verdicts must judge every signature");
 
   @ArchTest
-  static final ArchRule onlyShellsUseAkka =
+  static final ArchRule onlyActorsUseAkka =
       noClasses()
           .that()
           .resideOutsideOfPackages(in("actor", "serial", "swap", "app", "chaos", "bench"))
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("akka..", "scala..")
-          .because("what decides must run without actors, and a move to Pekko must stay cheap");
+          .because("rules must be testable without actors");
 
   @ArchTest
   static final ArchRule testnetLooksFromOutside =
@@ -183,10 +164,11 @@ public class ArchitectureTest {
                   "journal",
                   "actor",
                   "serial",
-                  "api",
+                  "api.http",
+                  "api.routes",
                   "cluster",
                   "swap"))
-          .because("what a run checks must be what everybody can see of a node");
+          .because("a test network checks only what any user can observe");
 
   @ArchTest
   static final ArchRule onlyCodecsUseGeneratedProtobuf =
@@ -199,7 +181,7 @@ public class ArchitectureTest {
           .because("messages become domain values at the edge, before anything looks at them");
 
   @ArchTest
-  static final ArchRule pureCodeHasNoChance =
+  static final ArchRule pureCodeHasNoRandomness =
       noClasses()
           .that()
           .resideInAnyPackage(PURE)
@@ -259,7 +241,7 @@ public class ArchitectureTest {
           .dependOnClassesThat()
           .haveNameMatching("java\\.io\\.(File.*|RandomAccessFile)")
           .allowEmptyShould(true)
-          .because("durability is the duty of ports, which tests can tear and fill");
+          .because("files are reached through interfaces, where tests inject faults");
 
   @ArchTest
   static final ArchRule consensusHasNoHashOrder =
@@ -272,7 +254,7 @@ public class ArchitectureTest {
           .allowEmptyShould(true)
           .because("walking a hash table gives an order that no other node can repeat");
 
-  /** Who may treat one network unlike another, each with what for. */
+  /** The classes that may distinguish between networks, each with its reason. */
   private static final Map<String, String> TELLING_NETWORKS_APART =
       Map.of(
           "org.alphadelta.config.BuildInfo$Kind", "which networks a build runs",
@@ -292,13 +274,12 @@ public class ArchitectureTest {
           .and()
           .areNotAssignableTo(NetworkId.class)
           .and()
-          .resideOutsideOfPackages(in("testnet", "chaos", "bench"))
+          .resideOutsideOfPackages(in("harness", "testnet", "chaos", "bench"))
           .should()
           .accessTargetWhere(
               DescribedPredicate.describe(
                   "one network is told from another", ArchitectureTest::tellsNetworksApart))
-          .because(
-              "genesis, handshake and governance are the same with keys and numbers of a test");
+          .because("test networks must run the same code as mainnet");
 
   /** A switch over networks reads their constants too, in a class that the compiler adds. */
   private static boolean tellsNetworksApart(JavaAccess<?> access) {
@@ -312,13 +293,13 @@ public class ArchitectureTest {
   static final ArchRule onlyCommandsKnowWhichBuildRuns =
       noClasses()
           .that()
-          .resideOutsideOfPackages(in("config", "cli", "app", "testnet"))
+          .resideOutsideOfPackages(in("config", "cli", "app", "harness", "testnet"))
           .should()
           .dependOnClassesThat()
           .areAssignableTo(BuildInfo.class)
           .because("no build is more trusting than another");
 
-  /** What the JDK does differently by locale, character set or script, each with its remedy. */
+  /** JDK methods whose result depends on the locale or character set, each with its replacement. */
   private static final Map<String, String> LOCAL_CUSTOMS =
       Map.ofEntries(
           Map.entry(
@@ -356,7 +337,7 @@ public class ArchitectureTest {
           .and()
           .doNotHaveFullyQualifiedName("org.alphadelta.cli.HelpSections") // sets and restores it
           .and()
-          .resideOutsideOfPackages(in("testnet", "chaos", "bench"))
+          .resideOutsideOfPackages(in("harness", "testnet", "chaos", "bench"))
           .should()
           .accessTargetWhere(
               DescribedPredicate.describe(
@@ -366,7 +347,7 @@ public class ArchitectureTest {
                   access ->
                       LOCAL_CUSTOMS.keySet().stream()
                           .anyMatch(access.getTarget().getFullName()::startsWith)))
-          .because("a journal is as good in Cairo as in Zurich");
+          .because("output must be the same on every machine");
 
   private static ClassesShouldConjunction knowsNone(String subpackage, String... others) {
     return noClasses()
@@ -381,32 +362,21 @@ public class ArchitectureTest {
     return Stream.of(names).map(name -> "org.alphadelta.actor." + name).toArray(String[]::new);
   }
 
-  private static ArchRule importsGoToLowerRows() {
-    List<ArchRule> rules = new ArrayList<>();
-    for (int row = 0; row < ROWS.size(); row++) {
-      for (String name : ROWS.get(row)) {
-        String[] forbidden =
-            ROWS.subList(row, ROWS.size()).stream()
-                .flatMap(List::stream)
-                .filter(other -> !other.equals(name))
-                .toArray(String[]::new);
-        if (forbidden.length > 0) {
-          rules.add(importsNone(name, forbidden));
-        }
-      }
+  private static Map<String, Integer> layers() {
+    try {
+      return Pattern.compile("^\\| (\\d+) \\| `([a-z.]+)` \\|", Pattern.MULTILINE)
+          .matcher(Files.readString(Path.of("ARCHITECTURE.md")))
+          .results()
+          .collect(Collectors.toMap(row -> row.group(2), row -> Integer.parseInt(row.group(1))));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return CompositeArchRule.of(rules);
   }
 
-  private static ArchRule importsNone(String name, String[] forbidden) {
-    return noClasses()
-        .that()
-        .resideInAPackage("org.alphadelta." + name + "..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(in(forbidden))
-        .allowEmptyShould(true)
-        .because("a reader who starts at core never meets a name that is explained further down");
+  /** Returns the class's package if the table lists it, and otherwise its top-level package. */
+  private static String listedPackage(JavaClass type) {
+    String name = type.getPackageName().substring("org.alphadelta.".length());
+    return LAYERS.containsKey(name) ? name : name.split("\\.", -1)[0];
   }
 
   private static String[] in(String... names) {

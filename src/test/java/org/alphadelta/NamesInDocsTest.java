@@ -39,11 +39,11 @@ class NamesInDocsTest {
       strings = {
         "ARCHITECTURE.md",
         "CONTRIBUTING.md",
-        "docs/agreement.md",
-        "docs/agreement-rules.md",
+        "docs/consensus.md",
+        "docs/consensus-rules.md",
         "docs/joining.md",
-        "docs/operations/network-upgrade-governance.md",
-        "docs/security/network-upgrade-security.md",
+        "docs/upgrade-a-network.md",
+        "docs/upgrade-security.md",
         "docs/upgrade-promises.md",
         "docs/seeded-bugs.md",
         "docs/security-model.md"
