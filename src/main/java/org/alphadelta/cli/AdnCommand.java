@@ -2,7 +2,9 @@ package org.alphadelta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Printable;
 import picocli.CommandLine.Option;
 
@@ -51,8 +53,18 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
     return format;
   }
 
+  /**
+   * Formats each scalar field of a record as a line. {@code layout} takes the JSON key and value.
+   */
+  public static List<String> fieldLines(Object json, String layout) {
+    return Json.tree(json).properties().stream()
+        .filter(field -> field.getValue().isValueNode())
+        .map(field -> String.format(Locale.ROOT, layout, field.getKey(), field.getValue().asText()))
+        .toList();
+  }
+
   /** Prints {@code line} under {@code -o text}, or {@code json} under {@code -o json}. */
-  protected final void print(String line, JsonNode json) {
+  protected final void print(String line, Object json) {
     print(List.of(line), json);
   }
 
@@ -70,15 +82,19 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   /**
    * Prints {@code lines} under {@code -o text}, or {@code json} under {@code -o json}.
    *
-   * <p>Control characters and line breaks within a line are escaped, because the text may come from
-   * an untrusted node.
+   * <p>{@code json} is a record that {@link Json} can write, or a JSON tree. Control characters and
+   * line breaks within a line are escaped, because the text may come from an untrusted node.
    */
-  protected final void print(List<String> lines, JsonNode json) {
+  protected final void print(List<String> lines, Object json) {
     progress.erase();
     List<String> shown =
         switch (format) {
           case TEXT -> lines;
-          case JSON -> json.toPrettyString().lines().toList();
+          case JSON ->
+              (json instanceof JsonNode tree ? tree : Json.tree(json))
+                  .toPrettyString()
+                  .lines()
+                  .toList();
         };
     shown.forEach(line -> shell.out().println(Printable.line(line)));
     shell.out().flush();

@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.alphadelta.api.json.Json;
 
 /** An HTTP server that returns the responses that a test has set, and records the requests. */
 public final class FakeNode implements AutoCloseable {
@@ -18,7 +20,10 @@ public final class FakeNode implements AutoCloseable {
   private final List<String> asked = java.util.Collections.synchronizedList(new ArrayList<>());
 
   private volatile Reply otherwise =
-      new Reply(404, "{\"code\":\"unknown-path\",\"detail\":\"found nothing\"}");
+      new Reply(
+          404,
+          Json.write(Responses.problem(404, "unknown-path", "no such path", Optional.empty()))
+              .utf8());
 
   private record Reply(int status, String body) {}
 
@@ -42,6 +47,11 @@ public final class FakeNode implements AutoCloseable {
   public FakeNode on(String request, int status, String body) {
     replies.put(request, new Reply(status, body));
     return this;
+  }
+
+  /** Responds to a request with status 200 and the given record as JSON. */
+  public FakeNode on(String request, Record body) {
+    return on(request, 200, Json.write(body).utf8());
   }
 
   /** Sets the response to all other requests. */

@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Printable;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +110,58 @@ class HostileTextTest {
     compare(command, 200, "text");
     compare(command, 200, "json");
     compare(command, 409, "text");
+  }
+
+  @Test
+  void escapesControlCharactersInWellFormedResponses() throws IOException {
+    compareWellFormed("status", 200, Responses::status, ExitCode.DONE);
+    compareWellFormed("proposal tally ID", 200, text -> Responses.tally(text, true), ExitCode.DONE);
+    compareWellFormed(
+        "status", 409, text -> Responses.problem(409, text, text, Optional.of(text)), ExitCode.NO);
+  }
+
+  private static void compareWellFormed(
+      String command, int status, Function<String, Record> response, int exitCode)
+      throws IOException {
+    for (String format : List.of("text", "json")) {
+      try (FakeNode node = new FakeNode()) {
+        Cli.Outcome hostile =
+            run(
+                node.otherwise(status, Json.write(response.apply(HOSTILE)).utf8()),
+                command,
+                format);
+        Cli.Outcome harmless =
+            run(node.otherwise(status, Json.write(response.apply("x")).utf8()), command, format);
+
+        assertThat(hostile.exitCode()).as(hostile.toString()).isEqualTo(exitCode);
+        requireVisible(hostile);
+        assertThat(hostile.out() + hostile.err()).contains("adn: ok");
+        assertThat(hostile.out().lines().count()).isEqualTo(harmless.out().lines().count());
+        assertThat(hostile.errLines()).hasSameSizeAs(harmless.errLines());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "{\"height\":[],\"streams\":[null],\"network\":7,\"alpha\":null}"})
+  void aResponseWithMissingOrMistypedFieldsIsOneErrorLine(String body) throws IOException {
+    try (FakeNode node = new FakeNode().otherwise(200, body)) {
+      for (String command :
+          List.of(
+              "status",
+              "proposal list",
+              "proposal show ID",
+              "proposal votes ID",
+              "proposal tally ID",
+              "journal streams",
+              "genesis fetch none")) {
+        Cli.Outcome outcome = run(node, command, "text");
+
+        assertThat(outcome.exitCode()).as(outcome.toString()).isEqualTo(ExitCode.NO);
+        assertThat(outcome.errLines()).hasSize(1);
+        assertThat(outcome.out()).isEmpty();
+      }
+    }
   }
 
   private static void compare(String command, int status, String format) throws IOException {

@@ -164,7 +164,7 @@ class JournalCommandsTest {
     assertThat(damaged.out()).doesNotContain("no event");
     Cli.Outcome shown = journal(NO, "show", "--home", home);
     assertThat(shown.err()).contains("damaged " + log.getFileName() + " at byte ");
-    assertThat(shown.out()).contains("the record is missing");
+    assertThat(shown.out()).contains("governor 1 cannot be read");
     assertThat(shown.out().lines()).hasSizeBetween(records.size() - 2, records.size());
   }
 

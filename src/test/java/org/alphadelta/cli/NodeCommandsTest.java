@@ -3,15 +3,25 @@ package org.alphadelta.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.ChainApi.IncludedJson;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.GenesisApi.AttestationJson;
+import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.JournalApi.RecordsJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
@@ -20,11 +30,13 @@ import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -95,16 +107,11 @@ class NodeCommandsTest {
 
   @Test
   void statusAsksTheAdminPortOfAHomeAndThePublicPortOfANode() {
-    String status =
-        """
-        {"network":"testnet","generation":0,"build":"network-upgrades","version":"1","node_key":"ab","validator":null,"phase":"running",
-         "genesis":{"sentence":"3 of 3 needed","source":"import"},"chains":[{"network":"testnet","generation":0,"chain":"alpha","height":"17","activity":"agreeing",
-         "role":"governor","committee_size":4,"tolerates":"1","genesis_hash":"0123456789abcdef"}],"peers":3,"upgrade":null,"evidence":0,"warnings":["clock"]}
-        """;
-    node.on("GET /v1/admin/status", 200, status).on("GET /v1/node/status", 200, status);
+    StatusJson status = Responses.status("sample");
+    node.on("GET /v1/admin/status", status).on("GET /v1/node/status", status);
 
     assertThat(cli.run("status", "--home", home).out())
-        .contains("height 17", "tolerates 1", "running", "warning    clock");
+        .contains("height 17", "tolerates sample", "phase      sample", "warning    sample");
     assertThat(cli.run("status", "--node", node.url(), "-o", "json").out())
         .contains("\"height\" : \"17\"");
     assertThat(node.asked().get(0)).startsWith("GET /v1/admin/status Bearer " + TOKEN);
@@ -151,15 +158,21 @@ class NodeCommandsTest {
       delimiter = '|',
       textBlock =
           """
-          409 | {"code":"voting-over","detail":"too late","hint":null}      | 3 | voting-over: too late
-          409 | {"code":"yes-is-final","detail":"voted yes","hint":"wait"}  | 3 | yes-is-final: voted yes (wait)
-          422 | no json                                    | 3 | status 422
-          401 | {"code":"no-token","detail":"x"}           | 5 | token
-          503 | {"code":"starting","detail":"not yet"}     | 5 | starting: not yet
-          500 | {"code":"bug","detail":"oops"}             | 1 | bug: oops
-          202 | no json                                    | 5 | JSON
+          409 | voting-over  |      | 3 | voting-over: details
+          409 | yes-is-final | wait | 3 | yes-is-final: details (wait)
+          422 |              |      | 3 | status 422
+          401 | no-token     |      | 5 | token
+          503 | starting     |      | 5 | starting: details
+          500 | bug          |      | 1 | bug: details
+          202 |              |      | 5 | JSON
           """)
-  void mapsEachHttpStatusToAnExitCode(int status, String body, int exitCode, String says) {
+  void mapsEachHttpStatusToAnExitCode(
+      int status, String code, String hint, int exitCode, String says) {
+    String body =
+        code == null
+            ? "no json"
+            : Json.write(Responses.problem(status, code, "details", Optional.ofNullable(hint)))
+                .utf8();
     node.on("POST /v1/admin/votes", status, body);
 
     refused(cli.run("proposal", "vote", ID, "abstain", "--home", home), exitCode, says);
@@ -187,8 +200,12 @@ class NodeCommandsTest {
 
   @Test
   void aTransferWaitsForItsBlock() {
+    TestChains chains = Pairs.chains(Pairs.testnet(Actors.committee(4, 0), 1_000));
+    TransactionJson transfer =
+        TransactionJson.of(
+            TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
     node.on("POST /v1/admin/transfers", 202, "{\"id\":\"" + ID + "\"}")
-        .on("GET /network/delta/transaction/" + ID, 200, "{\"height\":\"9\"}");
+        .on("GET /network/delta/transaction/" + ID, new IncludedJson(9, Responses.ID, 0, transfer));
 
     Cli.Outcome sent =
         run("tx transfer --home " + home + " --chain delta --to ADDRESS --amount 12 --wait");
@@ -232,15 +249,7 @@ class NodeCommandsTest {
 
   @Test
   void aTallySaysWhatIsNeeded() {
-    node.on(
-        "GET /v1/proposals/" + ID + "/tally",
-        200,
-        """
-        {"status":"open","height":"7","voting_ends_height":"30","freeze_height":"40","activation_height":"45","governors":{"yes":2,"no":1,"abstain":0,"silent":1,"total":4},
-         "public":{"yes":0,"no":0,"abstain":0,"silent":1,"total":1},"needed":3,"missing":1,"can_still_pass":true,"rules":[{"name":"governors_yes","need":3,"have":2,"ok":false}],
-         "divergent":["axtest1other"],"stayers":[{"address":"axtest1a","role":"governor","last_seen":"7"},{"address":"axtest1b","role":"public","last_seen":null}],
-         "tolerates":{"staying":"none","staying_members":1,"new":"1","new_members":5}}
-        """);
+    node.on("GET /v1/proposals/" + ID + "/tally", Responses.tally("governors_yes", true));
 
     Cli.Outcome tally = cli.run("proposal", "tally", ID, "--home", home);
 
@@ -248,11 +257,11 @@ class NodeCommandsTest {
         .contains(
             "needed 3, missing 1, can still pass",
             "no   governors_yes: have 2, need 3",
-            "divergent axtest1other",
+            "divergent " + Responses.address(3),
             "target chain tolerates 1 (5 members), the source chain tolerates none (1 "
                 + "members)",
-            "stays axtest1a governor, last signed height 7",
-            "stays axtest1b public, has not signed");
+            "stays " + Responses.address(1) + " governor, last signed height 7",
+            "stays " + Responses.address(2) + " public, has not signed");
     assertThat(cli.run("proposal", "tally", ID, "--node", node.url(), "-o", "json").out())
         .contains("\"can_still_pass\" : true");
   }
@@ -295,7 +304,9 @@ class NodeCommandsTest {
     GenesisPair source = genesis();
     serveGenesis(source);
     Path pins = directory.resolve("genesis/pins.json");
-    node.on("GET /network/genesis/certificate", 200, "{\"attestations\":[]}");
+    node.on(
+        "GET /network/genesis/certificate",
+        new GenesisCertificateJson(PairJson.of(source.id()), List.of(), List.of()));
 
     refused(
         cli.run(
@@ -307,14 +318,12 @@ class NodeCommandsTest {
         KeyFile.read(
             home.resolve("keys/validator.key"), Passphrase.read(home.resolve("keys/passphrase")));
     Attestation attestation = Attestation.of(source, governor.publicKey());
-    String signed =
-        new SignedAttestation(attestation, governor.sign(attestation.signingBytes()))
-            .canonical()
-            .hex();
+    AttestationJson signed =
+        AttestationJson.of(
+            new SignedAttestation(attestation, governor.sign(attestation.signingBytes())));
     node.on(
         "GET /network/genesis/certificate",
-        200,
-        "{\"attestations\":[{\"canonical\":\"" + signed + "\"}]}");
+        new GenesisCertificateJson(PairJson.of(source.id()), List.of(signed), List.of()));
 
     Cli.Outcome fetched =
         cli.run("genesis", "fetch", directory.resolve("got"), "--node", node.url(), "--pins", pins);
@@ -377,8 +386,7 @@ class NodeCommandsTest {
   private void serveRecords(int from, List<String> records) {
     node.on(
         "GET /v1/admin/journal/streams/genesis/records?from=" + from + "&limit=500",
-        200,
-        JSON.createObjectNode().set("records", JSON.valueToTree(records)).toString());
+        new RecordsJson("genesis", from + records.size(), Json.list(records, Bytes::ofHex)));
   }
 
   private static List<String> journal(GenesisPair pair) {
@@ -416,11 +424,7 @@ class NodeCommandsTest {
   }
 
   private void serveGenesis(GenesisPair pair) {
-    ObjectNode json = JSON.createObjectNode();
-    for (ChainKind kind : ChainKind.values()) {
-      json.putObject(kind.label()).put("canonical", pair.of(kind).canonical().hex());
-    }
-    node.on("GET /network/genesis", 200, json.toString());
+    node.on("GET /network/genesis", GenesisPairJson.of(pair));
   }
 
   private Cli.Outcome run(String line) {

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -8,9 +7,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
-import java.util.function.Supplier;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
@@ -23,9 +21,9 @@ import org.alphadelta.core.OperatorError;
  * @param port the admin port on loopback
  * @param token the bearer token for the admin port
  * @param pid the node's process id
- * @param rest the URL of the public port, or the empty string
+ * @param rest the URL of the public port
  */
-public record AdminFile(int port, String token, long pid, String rest) {
+public record AdminFile(int port, String token, @Json.Numeric long pid, Optional<String> rest) {
   private static final long MAX_BYTES = 4096;
 
   /**
@@ -33,19 +31,11 @@ public record AdminFile(int port, String token, long pid, String rest) {
    * partial file.
    */
   public static void write(Path file, int port, String token, URI rest) throws IOException {
-    String json =
-        "{\"port\":"
-            + port
-            + ",\"token\":\""
-            + token
-            + "\",\"pid\":"
-            + ProcessHandle.current().pid()
-            + ",\"rest\":\""
-            + rest
-            + "\"}\n";
+    AdminFile content =
+        new AdminFile(port, token, ProcessHandle.current().pid(), Optional.of(rest.toString()));
     Path next = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(next);
-    HomeFiles.write(next, json, true);
+    HomeFiles.write(next, Json.write(content).utf8() + "\n", true);
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
@@ -81,20 +71,16 @@ public record AdminFile(int port, String token, long pid, String rest) {
   }
 
   private static AdminFile read(Path file) throws IOException {
-    Supplier<OperatorError> malformed =
-        () ->
-            OperatorError.usage(
-                file + " is malformed. Restart the node, which rewrites this file.");
-    if (Files.size(file) > MAX_BYTES) {
-      throw malformed.get();
+    try {
+      if (Files.size(file) <= MAX_BYTES) {
+        AdminFile admin = Json.read(Bytes.of(Files.readAllBytes(file)).utf8(), AdminFile.class);
+        if (admin.port >= 1 && admin.port <= 65535 && !admin.token.isEmpty() && admin.pid >= 1) {
+          return admin;
+        }
+      }
+    } catch (Json.MalformedException e) {
+      // Reported below.
     }
-    JsonNode json = JsonText.read(Bytes.of(Files.readAllBytes(file))).orElseThrow(malformed);
-    int port = json.path("port").asInt(0);
-    String token = json.path("token").asText("");
-    long pid = json.path("pid").asLong(0);
-    if (port < 1 || port > 65535 || token.isEmpty() || pid < 1) {
-      throw malformed.get();
-    }
-    return new AdminFile(port, token, pid, json.path("rest").asText(""));
+    throw OperatorError.usage(file + " is malformed. Restart the node, which rewrites this file.");
   }
 }

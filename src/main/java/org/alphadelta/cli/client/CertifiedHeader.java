@@ -1,9 +1,9 @@
 package org.alphadelta.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
@@ -15,12 +15,12 @@ import org.alphadelta.crypto.VerifiedSignatures;
 /**
  * Verifies the header of a block from an untrusted node against the committee's commit certificate.
  */
-public final class CertifiedHeader {
-  private CertifiedHeader() {}
-
-  /** Decodes the block's header without verifying it. */
-  public static Header claimed(JsonNode block) {
-    return RemoteGenesis.decoded(block.path("header").path("canonical"), Header.CODEC);
+public record CertifiedHeader(Header claimed, CommitCertificate certificate) {
+  /** Decodes the canonical bytes of a header and its certificate without verifying them. */
+  public static CertifiedHeader decode(Bytes header, Bytes certificate) {
+    return new CertifiedHeader(
+        RemoteGenesis.decoded(header, Header.CODEC),
+        RemoteGenesis.decoded(certificate, CommitCertificate.CODEC));
   }
 
   /**
@@ -29,15 +29,11 @@ public final class CertifiedHeader {
    *
    * @param source the node or file that supplied the block, for error messages
    */
-  public static Header of(
-      JsonNode block, long height, ChainId chain, Committee committee, Object source) {
-    Header header = claimed(block);
-    CommitCertificate certificate =
-        RemoteGenesis.decoded(block.path("certificate").path("canonical"), CommitCertificate.CODEC);
-    if (!header.chain().equals(chain)
-        || header.height() != height
+  public Header verified(long height, ChainId chain, Committee committee, Object source) {
+    if (!claimed.chain().equals(chain)
+        || claimed.height() != height
         || certificate.height() != height
-        || !certificate.value().equals(header.hash())) {
+        || !certificate.value().equals(claimed.hash())) {
       throw OperatorError.no(
           source
               + ": the commit certificate is for block "
@@ -45,7 +41,7 @@ public final class CertifiedHeader {
               + " at height "
               + certificate.height()
               + ", but must be for block "
-              + header.hash()
+              + claimed.hash()
               + " at height "
               + height
               + " of "
@@ -63,7 +59,7 @@ public final class CertifiedHeader {
                   + rejection.sentence()
                   + ").");
         });
-    return header;
+    return claimed;
   }
 
   /**

@@ -1,6 +1,10 @@
 package org.alphadelta.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.StateApi.ProofJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
@@ -32,21 +36,14 @@ public final class CertifiedState {
 
   /** Returns the value of a key. Fails with exit code 3 if the node does not prove that value. */
   public Bytes value(StateKey at) {
-    JsonNode json =
-        node.get(
-                "/network/program/"
-                    + at.program()
-                    + "/mapping/"
-                    + at.mapping()
-                    + "/"
-                    + at.key()
-                    + "?proof=true")
-            .path("proof");
-    StateProof proof = RemoteGenesis.decoded(json.path("canonical"), StateProof.CODEC);
+    record Entry(ProofJson proof) {}
+    String path = "/network/program/" + at.program() + "/mapping/" + at.mapping() + "/" + at.key();
+    ProofJson json = node.get(path + "?proof=true", Entry.class).proof();
+    StateProof proof = RemoteGenesis.decoded(json.canonical(), StateProof.CODEC);
     if (!proof.at().equals(at)) {
       throw no("the node sent a proof for " + proof.at() + " instead of " + at + ".");
     }
-    Header header = header(json.path("height").asLong());
+    Header header = header(json.height());
     if (!proof.verify(header.stateRoot())) {
       throw no(
           "the proof does not match the state root of block "
@@ -59,8 +56,8 @@ public final class CertifiedState {
   }
 
   private Header header(long height) {
-    JsonNode block = block(height);
-    Header header = CertifiedHeader.claimed(block);
+    CertifiedHeader block = block(height);
+    Header header = block.claimed();
     return header.committee().equals(first.hash())
         ? certified(block, height, first)
         : certified(block, height, remaining(header, height));
@@ -92,9 +89,9 @@ public final class CertifiedState {
    * certified block at that height.
    */
   private long activationHeight() {
-    for (JsonNode proposal : node.get("/v1/proposals").path("proposals")) {
-      if (proposal.path("status").asText().equals(ProposalStatus.APPROVED.label())) {
-        return proposal.path("activation_height").asLong();
+    for (ProposalJson proposal : node.get("/v1/proposals", ProposalsJson.class).proposals()) {
+      if (proposal.status() == ProposalStatus.APPROVED) {
+        return proposal.terms().activationHeight();
       }
     }
     throw no(
@@ -103,16 +100,17 @@ public final class CertifiedState {
   }
 
   private Committee committee(long height) {
-    JsonNode committee = node.get("/network/alpha/committee/" + height);
-    return RemoteGenesis.decoded(committee.path("canonical"), Committee.CODEC);
+    CommitteeAtJson json = node.get("/network/alpha/committee/" + height, CommitteeAtJson.class);
+    return RemoteGenesis.decoded(json.canonical(), Committee.CODEC);
   }
 
-  private JsonNode block(long height) {
-    return node.get("/network/alpha/block/" + height);
+  private CertifiedHeader block(long height) {
+    BlockJson json = node.get("/network/alpha/block/" + height, BlockJson.class);
+    return CertifiedHeader.decode(json.header().canonical(), json.certificate().canonical());
   }
 
-  private Header certified(JsonNode block, long height, Committee committee) {
-    return CertifiedHeader.of(block, height, chain, committee, node);
+  private Header certified(CertifiedHeader block, long height, Committee committee) {
+    return block.verified(height, chain, committee, node);
   }
 
   private OperatorError no(String message) {

@@ -12,9 +12,12 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Optional;
-import org.alphadelta.cli.JsonText;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RequestApi.AcceptedJson;
+import org.alphadelta.api.json.RequestApi.ProblemJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 
 /**
@@ -79,8 +82,27 @@ public final class NodeHttpClient {
     return response.status() == 404 ? Optional.empty() : Optional.of(json(checked(response)));
   }
 
-  public JsonNode post(String path, JsonNode body) {
-    return post(path, "application/json", Bytes.utf8(body.toString()));
+  /**
+   * Sends a GET request and reads the response. Fails with exit code 3 if it is not a {@code type}.
+   */
+  public <T> T get(String path, Class<T> type) {
+    return read(get(path), type);
+  }
+
+  /** Like {@link #get(String, Class)}, but returns empty for status 404. */
+  public <T> Optional<T> find(String path, Class<T> type) {
+    return find(path).map(json -> read(json, type));
+  }
+
+  /**
+   * Posts a request to the node and returns the id of the transaction or proposal that it accepted.
+   */
+  public Hash submit(String path, Object request) {
+    return read(post(path, request), AcceptedJson.class).id();
+  }
+
+  public JsonNode post(String path, Object body) {
+    return post(path, "application/json", Json.write(body));
   }
 
   public JsonNode post(String path, String contentType, Bytes body) {
@@ -133,11 +155,7 @@ public final class NodeHttpClient {
     if (status >= 200 && status < 300) {
       return response;
     }
-    String detail =
-        JsonText.read(response.body())
-            .filter(JsonNode::isObject)
-            .map(NodeHttpClient::problem)
-            .orElse("status " + status);
+    String detail = problem(response);
     throw switch (status) {
       case 401, 403 ->
           unreachable(
@@ -150,21 +168,35 @@ public final class NodeHttpClient {
   }
 
   /** Formats an RFC 9457 problem document as one line. */
-  private static String problem(JsonNode problem) {
-    String code = problem.path("code").asText("");
-    String detail = problem.path("detail").asText(problem.path("title").asText(""));
-    String hint = problem.path("hint").asText("");
-    return (code.isEmpty() ? "" : code + ": ")
-        + detail.replace('\n', ' ')
-        + (hint.isEmpty() || hint.equals("null") ? "" : " (" + hint + ")");
+  private static String problem(Response response) {
+    try {
+      ProblemJson problem = Json.read(response.body().utf8(), ProblemJson.class);
+      String hint = problem.hint().map(text -> " (" + text + ")").orElse("");
+      return problem.code() + ": " + problem.detail().replace('\n', ' ') + hint;
+    } catch (Json.MalformedException e) {
+      return "status " + response.status();
+    }
   }
 
   private JsonNode json(Response response) {
-    return JsonText.read(response.body())
-        .orElseThrow(
-            () ->
-                unreachable(
-                    "the response is not JSON. Check that this is the HTTP port of an adn node."));
+    try {
+      return Json.parse(response.body().utf8());
+    } catch (Json.MalformedException e) {
+      throw unreachable(
+          "the response is not JSON. Check that this is the HTTP port of an adn node.");
+    }
+  }
+
+  private <T> T read(JsonNode json, Class<T> type) {
+    try {
+      return Json.read(json, type);
+    } catch (Json.MalformedException e) {
+      throw OperatorError.no(
+          base
+              + " sent an unexpected response: "
+              + e.getMessage()
+              + ". Check that it is an adn node of this version.");
+    }
   }
 
   private OperatorError unreachable(String reason) {

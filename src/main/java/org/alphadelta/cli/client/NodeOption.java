@@ -56,8 +56,7 @@ public final class NodeOption {
     NodeConfig config = HomeFiles.config(existing, context);
     int port = config.rest().port();
     if (port == 0 || Files.isReadable(existing.adminFile())) {
-      Optional<String> running =
-          AdminFile.ofRunning(existing).map(AdminFile::rest).filter(rest -> !rest.isEmpty());
+      Optional<String> running = AdminFile.ofRunning(existing).flatMap(AdminFile::rest);
       if (running.isPresent()) {
         return NodeHttpClient.at(URI.create(running.get()));
       }

@@ -1,11 +1,12 @@
 package org.alphadelta.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.ConfigException;
@@ -25,8 +26,8 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 
 /**
- * Fetches a genesis pair from a node's public port. Only the canonical bytes in the response are
- * used, and its other fields are ignored.
+ * Fetches a genesis pair from a node's public port. The pair is decoded from the canonical bytes in
+ * the response.
  */
 public final class RemoteGenesis {
   private RemoteGenesis() {}
@@ -36,11 +37,11 @@ public final class RemoteGenesis {
    * inconsistent.
    */
   public static GenesisPair pair(NodeHttpClient node) {
-    JsonNode json = node.get("/network/genesis");
+    GenesisPairJson json = node.get("/network/genesis", GenesisPairJson.class);
     GenesisPair pair =
         new GenesisPair(
-            decoded(json.path("alpha").path("canonical"), Genesis.CODEC),
-            decoded(json.path("delta").path("canonical"), Genesis.CODEC));
+            decoded(json.alpha().canonical().orElse(Bytes.EMPTY), Genesis.CODEC),
+            decoded(json.delta().canonical().orElse(Bytes.EMPTY), Genesis.CODEC));
     Failures.requireValid(node, GenesisGenerator.check(pair));
     return pair;
   }
@@ -65,10 +66,10 @@ public final class RemoteGenesis {
   }
 
   private static void requireAttested(NodeHttpClient node, GenesisPair pair, Pins pins) {
-    List<SignedAttestation> attestations = new ArrayList<>();
-    for (JsonNode one : node.get("/network/genesis/certificate").path("attestations")) {
-      attestations.add(decoded(one.path("canonical"), SignedAttestation.CODEC));
-    }
+    List<SignedAttestation> attestations =
+        Json.list(
+            node.get("/network/genesis/certificate", GenesisCertificateJson.class).attestations(),
+            json -> decoded(json.canonical(), SignedAttestation.CODEC));
     AttestationTally tally = AttestationTally.of(pins).withAll(attestations, Ed25519.verifier());
     String found =
         switch (tally.result()) {
@@ -93,10 +94,7 @@ public final class RemoteGenesis {
     }
   }
 
-  public static <T extends Canonical> T decoded(JsonNode hex, Codec<T> codec) {
-    return decoded(hex(hex), codec);
-  }
-
+  /** Decodes canonical bytes from a node. Fails with exit code 3 if they are malformed. */
   public static <T extends Canonical> T decoded(Bytes bytes, Codec<T> codec) {
     return switch (codec.decode(bytes)) {
       case Decoded.Ok<T>(T value) -> value;
@@ -108,15 +106,6 @@ public final class RemoteGenesis {
                   + rejection.sentence()
                   + ").");
     };
-  }
-
-  static Bytes hex(JsonNode hex) {
-    try {
-      return Bytes.ofHex(hex.asText(""));
-    } catch (IllegalArgumentException e) {
-      throw OperatorError.no(
-          "The node's response has '" + hex.asText("") + "' in place of hexadecimal digits.");
-    }
   }
 
   private static boolean isOf(AttestationTally.Result.Agreed agreed, GenesisPair pair) {

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -13,8 +12,8 @@ import picocli.CommandLine.Option;
 public final class WatchOption {
   /** One request to the node. */
   @FunctionalInterface
-  public interface Request {
-    JsonNode send() throws IOException;
+  public interface Request<T> {
+    T send() throws IOException;
   }
 
   @Option(
@@ -27,15 +26,15 @@ public final class WatchOption {
    * Polls until a response satisfies {@code last}. Prints each response whose text differs from the
    * previous response.
    */
-  public void until(
-      Predicate<JsonNode> last,
-      Request request,
-      Function<JsonNode, List<String>> text,
-      BiConsumer<List<String>, JsonNode> print)
+  public <T> void until(
+      Predicate<T> last,
+      Request<T> request,
+      Function<T, List<String>> text,
+      BiConsumer<List<String>, T> print)
       throws IOException, InterruptedException {
     List<String> shown = List.of();
     while (true) {
-      JsonNode json = request.send();
+      T json = request.send();
       List<String> now = text.apply(json);
       if (!now.equals(shown)) {
         print.accept(now, json);

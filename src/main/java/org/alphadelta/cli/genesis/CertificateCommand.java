@@ -1,23 +1,20 @@
 package org.alphadelta.cli.genesis;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
@@ -72,26 +69,31 @@ public final class CertificateCommand extends CommandGroup {
     protected int run() throws IOException {
       UpgradeCertificate certificate = read(file);
       GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
-      long governors = certificate.committee().keys(Role.GOVERNOR).size();
-      ObjectNode json = JsonText.object();
-      json.put("source", certificate.source().chain().toString());
-      json.put("proposal_id", certificate.proposal().hex());
-      json.put("activation_height", String.valueOf(certificate.activation().height()));
-      json.put("activation_block", certificate.activation().hash().hex());
-      json.put("target", target.toString());
-      json.put("governors", governors);
-      json.put("attestations", certificate.attestations().size());
-      json.put("yes_votes", certificate.yesVotes().size());
-      json.put("stayers", certificate.stayers().size());
-      json.put("bytes", certificate.canonical().length());
-      List<String> lines =
-          json.properties().stream()
-              .map(
-                  field ->
-                      String.format(
-                          Locale.ROOT, "%-18s %s", field.getKey(), field.getValue().asText()))
-              .toList();
-      print(lines, json);
+
+      record Report(
+          String source,
+          Hash proposalId,
+          long activationHeight,
+          Hash activationBlock,
+          String target,
+          int governors,
+          int attestations,
+          int yesVotes,
+          int stayers,
+          int bytes) {}
+      Report report =
+          new Report(
+              certificate.source().chain().toString(),
+              certificate.proposal(),
+              certificate.activation().height(),
+              certificate.activation().hash(),
+              target.toString(),
+              certificate.committee().keys(Role.GOVERNOR).size(),
+              certificate.attestations().size(),
+              certificate.yesVotes().size(),
+              certificate.stayers().size(),
+              certificate.canonical().length());
+      print(fieldLines(report, "%-18s %s"), report);
       return ExitCode.DONE;
     }
   }
@@ -155,9 +157,9 @@ public final class CertificateCommand extends CommandGroup {
                   + why(all.get(i), pinned));
         }
       }
-      ObjectNode json = JsonText.object();
-      json.put("verified", true);
-      ArrayNode upgrades = json.putArray("upgrades");
+      record Upgrade(Hash proposalId, String target) {}
+      record Report(boolean verified, List<Upgrade> upgrades) {}
+      List<Upgrade> upgrades = new ArrayList<>();
       List<String> lines = new ArrayList<>();
       for (UpgradeCertificate certificate : line.certificates()) {
         GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
@@ -168,12 +170,9 @@ public final class CertificateCommand extends CommandGroup {
                 + certificate.source().chain()
                 + " led to "
                 + target);
-        upgrades
-            .addObject()
-            .put("proposal_id", certificate.proposal().hex())
-            .put("target", target.toString());
+        upgrades.add(new Upgrade(certificate.proposal(), target.toString()));
       }
-      print(lines, json);
+      print(lines, new Report(true, upgrades));
       return ExitCode.DONE;
     }
 

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.genesis;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +9,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.NetworkOption;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
@@ -25,6 +23,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.AccountsRoot;
@@ -175,14 +174,14 @@ final class GenesisCreate extends AdnCommand {
 
   private void printResult(
       GenesisParameters alpha, GenesisParameters delta, Optional<GenesisPair> pair) {
-    ObjectNode json = JsonText.object();
-    json.put("directory", out.toString());
-    json.put("network", network.id().label());
-    json.put("generation", generation);
-    json.put("alpha_params_hash", alpha.cid().toString());
-    json.put("delta_params_hash", delta.cid().toString());
-    json.put("alpha_hash", pair.map(p -> p.alpha().hash().hex()).orElse(null));
-    json.put("delta_hash", pair.map(p -> p.delta().hash().hex()).orElse(null));
+    record Report(
+        String directory,
+        NetworkId network,
+        int generation,
+        String alphaParamsHash,
+        String deltaParamsHash,
+        Optional<Hash> alphaHash,
+        Optional<Hash> deltaHash) {}
     List<String> lines =
         new ArrayList<>(List.of("alpha.params  " + alpha.cid(), "delta.params  " + delta.cid()));
     pair.ifPresent(
@@ -190,7 +189,16 @@ final class GenesisCreate extends AdnCommand {
           lines.add("alpha genesis " + p.alpha().hash().hex());
           lines.add("delta genesis " + p.delta().hash().hex());
         });
-    print(lines, json);
+    print(
+        lines,
+        new Report(
+            out.toString(),
+            network.id(),
+            generation,
+            alpha.cid().toString(),
+            delta.cid().toString(),
+            pair.map(p -> p.alpha().hash()),
+            pair.map(p -> p.delta().hash())));
   }
 
   private GenesisParameters parameters(

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.genesis;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,14 +10,15 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
@@ -218,13 +218,17 @@ final class GenesisImport extends AdnCommand {
             .flatMap(v -> pair.committee().role(v.publicKey()))
             .map(Role::label)
             .orElse("observer");
-    ObjectNode json = JsonText.object();
-    json.put("network", pair.id().network().label());
-    json.put("generation", pair.id().generation());
-    json.put("alpha_hash", pair.alpha().hash().hex());
-    json.put("delta_hash", pair.delta().hash().hex());
-    json.put("role", role);
-    json.put("attested", attestation.isPresent());
+    record Report(
+        NetworkId network,
+        int generation,
+        Hash alphaHash,
+        Hash deltaHash,
+        String role,
+        boolean attested) {}
+    GenesisPairId id = pair.id();
+    Report json =
+        new Report(
+            id.network(), id.generation(), id.alpha(), id.delta(), role, attestation.isPresent());
     List<String> lines = new ArrayList<>(List.of("imported " + pair.id(), "role     " + role));
     attestation.ifPresent(signed -> lines.add("signed this governor's attestation of the genesis"));
     print(lines, json);

@@ -1,12 +1,12 @@
 package org.alphadelta.cli.genesis;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
@@ -14,7 +14,6 @@ import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.RemoteGenesis;
@@ -22,8 +21,10 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -45,15 +46,12 @@ import picocli.CommandLine.Parameters;
 public final class GenesisViews {
   private GenesisViews() {}
 
-  private static ObjectNode json(GenesisPair pair) {
+  /** The identity of a genesis pair in JSON output. */
+  record Summary(NetworkId network, int generation, Hash alphaHash, Hash deltaHash, String name) {}
+
+  private static Summary json(GenesisPair pair) {
     GenesisPairId id = pair.id();
-    ObjectNode json = JsonText.object();
-    json.put("network", id.network().label());
-    json.put("generation", id.generation());
-    json.put("alpha_hash", id.alpha().hex());
-    json.put("delta_hash", id.delta().hex());
-    json.put("name", id.directory());
-    return json;
+    return new Summary(id.network(), id.generation(), id.alpha(), id.delta(), id.directory());
   }
 
   private static List<String> text(GenesisPair pair) {
@@ -138,10 +136,8 @@ public final class GenesisViews {
     @Override
     protected int run() throws IOException {
       GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
-      List<GenesisFields.Field> fields = GenesisFields.of(pair);
-      ObjectNode json = JsonText.object();
-      fields.forEach(f -> json.put(f.name(), f.value()));
-      print(GenesisFields.lines(fields), json);
+      Map<String, String> fields = GenesisFields.of(pair);
+      print(fieldLines(fields, "%-32s %s"), fields);
       return ExitCode.DONE;
     }
   }
@@ -166,18 +162,13 @@ public final class GenesisViews {
       List<GenesisFields.Difference> differences =
           GenesisFields.differences(
               InputFile.read(one, GenesisPair.CODEC), InputFile.read(other, GenesisPair.CODEC));
-      ObjectNode json = JsonText.object();
-      json.put("equal", differences.isEmpty());
-      ArrayNode list = json.putArray("differences");
+      record Report(boolean equal, List<GenesisFields.Difference> differences) {}
       List<String> lines = new ArrayList<>();
       for (GenesisFields.Difference difference : differences) {
-        list.addObject()
-            .put("field", difference.name())
-            .put("a", difference.a())
-            .put("b", difference.b());
-        lines.addAll(List.of(difference.name(), "  a " + difference.a(), "  b " + difference.b()));
+
+        lines.addAll(List.of(difference.field(), "  a " + difference.a(), "  b " + difference.b()));
       }
-      print(lines.isEmpty() ? List.of("equal") : lines, json);
+      print(lines.isEmpty() ? List.of("equal") : lines, new Report(lines.isEmpty(), differences));
       return lines.isEmpty() ? ExitCode.DONE : ExitCode.NO;
     }
   }
@@ -219,9 +210,10 @@ public final class GenesisViews {
                 + missing.getFirst()
                 + ". All other checks passed.");
       }
+      record Report(@JsonUnwrapped Summary pair, boolean verified) {}
       print(
           "verified: " + pair.id() + ", " + pinned.governors().size() + " pinned governors",
-          json(pair).put("verified", true));
+          new Report(json(pair), true));
       return ExitCode.DONE;
     }
   }
@@ -258,7 +250,8 @@ public final class GenesisViews {
                       .say(
                           "note: could not export accounts that this home no longer stores: "
                               + one));
-      print(text(pair), json(pair).put("file", file.toString()));
+      record Report(@JsonUnwrapped Summary pair, String file) {}
+      print(text(pair), new Report(json(pair), file.toString()));
       return ExitCode.DONE;
     }
   }
@@ -298,7 +291,8 @@ public final class GenesisViews {
     protected int run() throws IOException, ConfigException {
       GenesisPair pair = RemoteGenesis.pair(NodeHttpClient.at(node), pins, shell());
       HomeFiles.write(file, pair.canonical().toArray(), false);
-      print(text(pair), json(pair).put("file", file.toString()).put("attested", pins.isPresent()));
+      record Report(@JsonUnwrapped Summary pair, String file, boolean attested) {}
+      print(text(pair), new Report(json(pair), file.toString(), pins.isPresent()));
       return ExitCode.DONE;
     }
   }

@@ -1,7 +1,7 @@
 package org.alphadelta.cli.journal;
 
 import java.util.Locale;
-import org.alphadelta.cli.JsonText;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.Timeline;
@@ -10,6 +10,9 @@ import org.alphadelta.journal.JournalRecord;
 
 /** Formats each journal event as one line of text or JSON. */
 record EventLines(EventCodecs codecs, OutputFormat format) {
+  /** A range of unreadable records in JSON output. */
+  record Gap(String stream, long sequence, long last, String unreadable) {}
+
   String of(Timeline.Item item) {
     return switch (item) {
       case Timeline.Told(JournalRecord record) ->
@@ -21,12 +24,13 @@ record EventLines(EventCodecs codecs, OutputFormat format) {
           switch (format) {
             case TEXT -> line("", item, skipped.sentence());
             case JSON ->
-                JsonText.object()
-                    .put("stream", skipped.at().stream())
-                    .put("sequence", String.valueOf(skipped.at().sequence()))
-                    .put("last", String.valueOf(skipped.last()))
-                    .put("unreadable", skipped.why())
-                    .toString();
+                Json.write(
+                        new Gap(
+                            skipped.at().stream(),
+                            skipped.at().sequence(),
+                            skipped.last(),
+                            skipped.why()))
+                    .utf8();
           };
     };
   }

@@ -1,17 +1,16 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.inspect.verify.Checkpoint;
@@ -52,20 +51,16 @@ final class JournalCheckpoint extends JournalVerb {
     }
     KeyPair key = key(home);
     List<String> lines = new ArrayList<>();
-    ObjectNode json = JsonText.object();
-    json.put("node_key", key.publicKey().hex());
-    ArrayNode checkpoints = json.putArray("checkpoints");
+    record Signed(String origin, long size, Hash root, String note) {}
+    record Report(PublicKey nodeKey, List<Signed> checkpoints) {}
+    List<Signed> checkpoints = new ArrayList<>();
     for (Checkpoint checkpoint : Checkpoint.of(journal.source())) {
       SignedNote note = SignedNote.sign(checkpoint.text(), checkpoint.origin(), key);
       note.toString().lines().forEach(lines::add);
-      checkpoints
-          .addObject()
-          .put("origin", checkpoint.origin())
-          .put("size", String.valueOf(checkpoint.size()))
-          .put("root", checkpoint.root().hex())
-          .put("note", note.toString());
+      checkpoints.add(
+          new Signed(checkpoint.origin(), checkpoint.size(), checkpoint.root(), note.toString()));
     }
-    print(lines, json);
+    print(lines, new Report(key.publicKey(), checkpoints));
     return ExitCode.DONE;
   }
 

@@ -1,14 +1,11 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.verify.DecidedFacts;
@@ -64,8 +61,10 @@ final class JournalDiff extends AdnCommand {
 
   private int compare(Map<String, Fact> first, Map<String, Fact> second) {
     List<String> lines = new ArrayList<>();
-    ObjectNode json = JsonText.object();
-    ArrayNode differences = json.putArray("differences");
+    record Difference(String about, String a, String b) {}
+    record Report(
+        List<Difference> differences, List<String> onlyA, List<String> onlyB, long common) {}
+    List<Difference> differences = new ArrayList<>();
     first.forEach(
         (about, fact) -> {
           Fact another = second.get(about);
@@ -73,26 +72,23 @@ final class JournalDiff extends AdnCommand {
             lines.add((lines.isEmpty() ? "first difference: " : "differs: ") + about);
             lines.add("  " + one + ": " + describe(fact));
             lines.add("  " + other + ": " + describe(another));
-            differences
-                .addObject()
-                .put("about", about)
-                .put("a", fact.event().toString())
-                .put("b", another.event().toString());
+            differences.add(
+                new Difference(about, fact.event().toString(), another.event().toString()));
           }
         });
-    json.set("only_a", only(one, first, second, lines));
-    json.set("only_b", only(other, second, first, lines));
+    List<String> onlyA = only(one, first, second, lines);
+    List<String> onlyB = only(other, second, first, lines);
     long common = first.keySet().stream().filter(second::containsKey).count();
-    json.put("common", String.valueOf(common));
+
     lines.add(common + " facts in both, " + differences.size() + " of them differ");
-    print(lines, json);
+    print(lines, new Report(differences, onlyA, onlyB, common));
     if (!differences.isEmpty()) {
       return ExitCode.NO;
     }
     return common == 0 ? ExitCode.CANNOT_TELL : ExitCode.DONE;
   }
 
-  private static ArrayNode only(
+  private static List<String> only(
       String location, Map<String, Fact> mine, Map<String, Fact> others, List<String> lines) {
     List<String> events = new ArrayList<>();
     mine.forEach(
@@ -103,7 +99,7 @@ final class JournalDiff extends AdnCommand {
             events.add(fact.event().toString());
           }
         });
-    return JsonText.array(events);
+    return events;
   }
 
   private static String describe(Fact fact) {

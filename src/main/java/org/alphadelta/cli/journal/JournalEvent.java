@@ -1,6 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,9 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -124,12 +123,11 @@ final class JournalEvent extends JournalVerb {
     }
     long offset = offset(text.substring(colon + 1), Files.size(path));
     EventLocator.Answer answer = EventLocator.of(folder, file, offset);
-    ObjectNode json = JsonText.object();
-    json.set("events", ids(answer.at()));
-    json.set("before", ids(answer.before()));
-    json.set("after", ids(answer.after()));
-    json.put("damage", answer.damage().map(damage -> damage.what()).orElse(""));
-    print(lines(answer), json);
+    record Report(List<String> events, List<String> before, List<String> after, String damage) {}
+    String damage = answer.damage().map(found -> found.what()).orElse("");
+    print(
+        lines(answer),
+        new Report(ids(answer.at()), ids(answer.before()), ids(answer.after()), damage));
     return answer.damage().isPresent() ? ExitCode.NO : ExitCode.DONE;
   }
 
@@ -147,8 +145,8 @@ final class JournalEvent extends JournalVerb {
     return offset;
   }
 
-  private static ArrayNode ids(List<EventId> events) {
-    return JsonText.array(events.stream().map(EventId::toString).toList());
+  private static List<String> ids(List<EventId> events) {
+    return Json.list(events, EventId::toString);
   }
 
   private static List<String> lines(EventLocator.Answer answer) {
@@ -165,8 +163,6 @@ final class JournalEvent extends JournalVerb {
   }
 
   private static String describe(List<EventId> events) {
-    return events.isEmpty()
-        ? "no event"
-        : String.join(", ", events.stream().map(EventId::toString).toList());
+    return events.isEmpty() ? "no event" : String.join(", ", ids(events));
   }
 }

@@ -1,14 +1,13 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -85,13 +84,12 @@ final class JournalExplain extends JournalVerb {
               + id().map(text -> " " + text).orElse("")
               + ". 'adn journal explain join' shows where the journal begins.");
     }
-    ObjectNode json = JsonText.object();
-    ArrayNode sentences = json.putArray("sentences");
-    for (Story.Sentence sentence : story.sentences()) {
-      ObjectNode one = sentences.addObject().put("text", sentence.text());
-      one.set("events", JsonText.array(sentence.events().stream().map(EventId::toString).toList()));
-    }
-    print(story.sentences().stream().map(Story.Sentence::toString).toList(), json);
+    record Sentence(String text, List<String> events) {}
+    List<Sentence> sentences =
+        Json.list(
+            story.sentences(),
+            s -> new Sentence(s.text(), Json.list(s.events(), EventId::toString)));
+    print(Json.list(story.sentences(), Story.Sentence::toString), Map.of("sentences", sentences));
     return ExitCode.DONE;
   }
 

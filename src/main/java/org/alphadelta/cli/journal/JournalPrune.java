@@ -1,16 +1,13 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
@@ -107,11 +104,10 @@ final class JournalPrune extends AdnCommand {
               yes);
       pruning.run(plan, InstantSource.system().millis());
     }
-    ObjectNode json = JsonText.object();
-    json.put("deleted", String.valueOf(plan.deleted())).put("kept", String.valueOf(plan.kept()));
+    record Report(long deleted, long kept) {}
     print(
-        List.of("deleted " + plan.deleted() + " records of stream governor, kept " + plan.kept()),
-        json);
+        "deleted " + plan.deleted() + " records of stream governor, kept " + plan.kept(),
+        new Report(plan.deleted(), plan.kept()));
     return ExitCode.DONE;
   }
 }

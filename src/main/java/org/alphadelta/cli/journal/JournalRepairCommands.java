@@ -1,16 +1,16 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.home.JournalRepair;
 import org.alphadelta.inspect.read.StoredAnchor;
@@ -28,14 +28,11 @@ import picocli.CommandLine.Option;
 final class JournalRepairCommands {
   private JournalRepairCommands() {}
 
-  private static ArrayNode json(ArrayNode into, List<LinkChain> links) {
-    for (LinkChain position : links) {
-      into.addObject()
-          .put("stream", position.stream())
-          .put("sequence", String.valueOf(position.sequence()))
-          .put("link", position.link().hex());
-    }
-    return into;
+  /** The newest link of a stream in JSON output. */
+  record Link(String stream, long sequence, Hash link) {}
+
+  private static List<Link> json(List<LinkChain> links) {
+    return Json.list(links, end -> new Link(end.stream(), end.sequence(), end.link()));
   }
 
   private static List<String> lines(List<LinkChain> links) {
@@ -73,8 +70,7 @@ final class JournalRepairCommands {
     protected int run() {
       HomeLayout layout = HomeFiles.layout(home.existing());
       JournalAnchor anchor = accept ? accepted(layout) : present(layout);
-      ObjectNode json = JsonText.object();
-      json(json.putArray("streams"), anchor.newest());
+      Map<String, List<Link>> json = Map.of("streams", json(anchor.newest()));
       print(
           anchor.newest().isEmpty() ? List.of("the anchor has no links") : lines(anchor.newest()),
           json);
@@ -141,10 +137,10 @@ final class JournalRepairCommands {
                 .kept()
                 .map(path -> "the old journal is kept in " + path)
                 .orElse("there was no journal to keep"));
-        ObjectNode json = JsonText.object();
-        json.put("kept", retired.kept().map(Object::toString).orElse(""));
-        json(json.putArray("streams"), retired.links());
-        print(lines, json);
+        record Report(String kept, List<Link> streams) {}
+        print(
+            lines,
+            new Report(retired.kept().map(Object::toString).orElse(""), json(retired.links())));
         return ExitCode.DONE;
       }
     }

@@ -1,11 +1,10 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.inspect.read.StreamSummary;
 import org.alphadelta.inspect.read.Timeline;
 import picocli.CommandLine.Command;
@@ -41,15 +40,20 @@ final class JournalStats extends JournalSummaryVerb {
   }
 
   @Override
-  ObjectNode json(StreamSummary stream) {
-    ObjectNode json = JsonText.object();
-    json.put("stream", stream.stream())
-        .put("count", String.valueOf(stream.count()))
-        .put("payload_bytes", String.valueOf(stream.payloadBytes()))
-        .put("first_time", Timeline.time(stream.firstTimeMillis()))
-        .put("last_time", Timeline.time(stream.lastTimeMillis()));
-    ObjectNode types = json.putObject("types");
-    stream.manifests().forEach((type, count) -> types.put(type, String.valueOf(count)));
-    return json;
+  Record json(StreamSummary stream) {
+    record Stats(
+        String stream,
+        long count,
+        long payloadBytes,
+        String firstTime,
+        String lastTime,
+        Map<String, Long> types) {}
+    return new Stats(
+        stream.stream(),
+        stream.count(),
+        stream.payloadBytes(),
+        Timeline.time(stream.firstTimeMillis()),
+        Timeline.time(stream.lastTimeMillis()),
+        stream.manifests());
   }
 }

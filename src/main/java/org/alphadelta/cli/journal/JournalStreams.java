@@ -1,10 +1,8 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.core.Hash;
 import org.alphadelta.inspect.read.StreamSummary;
 import picocli.CommandLine.Command;
@@ -36,12 +34,9 @@ final class JournalStreams extends JournalSummaryVerb {
   }
 
   @Override
-  ObjectNode json(StreamSummary stream) {
-    return JsonText.object()
-        .put("stream", stream.stream())
-        .put("count", String.valueOf(stream.count()))
-        .put("last", String.valueOf(stream.last()))
-        .put("link", link(stream));
+  Record json(StreamSummary stream) {
+    record Row(String stream, long count, long last, String link) {}
+    return new Row(stream.stream(), stream.count(), stream.last(), link(stream));
   }
 
   private static String link(StreamSummary stream) {

@@ -1,11 +1,9 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.read.StreamSummary;
 
@@ -21,18 +19,14 @@ abstract class JournalSummaryVerb extends JournalVerb {
 
   abstract List<String> lines(StreamSummary stream);
 
-  abstract ObjectNode json(StreamSummary stream);
+  abstract Record json(StreamSummary stream);
 
   @Override
   protected final int show(Journal journal) {
-    List<String> lines = new ArrayList<>();
-    ObjectNode json = JsonText.object();
-    ArrayNode streams = json.putArray("streams");
-    for (StreamSummary stream : StreamSummary.of(journal.source())) {
-      lines.addAll(lines(stream));
-      streams.add(json(stream));
-    }
-    print(lines.isEmpty() ? List.of(none) : lines, json);
+    List<StreamSummary> streams = StreamSummary.of(journal.source());
+    List<String> lines = streams.stream().flatMap(stream -> lines(stream).stream()).toList();
+    print(
+        lines.isEmpty() ? List.of(none) : lines, Map.of("streams", Json.list(streams, this::json)));
     return ExitCode.DONE;
   }
 }

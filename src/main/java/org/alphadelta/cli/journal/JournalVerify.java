@@ -1,7 +1,6 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
@@ -67,6 +66,19 @@ final class JournalVerify extends AdnCommand {
               + "the home's node key).")
   private Optional<String> nodeKey = Optional.empty();
 
+  /** The kind and location of a finding in JSON output. Unknown parts are empty strings. */
+  record Location(
+      String kind, String stream, String event, String file, @JsonProperty("byte") String offset) {
+    static Location of(Finding finding) {
+      return new Location(
+          finding.kind().label(),
+          finding.event().map(EventId::stream).orElse(""),
+          finding.event().map(e -> String.valueOf(e.sequence())).orElse(""),
+          finding.file().map(Path::toString).orElse(""),
+          finding.file().map(f -> String.valueOf(finding.offset())).orElse(""));
+    }
+  }
+
   JournalVerify(CliContext context) {
     super(context.shell());
     this.context = context;
@@ -78,22 +90,15 @@ final class JournalVerify extends AdnCommand {
     VerificationReport report = verify(journal);
     progress().erase();
     String verdict = report.verdict().label();
-    List<String> lines = new ArrayList<>();
-    ObjectNode json = JsonText.object();
-    json.put("verdict", verdict);
-    json.put("events", report.events());
-    json.put("streams", report.streams());
-    ArrayNode findings = json.putArray("findings");
-    for (Finding finding : report.findings()) {
-      lines.add(finding.sentence());
-      findings
-          .addObject()
-          .put("kind", finding.kind().label())
-          .put("stream", finding.event().map(EventId::stream).orElse(""))
-          .put("event", finding.event().map(e -> String.valueOf(e.sequence())).orElse(""))
-          .put("file", finding.file().map(Path::toString).orElse(""))
-          .put("byte", finding.file().map(f -> String.valueOf(finding.offset())).orElse(""));
-    }
+    record Report(
+        String verdict,
+        @Json.Numeric long events,
+        @Json.Numeric long streams,
+        List<Location> findings) {}
+    Report json =
+        new Report(
+            verdict, report.events(), report.streams(), Json.list(report.findings(), Location::of));
+    List<String> lines = new ArrayList<>(Json.list(report.findings(), Finding::sentence));
     lines.addAll(journal.deletions(context.codecs()));
     if (format() == OutputFormat.JSON) {
       lines.forEach(shell()::say); // the JSON has only the locations, so print the descriptions to

@@ -1,30 +1,36 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import java.util.List;
+import org.alphadelta.api.json.JournalApi.EventJson;
+import org.alphadelta.api.json.JournalApi.EventsJson;
+import org.alphadelta.api.json.JournalApi.RecordsJson;
+import org.alphadelta.api.json.JournalApi.StreamsJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.journal.Correlation;
+import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /** Reads the journal of a running node over HTTP, one page at a time. */
-record RemoteRecords(NodeHttpClient node, String path, Page page, List<String> streams)
+public record RemoteRecords(NodeHttpClient node, String path, Page page, List<String> streams)
     implements RecordSource {
   private static final int PAGE = 500;
 
   /** Fetches one page of records. The public and admin ports use different formats. */
-  interface Page {
+  public interface Page {
     List<JournalRecord> read(NodeHttpClient node, String path, String stream, long from);
   }
 
-  RemoteRecords {
+  public RemoteRecords {
     streams = streams.stream().sorted().toList();
   }
 
-  static RecordSource ofPublicPort(NodeHttpClient node) {
+  /** Returns the streams that the node serves to everybody. Hash links are not verified. */
+  public static RecordSource ofPublicPort(NodeHttpClient node) {
     return of(node, "/v1/journal/streams", RemoteRecords::events);
   }
 
@@ -33,9 +39,7 @@ record RemoteRecords(NodeHttpClient node, String path, Page page, List<String> s
   }
 
   private static RecordSource of(NodeHttpClient node, String path, Page page) {
-    List<String> streams = new ArrayList<>();
-    node.get(path).path("streams").forEach(name -> streams.add(name.asText()));
-    return new RemoteRecords(node, path, page, streams);
+    return new RemoteRecords(node, path, page, node.get(path, StreamsJson.class).streams());
   }
 
   /** Returns a source with the node's current list of streams, using the same connection. */
@@ -62,24 +66,32 @@ record RemoteRecords(NodeHttpClient node, String path, Page page, List<String> s
 
   private static List<JournalRecord> records(
       NodeHttpClient node, String path, String stream, long from) {
-    JsonNode page = node.get(path + "/" + stream + "/records?from=" + from + "&limit=" + PAGE);
-    List<JournalRecord> records = new ArrayList<>();
-    page.path("records")
-        .forEach(hex -> records.add(RemoteGenesis.decoded(hex, JournalRecord.CODEC)));
-    return records;
+    String query = path + "/" + stream + "/records?from=" + from + "&limit=" + PAGE;
+    return Json.list(
+        node.get(query, RecordsJson.class).records(),
+        bytes -> RemoteGenesis.decoded(bytes, JournalRecord.CODEC));
   }
 
   private static List<JournalRecord> events(
       NodeHttpClient node, String path, String stream, long from) {
-    JsonNode page = node.get(path + "/" + stream + "/events?from=" + from + "&limit=" + PAGE);
-    List<JournalRecord> records = new ArrayList<>();
-    for (JsonNode event : page.path("events")) {
-      try {
-        records.add(RecordForm.parse(stream, event));
-      } catch (IllegalArgumentException e) {
-        throw OperatorError.no(node + " sent a malformed journal record (" + e.getMessage() + ").");
-      }
+    String query = path + "/" + stream + "/events?from=" + from + "&limit=" + PAGE;
+    List<EventJson> events = node.get(query, EventsJson.class).events();
+    try {
+      return Json.list(
+          events,
+          event ->
+              new JournalRecord(
+                  stream,
+                  event.sequence(),
+                  event.previous(),
+                  event.manifest(),
+                  event.payload(),
+                  event.timeMillis(),
+                  event.link(),
+                  event.correlation().map(Correlation::parse),
+                  event.cause().map(EventId::parse)));
+    } catch (IllegalArgumentException e) {
+      throw OperatorError.no(node + " sent a malformed journal record (" + e.getMessage() + ").");
     }
-    return records;
   }
 }

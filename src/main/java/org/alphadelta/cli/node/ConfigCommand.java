@@ -1,19 +1,17 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
-import org.alphadelta.config.Settings;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Pins;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -56,18 +54,12 @@ public final class ConfigCommand extends CommandGroup {
     @Override
     protected int run() throws ConfigException {
       NodeConfig config = HomeFiles.config(home.existing(), context);
-      List<String> lines = new ArrayList<>();
-      ObjectNode json = JsonText.object();
-      ArrayNode values = json.putArray("values");
-      for (Settings.Entry entry : config.settings().entries()) {
-        lines.add(entry.key() + " = " + entry.shown() + (origin ? "  # " + entry.origin() : ""));
-        values
-            .addObject()
-            .put("key", entry.key())
-            .put("value", entry.shown())
-            .put("origin", entry.origin());
-      }
-      print(lines, json);
+      record Value(String key, String value, String origin) {}
+      List<Value> values =
+          Json.list(config.settings().entries(), e -> new Value(e.key(), e.shown(), e.origin()));
+      print(
+          Json.list(values, v -> v.key() + " = " + v.value() + (origin ? "  # " + v.origin() : "")),
+          Map.of("values", values));
       return ExitCode.DONE;
     }
   }
@@ -92,11 +84,8 @@ public final class ConfigCommand extends CommandGroup {
     protected int run() throws ConfigException {
       NodeConfig config = HomeFiles.config(home.existing(), context);
       Pins pins = HomeFiles.pins(config);
-      ObjectNode json = JsonText.object();
-      json.put("valid", true);
-      json.put("network", config.network().label());
-      json.put("generation", pins.generation());
-      json.put("governors", pins.governors().size());
+      record Report(boolean valid, NetworkId network, int generation, int governors) {}
+      Report json = new Report(true, config.network(), pins.generation(), pins.governors().size());
       print(
           "valid: "
               + config.network()

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.NetworkOption;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
@@ -29,6 +28,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
@@ -258,14 +258,23 @@ public final class InitCommand extends AdnCommand {
       NodeConfig config, PublicKey nodeKey, Optional<PublicKey> validator, Optional<Pins> pinned) {
     Home created = config.home();
     Optional<Address> address = validator.map(key -> new Address(network.id(), key));
-    ObjectNode json = JsonText.object();
-    json.put("home", created.toString());
-    json.put("network", network.id().label());
-    json.put("node_key", nodeKey.hex());
-    json.set("validator", address.map(KeyReport::json).orElse(null));
-    json.put("config", created.configFile().toString());
-    json.put("passphrase_file", config.passphraseFile().toString());
-    json.put("pins", pinned.map(p -> created.pinFile().toString()).orElse(null));
+    record Report(
+        String home,
+        NetworkId network,
+        PublicKey nodeKey,
+        Optional<KeyJson> validator,
+        String config,
+        String passphraseFile,
+        Optional<String> pins) {}
+    Report json =
+        new Report(
+            created.toString(),
+            network.id(),
+            nodeKey,
+            validator.map(key -> KeyJson.of(network.id(), key)),
+            created.configFile().toString(),
+            config.passphraseFile().toString(),
+            pinned.map(p -> created.pinFile().toString()));
     print(
         List.of(
             "home       " + created,

@@ -1,11 +1,10 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,7 +14,6 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
@@ -63,12 +61,11 @@ public final class KeysCommand extends CommandGroup {
       return network.map(List::of).orElse(List.of(NetworkId.values()));
     }
 
-    ObjectNode json(PublicKey key) {
-      ObjectNode json = JsonText.object();
-      json.put("key", key.hex());
-      ObjectNode addresses = json.putObject("addresses");
-      networks().forEach(n -> addresses.put(n.label(), new Address(n, key).toString()));
-      return json;
+    Record json(PublicKey key) {
+      record Report(PublicKey key, Map<String, Address> addresses) {}
+      Map<String, Address> addresses = new LinkedHashMap<>();
+      networks().forEach(n -> addresses.put(n.label(), new Address(n, key)));
+      return new Report(key, addresses);
     }
 
     List<String> text(PublicKey key) {
@@ -168,8 +165,8 @@ public final class KeysCommand extends CommandGroup {
       Passphrase passphrase = Passphrase.read(config.passphraseFile());
       NetworkId network = HomeFiles.network(config);
       List<String> lines = new ArrayList<>();
-      ObjectNode json = JsonText.object();
-      ArrayNode keys = json.putArray("keys");
+      record Key(String name, String file, PublicKey key, Address address) {}
+      List<Key> keys = new ArrayList<>();
       for (Map.Entry<String, Path> entry :
           List.of(
               Map.entry("node", config.home().nodeKey()),
@@ -182,13 +179,9 @@ public final class KeysCommand extends CommandGroup {
         PublicKey key = KeyFile.read(entry.getValue(), passphrase).publicKey();
         Address address = new Address(network, key);
         lines.add(String.format(Locale.ROOT, "%-10s %s %s", entry.getKey(), key.hex(), address));
-        keys.addObject()
-            .put("name", entry.getKey())
-            .put("file", entry.getValue().toString())
-            .put("key", key.hex())
-            .put("address", address.toString());
+        keys.add(new Key(entry.getKey(), entry.getValue().toString(), key, address));
       }
-      print(lines, json);
+      print(lines, Map.of("keys", keys));
       return ExitCode.DONE;
     }
   }

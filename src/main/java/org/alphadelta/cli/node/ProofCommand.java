@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,12 +11,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.client.CertifiedHeader;
 import org.alphadelta.cli.client.RemoteGenesis;
@@ -34,6 +33,7 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.StateProof;
+import org.alphadelta.ledger.tree.StateKey;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -90,8 +90,7 @@ public final class ProofCommand extends CommandGroup {
       List<JsonNode> responses = responses();
       JsonNode proven = one(responses, response -> response.has("proof"), "a proof");
 
-      StateProof proof =
-          RemoteGenesis.decoded(proven.path("proof").path("canonical"), StateProof.CODEC);
+      StateProof proof = RemoteGenesis.decoded(canonical(proven.path("proof")), StateProof.CODEC);
       ChainKind kind =
           proof.at().program().equals(Mappings.program(ChainKind.DELTA))
               ? ChainKind.DELTA
@@ -128,15 +127,19 @@ public final class ProofCommand extends CommandGroup {
 
     private Header header(GenesisPair pair, ChainKind kind, List<JsonNode> responses) {
       ChainId chain = pair.id().chain(kind);
-      List<JsonNode> blocks =
+      List<CertifiedHeader> blocks =
           responses.stream()
               .filter(response -> response.has("certificate"))
-              .sorted(Comparator.comparingLong(block -> CertifiedHeader.claimed(block).height()))
+              .map(
+                  block ->
+                      CertifiedHeader.decode(
+                          canonical(block.path("header")), canonical(block.path("certificate"))))
+              .sorted(Comparator.comparingLong(block -> block.claimed().height()))
               .toList();
       if (blocks.isEmpty()) {
         throw no("none of the responses contains a certified block. See --help.");
       }
-      Header claimed = CertifiedHeader.claimed(blocks.getLast());
+      Header claimed = blocks.getLast().claimed();
       if (claimed.committee().equals(pair.committee().hash())) {
         return certified(blocks.getLast(), chain, pair.committee());
       }
@@ -157,7 +160,7 @@ public final class ProofCommand extends CommandGroup {
 
     private Committee remaining(Header last, Header later, List<JsonNode> responses) {
       JsonNode named = one(responses, response -> response.has("members"), "a committee");
-      Committee remaining = RemoteGenesis.decoded(named.path("canonical"), Committee.CODEC);
+      Committee remaining = RemoteGenesis.decoded(canonical(named), Committee.CODEC);
       if (!CertifiedHeader.handsOver(last, remaining, later)) {
         throw no(
             "committee "
@@ -171,9 +174,17 @@ public final class ProofCommand extends CommandGroup {
       return remaining;
     }
 
-    private Header certified(JsonNode block, ChainId chain, Committee committee) {
-      return CertifiedHeader.of(
-          block, CertifiedHeader.claimed(block).height(), chain, committee, file);
+    private Header certified(CertifiedHeader block, ChainId chain, Committee committee) {
+      return block.verified(block.claimed().height(), chain, committee, file);
+    }
+
+    /** Reads only the canonical bytes, because a saved response may omit all other fields. */
+    private Bytes canonical(JsonNode json) {
+      try {
+        return Bytes.ofHex(json.path("canonical").asText(""));
+      } catch (IllegalArgumentException e) {
+        throw no("a 'canonical' field is not hexadecimal.");
+      }
     }
 
     private List<JsonNode> responses() throws IOException {
@@ -204,14 +215,24 @@ public final class ProofCommand extends CommandGroup {
     }
 
     private void printResult(StateProof proof, Trusted at) {
-      ObjectNode json = JsonText.object();
-      json.put("verified", true);
-      json.put("program", proof.at().program());
-      json.put("mapping", proof.at().mapping());
-      json.put("key", proof.at().key());
-      json.put("value", proof.value().map(Bytes::hex).orElse(null));
-      json.put("height", at.height());
-      json.put("block", at.block().hex());
+      record Report(
+          boolean verified,
+          String program,
+          String mapping,
+          String key,
+          Optional<Bytes> value,
+          @Json.Numeric long height,
+          Hash block) {}
+      StateKey key = proof.at();
+      Report json =
+          new Report(
+              true,
+              key.program(),
+              key.mapping(),
+              key.key(),
+              proof.value(),
+              at.height(),
+              at.block());
       print(
           "verified: "
               + proof.at()

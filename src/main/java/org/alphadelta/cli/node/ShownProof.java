@@ -1,15 +1,17 @@
 package org.alphadelta.cli.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.cli.JsonText;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.StateProof;
+import org.alphadelta.ledger.tree.StateKey;
 
 /**
  * Checks that the readable fields of a node's response agree with its canonical proof. Users read
@@ -24,36 +26,27 @@ final class ShownProof {
    * omits are not compared.
    */
   static Optional<String> difference(JsonNode response, StateProof proof, Hash stateRoot) {
-    ObjectNode proven = JsonText.object();
-    proven.put("program", proof.at().program());
-    proven.put("mapping", proof.at().mapping());
-    proven.put("key", proof.at().key());
-    proven.set("value", proof.value().map(value -> value(proof, value)).orElse(null));
-    ObjectNode parts = proven.putObject("proof");
-    parts.put("state_root", stateRoot.hex());
-    parts.put("value", proof.value().map(Bytes::hex).orElse(null));
-    parts.set("siblings", JsonText.array(proof.siblings().stream().map(Hash::hex).toList()));
-    parts.set("mappings", JsonText.array(proof.mappings().stream().map(Hash::hex).toList()));
-    return difference("", response, proven);
+    record Parts(Hash stateRoot, Optional<Bytes> value, List<Hash> siblings, List<Hash> mappings) {}
+    record Proven(
+        String program, String mapping, String key, Optional<Object> value, Parts proof) {}
+    StateKey at = proof.at();
+    Parts parts = new Parts(stateRoot, proof.value(), proof.siblings(), proof.mappings());
+    Optional<Object> value = proof.value().map(bytes -> value(at, bytes));
+    return difference(
+        "", response, Json.tree(new Proven(at.program(), at.mapping(), at.key(), value, parts)));
   }
 
   /**
    * Returns the fields to compare for a value. Only accounts are decoded, and other values are only
    * checked for presence.
    */
-  private static JsonNode value(StateProof proof, Bytes value) {
-    ObjectNode json = JsonText.object();
-    if (proof.at().mapping().equals(Mappings.ACCOUNT)) {
-      Account.CODEC
-          .decode(value)
-          .toOptional()
-          .ifPresent(
-              account -> {
-                json.put("balance", Long.toString(account.balance()));
-                json.put("next_sequence", Long.toString(account.nextSequence()));
-              });
-    }
-    return json;
+  private static Object value(StateKey at, Bytes value) {
+    return Account.CODEC
+        .decode(value)
+        .toOptional()
+        .filter(account -> at.mapping().equals(Mappings.ACCOUNT))
+        .<Object>map(account -> new AccountJson(account.balance(), account.nextSequence()))
+        .orElse(Map.of());
   }
 
   private static Optional<String> difference(String path, JsonNode shown, JsonNode proven) {

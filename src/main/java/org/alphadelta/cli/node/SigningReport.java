@@ -1,17 +1,19 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.JsonText;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.store.signing.SigningFolder;
 
@@ -81,11 +83,11 @@ final class SigningReport {
         : "height " + position.height() + ", round " + position.round() + ", " + position.step();
   }
 
-  ObjectNode json() {
-    ObjectNode json = JsonText.object();
-    ArrayNode states = json.putArray("sign_states");
-    ArrayNode attestations = json.putArray("attestations");
-    ArrayNode damaged = json.putArray("damaged");
+  Record json() {
+    record Report(List<Record> signStates, List<Record> attestations, List<String> damaged) {}
+    List<Record> states = new ArrayList<>();
+    List<Record> attestations = new ArrayList<>();
+    List<String> damaged = new ArrayList<>();
     for (SigningFolder.Entry entry : entries) {
       switch (entry) {
         case SigningFolder.State(var path, SignRecord record) -> states.add(json(record));
@@ -94,39 +96,44 @@ final class SigningReport {
         case SigningFolder.Damaged unreadable -> damaged.add(unreadable.reason());
       }
     }
-    return json;
+    return new Report(states, attestations, damaged);
   }
 
-  static ObjectNode json(SignRecord record) {
-    ChainId chain = record.chain();
-    ObjectNode json = JsonText.object();
-    json.put("network", chain.network().label());
-    json.put("generation", chain.generation());
-    json.put("chain", chain.kind().label());
-    json.put("genesis_hash", chain.genesis().hex());
-    json.put("address", new Address(chain.network(), record.key()).toString());
-    json.put("key", record.key().hex());
-    ObjectNode watermark = json.putObject("watermark");
-    watermark.put("height", String.valueOf(record.watermark().height()));
-    watermark.put("round", record.watermark().round());
-    watermark.put("step", record.watermark().step().label());
-    json.put("value", record.last().flatMap(SigningReport::value).map(Hash::hex).orElse(null));
-    json.put("signature", record.last().map(last -> last.signature().bytes().hex()).orElse(null));
-    json.put("messages_at_height", String.valueOf(record.ordinal()));
-    json.put("last_height", record.lastHeight().map(String::valueOf).orElse(null));
-    return json;
+  static Record json(SignRecord record) {
+    record Watermark(long height, int round, String step) {}
+    record State(
+        @JsonUnwrapped ChainIdJson id,
+        @JsonUnwrapped KeyJson signer,
+        Watermark watermark,
+        Optional<Hash> value,
+        Optional<Bytes> signature,
+        long messagesAtHeight,
+        Optional<Long> lastHeight) {}
+    Position at = record.watermark();
+    return new State(
+        ChainIdJson.of(record.chain()),
+        KeyJson.of(record.chain().network(), record.key()),
+        new Watermark(at.height(), at.round(), at.step().label()),
+        record.last().flatMap(SigningReport::value),
+        record.last().map(last -> last.signature().bytes()),
+        record.ordinal(),
+        record.lastHeight());
   }
 
-  private static ObjectNode json(Attestation attestation) {
-    ObjectNode json = JsonText.object();
-    json.put("network", attestation.pair().network().label());
-    json.put("generation", attestation.pair().generation());
-    json.put("alpha_hash", attestation.pair().alpha().hex());
-    json.put("delta_hash", attestation.pair().delta().hex());
-    json.put(
-        "address", new Address(attestation.pair().network(), attestation.governor()).toString());
-    json.put("key", attestation.governor().hex());
-    return json;
+  private static Record json(Attestation attestation) {
+    record Attested(
+        NetworkId network,
+        int generation,
+        Hash alphaHash,
+        Hash deltaHash,
+        @JsonUnwrapped KeyJson signer) {}
+    GenesisPairId pair = attestation.pair();
+    return new Attested(
+        pair.network(),
+        pair.generation(),
+        pair.alpha(),
+        pair.delta(),
+        KeyJson.of(pair.network(), attestation.governor()));
   }
 
   private static Optional<Hash> value(OwnMessage message) {

@@ -1,16 +1,14 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -70,11 +68,11 @@ public final class StatusCommand extends AdnCommand {
     }
     NodeHttpClient node = nodeOption.adminOrPublic();
     String path = nodeOption.home().isPresent() ? "/v1/admin/status" : "/v1/node/status";
-    JsonNode status = node.get(path);
+    StatusJson status = node.get(path, StatusJson.class);
     print(StatusText.of(status), status);
     while (watch) {
       Thread.sleep(Duration.ofSeconds(Math.max(1, interval)));
-      JsonNode next = node.get(path);
+      StatusJson next = node.get(path, StatusJson.class);
       // Compare the text, because the JSON contains ages that change with every poll.
       if (!StatusText.of(next).equals(StatusText.of(status))) {
         if (format() == OutputFormat.TEXT) {
@@ -97,11 +95,8 @@ public final class StatusCommand extends AdnCommand {
     Optional<GenesisPairId> pair = new ChainPointer(new FileDisk(), HomeFiles.layout(home)).read();
     NetworkId network = pair.map(GenesisPairId::network).orElse(config.network());
     String phase = use.isPresent() ? "starting or offline work" : "stopped";
-    ObjectNode json = JsonText.object();
-    json.put("home", home.toString());
-    json.put("network", network.label());
-    json.put("phase", phase);
-    json.put("pair", pair.map(GenesisPairId::directory).orElse(null));
+    record Report(String home, NetworkId network, String phase, Optional<String> pair) {}
+    Report json = new Report(home.toString(), network, phase, pair.map(GenesisPairId::directory));
     print(
         List.of(
             "home     " + home,

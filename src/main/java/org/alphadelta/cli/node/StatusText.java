@@ -1,105 +1,76 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
+import org.alphadelta.api.json.NodeApi.ScheduledJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.NodeApi.UpgradeJson;
 
 /** Formats a node's status as one screen of text. */
 final class StatusText {
   private StatusText() {}
 
-  static List<String> of(JsonNode status) {
+  static List<String> of(StatusJson status) {
     List<String> text = new ArrayList<>();
+    String build = status.build() + " build " + status.version();
+    line(text, "network", status.network() + " g" + status.generation() + ", " + build);
+    line(text, "phase", status.phase());
+    line(text, "genesis", genesis(status.genesis()));
     line(
         text,
-        "network",
-        text(status, "network")
-            + " g"
-            + text(status, "generation")
-            + ", "
-            + text(status, "build")
-            + " build "
-            + text(status, "version"));
-    line(text, "phase", text(status, "phase"));
-    line(text, "genesis", genesis(status.path("genesis")));
-    line(text, "validator", status.path("validator").path("address").asText("none (observer)"));
-    line(text, "node key", text(status, "node_key"));
-    if (status.path("seat").isObject()) {
-      line(text, "seat", text(status.path("seat"), "sentence"));
+        "validator",
+        status.validator().map(key -> key.address().toString()).orElse("none (observer)"));
+    line(text, "node key", status.nodeKey().hex());
+    status.seat().ifPresent(seat -> line(text, "seat", seat.sentence()));
+    line(text, "peers", status.peers() + listed(", STALE: ", status.stalePeers()));
+    status.scheduled().ifPresent(scheduled -> line(text, "scheduled", scheduled(scheduled)));
+    status.chains().forEach(chain -> line(text, chain.chain().label(), chain(chain)));
+    status.upgrade().ifPresent(up -> line(text, "upgrade", up.step() + ": " + up.sentence()));
+    status.upgrade().flatMap(UpgradeJson::blocked).ifPresent(why -> line(text, "blocked", why));
+    if (status.evidence() > 0) {
+      line(text, "evidence", status.evidence() + listed(" against ", status.offenders()));
     }
-    line(text, "peers", peers(status));
-    JsonNode scheduled = status.path("scheduled");
-    if (scheduled.isObject()) {
-      line(
-          text,
-          "scheduled",
-          "upgrade at height "
-              + text(scheduled, "activation_height")
-              + (scheduled.path("stale").asBoolean()
-                  ? ", but this node's Alpha chain has no such upgrade: STALE"
-                  : ""));
-    }
-    for (JsonNode chain : status.path("chains")) {
-      line(text, text(chain, "chain"), chain(chain));
-    }
-    JsonNode upgrade = status.path("upgrade");
-    if (upgrade.isObject()) {
-      line(text, "upgrade", text(upgrade, "step") + ": " + text(upgrade, "sentence"));
-      if (upgrade.path("blocked").isTextual()) {
-        line(text, "blocked", text(upgrade, "blocked"));
-      }
-    }
-    if (status.path("evidence").asInt() > 0) {
-      line(text, "evidence", evidence(status));
-    }
-    status.path("warnings").forEach(w -> line(text, "warning", w.asText()));
+    status.warnings().forEach(warning -> line(text, "warning", warning));
     return text;
   }
 
-  private static String peers(JsonNode status) {
-    List<String> stale = new ArrayList<>();
-    status.path("stale_peers").forEach(peer -> stale.add(peer.asText()));
-    return text(status, "peers") + (stale.isEmpty() ? "" : ", STALE: " + String.join(", ", stale));
+  private static String scheduled(ScheduledJson upgrade) {
+    String stale =
+        upgrade.stale() ? ", but this node's Alpha chain has no such upgrade: STALE" : "";
+    return "upgrade at height " + upgrade.activationHeight() + stale;
   }
 
-  private static String genesis(JsonNode genesis) {
-    String sentence = text(genesis, "sentence");
-    String source = text(genesis, "source");
-    return sentence.contains(source) ? sentence : sentence + " (" + source + ")";
+  private static String genesis(GenesisStatusJson genesis) {
+    String sentence = genesis.sentence();
+    return sentence.contains(genesis.source())
+        ? sentence
+        : sentence + " (" + genesis.source() + ")";
   }
 
-  private static String chain(JsonNode chain) {
+  private static String chain(ChainStatusJson chain) {
     return String.format(
         Locale.ROOT,
         "%s g%s height %s, %s as %s, committee of %s tolerates %s%s, genesis %s",
-        text(chain, "network"),
-        text(chain, "generation"),
-        text(chain, "height"),
-        text(chain, "activity"),
-        text(chain, "role"),
-        text(chain, "committee_size"),
-        text(chain, "tolerates"),
-        chain.path("concluded").asBoolean() ? ", concluded" : "",
-        brief(text(chain, "genesis_hash")));
+        chain.network(),
+        chain.generation(),
+        chain.height(),
+        chain.activity(),
+        chain.role(),
+        chain.committeeSize(),
+        chain.tolerates(),
+        chain.concluded() ? ", concluded" : "",
+        chain.genesisHash().brief());
   }
 
-  private static String evidence(JsonNode status) {
-    List<String> offenders = new ArrayList<>();
-    status.path("offenders").forEach(o -> offenders.add(o.asText()));
-    return text(status, "evidence")
-        + (offenders.isEmpty() ? "" : " against " + String.join(", ", offenders));
+  private static String listed(String prefix, List<?> items) {
+    return items.isEmpty() ? "" : prefix + String.join(", ", Json.list(items, Object::toString));
   }
 
   private static void line(List<String> text, String name, String value) {
     text.add(String.format(Locale.ROOT, "%-10s %s", name, value));
-  }
-
-  private static String text(JsonNode node, String field) {
-    return node.path(field).asText("-");
-  }
-
-  private static String brief(String hash) {
-    return hash.length() > 8 ? hash.substring(0, 8) : hash;
   }
 }

@@ -1,18 +1,19 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.IncludedJson;
+import org.alphadelta.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.SigningNodeOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -97,31 +98,26 @@ public final class TxCommand extends CommandGroup {
       if (amount < 1) {
         throw OperatorError.usage("--amount must be at least 1 credit.");
       }
-      NodeHttpClient admin = signer.admin();
-      ObjectNode body = JsonText.object();
-      body.put("chain", chain.label());
-      body.put("to", to.toString());
-      body.put("amount", String.valueOf(amount));
-      String id = admin.post("/v1/admin/transfers", body).path("id").asText();
-      ObjectNode json = JsonText.object();
-      json.put("transaction", id);
+      TransferRequestJson request = new TransferRequestJson(chain, to.toString(), amount);
+      Hash id = signer.admin().submit("/v1/admin/transfers", request);
       if (wait) {
-        String height = included(id);
-        json.put("height", height);
-        print("transaction " + id + " in block " + height, json);
+        record Report(Hash transaction, long height) {}
+        long height = included(id.hex());
+        print("transaction " + id.hex() + " in block " + height, new Report(id, height));
       } else {
-        print("transaction " + id, json);
+        print("transaction " + id.hex(), Map.of("transaction", id));
       }
       return ExitCode.DONE;
     }
 
-    private String included(String id) throws ConfigException, IOException, InterruptedException {
+    private long included(String id) throws ConfigException, IOException, InterruptedException {
       NodeHttpClient node = signer.publicPort(context);
       long rounds = Duration.ofSeconds(timeout).dividedBy(POLL_INTERVAL);
       for (long i = 0; i <= rounds; i++) {
-        Optional<JsonNode> found = node.find("/network/" + chain.label() + "/transaction/" + id);
+        Optional<IncludedJson> found =
+            node.find("/network/" + chain.label() + "/transaction/" + id, IncludedJson.class);
         if (found.isPresent()) {
-          return found.get().path("height").asText();
+          return found.get().height();
         }
         Thread.sleep(POLL_INTERVAL);
       }

@@ -1,11 +1,12 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
@@ -32,25 +33,27 @@ public final class VersionCommand extends AdnCommand {
 
   @Override
   public int run() {
-    List<String> lines = new ArrayList<>();
-    lines.add("adn " + build.version() + " (" + build.kind() + " build)");
-    ObjectNode json = JsonText.object();
-    json.put("version", build.version());
-    json.put("build", build.kind().label());
-    if (verbose) {
-      String java = Runtime.version() + " (" + System.getProperty("java.vendor", "unknown") + ")";
-      lines.add("networks  " + build.kind().networks());
-      lines.add("java      " + java);
-      json.set("networks", JsonText.array(List.of(build.kind().networks().split(", "))));
-      json.put("java", java);
-      ObjectNode modules = json.putObject("modules");
-      for (BuildInfo.Module module : build.modules()) {
-        String state = module.present() ? "present" : "absent";
-        lines.add(String.format(Locale.ROOT, "%-24s %s", module.name(), state));
-        modules.put(module.name(), state);
-      }
+    record Brief(String version, String build) {}
+    Brief brief = new Brief(build.version(), build.kind().label());
+    String title = "adn " + build.version() + " (" + build.kind() + " build)";
+    if (!verbose) {
+      print(title, brief);
+      return ExitCode.DONE;
     }
-    print(lines, json);
+    record Full(
+        @JsonUnwrapped Brief brief,
+        List<String> networks,
+        String java,
+        Map<String, String> modules) {}
+    String java = Runtime.version() + " (" + System.getProperty("java.vendor", "unknown") + ")";
+    String networks = build.kind().networks();
+    List<String> lines =
+        new ArrayList<>(List.of(title, "networks  " + networks, "java      " + java));
+    Map<String, String> modules = new LinkedHashMap<>();
+    build.modules().forEach(m -> modules.put(m.name(), m.present() ? "present" : "absent"));
+    modules.forEach(
+        (name, state) -> lines.add(String.format(Locale.ROOT, "%-24s %s", name, state)));
+    print(lines, new Full(brief, List.of(networks.split(", ")), java, modules));
     return ExitCode.DONE;
   }
 }

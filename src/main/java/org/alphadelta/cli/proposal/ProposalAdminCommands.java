@@ -1,7 +1,5 @@
 package org.alphadelta.cli.proposal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -9,10 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
+import org.alphadelta.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.SigningNodeOption;
 import org.alphadelta.cli.genesis.AccountsFile;
@@ -63,10 +62,8 @@ final class ProposalAdminCommands {
     }
 
     /** Prints the id of the transaction that the node has accepted. */
-    final int printResult(JsonNode accepted) {
-      print(
-          "transaction " + accepted.path("id").asText(),
-          JsonText.object().put("transaction", accepted.path("id").asText()));
+    final int printResult(Hash transaction) {
+      print("transaction " + transaction.hex(), Map.of("transaction", transaction));
       return ExitCode.DONE;
     }
   }
@@ -109,9 +106,8 @@ final class ProposalAdminCommands {
         admin.post("/v1/admin/parameters", "application/octet-stream", entry.getValue());
         shell().say("uploaded parameter file " + entry.getKey());
       }
-      ObjectNode body = JsonText.object();
-      body.put("terms", terms.canonical().hex());
-      return printResult(admin.post("/v1/admin/proposals", body));
+      return printResult(
+          admin.submit("/v1/admin/proposals", new ProposalRequestJson(terms.canonical())));
     }
 
     /**
@@ -171,10 +167,7 @@ final class ProposalAdminCommands {
               "A Yes vote cannot be changed. If the proposal is approved, this validator "
                   + "leaves its current chain at the activation height.",
               confirmed || ballot != Ballot.YES);
-      ObjectNode body = JsonText.object();
-      body.put("proposal", id.hex());
-      body.put("ballot", ballot.label());
-      return printResult(admin.post("/v1/admin/votes", body));
+      return printResult(admin.submit("/v1/admin/votes", new VoteRequestJson(id, ballot)));
     }
   }
 
@@ -204,8 +197,7 @@ final class ProposalAdminCommands {
     protected int run() throws IOException {
       NodeHttpClient admin = admin();
       shell().confirm("A withdrawn proposal cannot be reopened.", confirmed);
-      return printResult(
-          admin.post("/v1/admin/proposals/" + id.hex() + "/withdraw", JsonText.object()));
+      return printResult(admin.submit("/v1/admin/proposals/" + id.hex() + "/withdraw", Map.of()));
     }
   }
 }

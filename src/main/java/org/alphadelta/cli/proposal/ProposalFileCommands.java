@@ -3,13 +3,15 @@ package org.alphadelta.cli.proposal;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -17,6 +19,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
@@ -34,31 +37,16 @@ import picocli.CommandLine.Parameters;
 final class ProposalFileCommands {
   private ProposalFileCommands() {}
 
-  private static ObjectNode json(ProposalTerms terms) {
-    ObjectNode json = JsonText.object();
-    json.put("source_network", terms.sourceNetwork().label());
-    json.put("target_network", terms.targetNetwork().label());
-    json.put("target_generation", terms.targetGeneration());
-    json.put("activation_height", String.valueOf(terms.activationHeight()));
-    json.put("alpha_expected_hash", terms.alphaExpectedHash().hex());
-    json.put("alpha_params_hash", terms.alphaParams().toString());
-    json.put("delta_expected_hash", terms.deltaExpectedHash().hex());
-    json.put("delta_params_hash", terms.deltaParams().toString());
-    json.put("delta_min_alpha_blocks", String.valueOf(terms.deltaMinAlphaBlocks()));
-    json.put("min_governor_validators", terms.minGovernorValidators());
-    json.put("min_public_validators", terms.minPublicValidators());
-    json.put("readiness_required", terms.readinessRequired());
-    var members = json.putArray("successor");
-    terms
-        .successor()
-        .members()
-        .forEach(
-            m ->
-                members
-                    .addObject()
-                    .put("address", new Address(terms.targetNetwork(), m.key()).toString())
-                    .put("role", m.role().label()));
-    return json;
+  /**
+   * Returns the terms as the node serves them, without the headers and with a plain member list.
+   */
+  private static ObjectNode json(TermsJson terms) {
+    record Member(Address address, Role role) {}
+    ObjectNode json =
+        ((ObjectNode) Json.tree(terms)).remove(List.of("alpha_header", "delta_header"));
+    List<Member> members =
+        Json.list(terms.successor().members(), m -> new Member(m.address(), m.role()));
+    return json.set("successor", Json.tree(members));
   }
 
   /**
@@ -155,11 +143,12 @@ final class ProposalFileCommands {
       Failures.requireValid(params, GenesisGenerator.check(next));
       ProposalTerms terms = terms(from.pair(), next);
       requirePossible(params.toString(), terms, from);
-      ObjectNode json = json(terms);
+      TermsJson shown = TermsJson.of(terms);
+      ObjectNode json = json(shown);
       HomeFiles.write(file, terms.canonical().toArray(), false);
       HomeFiles.write(
           file.resolveSibling(file.getFileName() + ".json"), json.toPrettyString() + "\n", false);
-      print(ProposalText.fields(json, json.path("successor")), json);
+      print(ProposalText.fields(shown, shown.successor()), json);
       return ExitCode.DONE;
     }
 
@@ -229,8 +218,9 @@ final class ProposalFileCommands {
                 "note: the activation height was not checked. Use --node or --home to check "
                     + "it against the chain's current height.");
       }
-      ObjectNode json = json(terms);
-      print(ProposalText.fields(json, json.path("successor")), json);
+      TermsJson shown = TermsJson.of(terms);
+      ObjectNode json = json(shown);
+      print(ProposalText.fields(shown, shown.successor()), json);
       return ExitCode.DONE;
     }
   }

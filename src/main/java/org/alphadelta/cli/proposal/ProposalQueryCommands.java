@@ -1,9 +1,12 @@
 package org.alphadelta.cli.proposal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.GovernanceApi.VotesJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -66,14 +69,9 @@ final class ProposalQueryCommands {
 
     @Override
     protected int run() throws IOException, ConfigException {
-      JsonNode json = nodeOption.publicPort(context).get("/v1/proposals");
-      List<String> lines = new ArrayList<>();
-      json.path("proposals").forEach(p -> lines.add(ProposalText.line(p)));
-      print(
-          lines.isEmpty()
-              ? List.of("no proposals at height " + json.path("height").asText())
-              : lines,
-          json);
+      ProposalsJson json = nodeOption.publicPort(context).get("/v1/proposals", ProposalsJson.class);
+      List<String> lines = Json.list(json.proposals(), ProposalText::line);
+      print(lines.isEmpty() ? List.of("no proposals at height " + json.height()) : lines, json);
       return ExitCode.DONE;
     }
   }
@@ -94,8 +92,8 @@ final class ProposalQueryCommands {
 
     @Override
     protected int run() throws IOException, ConfigException {
-      JsonNode json = node().get(path());
-      print(ProposalText.proposal(json), json);
+      ProposalJson json = node().get(path(), ProposalJson.class);
+      print(ProposalText.fields(json, json.terms().successor()), json);
       return ExitCode.DONE;
     }
   }
@@ -116,7 +114,7 @@ final class ProposalQueryCommands {
 
     @Override
     protected int run() throws IOException, ConfigException {
-      JsonNode json = node().get(path() + "/votes");
+      VotesJson json = node().get(path() + "/votes", VotesJson.class);
       print(ProposalText.votes(json), json);
       return ExitCode.DONE;
     }
@@ -140,7 +138,7 @@ final class ProposalQueryCommands {
 
     @Override
     protected int run() throws IOException, ConfigException {
-      JsonNode json = node().get(path() + "/tally");
+      TallyJson json = node().get(path() + "/tally", TallyJson.class);
       print(ProposalText.tally(json), json);
       return ExitCode.DONE;
     }
@@ -166,8 +164,8 @@ final class ProposalQueryCommands {
     protected int run() throws IOException, ConfigException, InterruptedException {
       NodeHttpClient node = node();
       watch.until(
-          json -> !json.path("status").asText().equals(ProposalStatus.OPEN.label()),
-          () -> node.get(path() + "/tally"),
+          json -> json.status() != ProposalStatus.OPEN,
+          () -> node.get(path() + "/tally", TallyJson.class),
           ProposalText::tally,
           this::print);
       return ExitCode.DONE;

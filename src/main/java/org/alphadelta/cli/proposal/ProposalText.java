@@ -1,164 +1,113 @@
 package org.alphadelta.cli.proposal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
+import org.alphadelta.api.json.GovernanceApi.BallotJson;
+import org.alphadelta.api.json.GovernanceApi.ElectorateJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.RuleJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.GovernanceApi.ToleranceJson;
+import org.alphadelta.api.json.GovernanceApi.ValidatorJson;
+import org.alphadelta.api.json.GovernanceApi.VoteJson;
+import org.alphadelta.api.json.GovernanceApi.VotesJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ProposalStatus;
 
 /** Formats proposals, votes and tallies as text. */
 final class ProposalText {
   private ProposalText() {}
 
-  static String line(JsonNode p) {
-    return String.format(
-        Locale.ROOT,
+  static String line(ProposalJson p) {
+    return format(
         "%s  %-9s to %s g%s at height %s, voting ends %s, yes %s+%s",
-        p.path("proposal_id").asText(),
-        p.path("status").asText(),
-        p.path("target_network").asText(),
-        p.path("target_generation").asText(),
-        p.path("activation_height").asText(),
-        p.path("voting_ends_height").asText(),
-        p.path("governor_yes").asText(),
-        p.path("public_yes").asText());
+        p.proposalId(),
+        p.status(),
+        p.terms().targetNetwork(),
+        p.terms().targetGeneration(),
+        p.terms().activationHeight(),
+        p.votingEndsHeight(),
+        p.governorYes(),
+        p.publicYes());
   }
 
-  /**
-   * Returns one line for each scalar field of the proposal and each member of the target committee.
-   */
-  static List<String> proposal(JsonNode p) {
-    return fields(p, p.path("successor").path("members"));
-  }
-
-  /**
-   * Returns one line for each scalar field of the document and each member of the target committee.
-   */
-  static List<String> fields(JsonNode p, JsonNode successor) {
-    List<String> lines = new ArrayList<>();
-    p.properties()
-        .forEach(
-            field -> {
-              if (field.getValue().isValueNode()) {
-                lines.add(
-                    String.format(
-                        Locale.ROOT, "%-24s %s", field.getKey(), field.getValue().asText()));
-              }
-            });
-    successor.forEach(
-        m ->
-            lines.add(
-                String.format(
-                    Locale.ROOT,
-                    "%-24s %s %s",
-                    "successor",
-                    m.path("address").asText(),
-                    m.path("role").asText())));
+  /** Returns one line for each scalar field of a record and each member of the target committee. */
+  static List<String> fields(Record json, CommitteeJson successor) {
+    List<String> lines = new ArrayList<>(AdnCommand.fieldLines(json, "%-24s %s"));
+    successor
+        .members()
+        .forEach(m -> lines.add(format("%-24s %s %s", "successor", m.address(), m.role())));
     return lines;
   }
 
-  static List<String> votes(JsonNode json) {
-    List<String> lines = new ArrayList<>();
-    json.path("votes")
-        .forEach(
-            v -> {
-              JsonNode readiness = v.path("readiness");
-              lines.add(
-                  String.format(
-                      Locale.ROOT,
-                      "%s  %-8s %-8s at height %s%s",
-                      v.path("voter").asText(),
-                      v.path("role").asText("-"),
-                      v.path("ballot").asText(),
-                      v.path("height").asText(),
-                      readiness.isObject()
-                          ? ", ready at height " + readiness.path("height").asText()
-                          : ""));
-            });
-    return lines.isEmpty() ? List.of("no votes at height " + json.path("height").asText()) : lines;
+  static List<String> votes(VotesJson json) {
+    return json.votes().isEmpty()
+        ? List.of("no votes at height " + json.height())
+        : Json.list(json.votes(), ProposalText::vote);
   }
 
-  static List<String> tally(JsonNode json) {
+  private static String vote(VoteJson vote) {
+    BallotJson cast = vote.cast();
+    String role = vote.role().map(Role::label).orElse("-");
+    String ready = vote.readiness().map(r -> ", ready at height " + r.height()).orElse("");
+    return format(
+        "%s  %-8s %-8s at height %s%s", cast.voter(), role, cast.ballot(), cast.height(), ready);
+  }
+
+  static List<String> tally(TallyJson t) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        String.format(
-            Locale.ROOT,
+        format(
             "%s at height %s: voting ends %s, freeze %s, activation %s",
-            json.path("status").asText(),
-            json.path("height").asText(),
-            json.path("voting_ends_height").asText(),
-            json.path("freeze_height").asText(),
-            json.path("activation_height").asText()));
-    lines.add(electorate("governors", json.path("governors")));
-    lines.add(electorate("public", json.path("public")));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "needed %s, missing %s, %s",
-            json.path("needed").asText(),
-            json.path("missing").asText(),
-            outlook(json)));
-    json.path("rules")
-        .forEach(
-            rule ->
-                lines.add(
-                    String.format(
-                        Locale.ROOT,
-                        "  %-4s %s: have %s, need %s",
-                        rule.path("ok").asBoolean() ? "ok" : "no",
-                        rule.path("name").asText(),
-                        rule.path("have").asText(),
-                        rule.path("need").asText())));
-    json.path("divergent")
-        .forEach(
-            voter ->
-                lines.add(
-                    "  divergent "
-                        + voter.asText()
-                        + " computed different genesis hashes and is not counted"));
-    lines.add(split(json.path("tolerates")));
-    json.path("stayers").forEach(stayer -> lines.add(stayer(stayer)));
+            t.status(), t.height(), t.votingEndsHeight(), t.freezeHeight(), t.activationHeight()));
+    lines.add(electorate("governors", t.governors()));
+    lines.add(electorate("public", t.publics()));
+    lines.add(format("needed %s, missing %s, %s", t.needed(), t.missing(), outlook(t)));
+    for (RuleJson rule : t.rules()) {
+      String ok = rule.ok() ? "ok" : "no";
+      lines.add(format("  %-4s %s: have %s, need %s", ok, rule.name(), rule.have(), rule.need()));
+    }
+    for (Address voter : t.divergent()) {
+      lines.add("  divergent " + voter + " computed different genesis hashes and is not counted");
+    }
+    lines.add(split(t.tolerates()));
+    t.stayers().forEach(validator -> lines.add(remaining(validator)));
     return lines;
   }
 
-  private static String outlook(JsonNode json) {
-    if (json.path("status").asText().equals(ProposalStatus.APPROVED.label())) {
+  private static String outlook(TallyJson tally) {
+    if (tally.status() == ProposalStatus.APPROVED) {
       return "approved";
     }
-    return json.path("can_still_pass").asBoolean() ? "can still pass" : "can no longer pass";
+    return tally.canStillPass() ? "can still pass" : "can no longer pass";
   }
 
   /** Formats a validator that will remain on the source chain unless it votes Yes. */
-  private static String stayer(JsonNode stayer) {
-    JsonNode seen = stayer.path("last_seen");
-    return String.format(
-        Locale.ROOT,
-        "  stays %s %s, %s",
-        stayer.path("address").asText(),
-        stayer.path("role").asText(),
-        seen.isTextual() ? "last signed height " + seen.asText() : "has not signed recently");
+  private static String remaining(ValidatorJson v) {
+    String seen =
+        v.lastSeen().map(h -> "last signed height " + h).orElse("has not signed recently");
+    return format("  stays %s %s, %s", v.address(), v.role(), seen);
   }
 
-  private static String split(JsonNode tolerates) {
-    return String.format(
-        Locale.ROOT,
-        "faults after the split: the target chain tolerates %s (%s members), the "
-            + "source chain tolerates %s (%s members)",
-        tolerates.path("new").asText(),
-        tolerates.path("new_members").asText(),
-        tolerates.path("staying").asText(),
-        tolerates.path("staying_members").asText());
+  private static String split(ToleranceJson t) {
+    return format(
+        "faults after the split: the target chain tolerates %s (%s members), "
+            + "the source chain tolerates %s (%s members)",
+        t.target(), t.newMembers(), t.staying(), t.stayingMembers());
   }
 
-  private static String electorate(String name, JsonNode e) {
-    return String.format(
-        Locale.ROOT,
+  private static String electorate(String name, ElectorateJson e) {
+    return format(
         "%-10s yes %s, no %s, abstain %s, not voted %s of %s",
-        name,
-        e.path("yes").asText(),
-        e.path("no").asText(),
-        e.path("abstain").asText(),
-        e.path("silent").asText(),
-        e.path("total").asText());
+        name, e.yes(), e.no(), e.abstain(), e.silent(), e.total());
+  }
+
+  private static String format(String layout, Object... values) {
+    return String.format(Locale.ROOT, layout, values);
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.proposal;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -11,7 +10,6 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.JsonText;
 import org.alphadelta.cli.client.CertifiedState;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
@@ -159,11 +157,8 @@ final class ProposalVerify extends AdnCommand {
   }
 
   private void printResult(ProposalTerms terms) {
-    ObjectNode json = JsonText.object();
-    json.put("proposal_id", id.hex());
-    json.put("verified", true);
-    json.put("alpha_hash", terms.alphaExpectedHash().hex());
-    json.put("delta_hash", terms.deltaExpectedHash().hex());
+    record Report(Hash proposalId, boolean verified, Hash alphaHash, Hash deltaHash) {}
+    Report json = new Report(id, true, terms.alphaExpectedHash(), terms.deltaExpectedHash());
     print(
         List.of(
             "verified: both rebuilt genesis blocks match the proposal",

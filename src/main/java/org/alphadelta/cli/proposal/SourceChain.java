@@ -1,12 +1,12 @@
 package org.alphadelta.cli.proposal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InputFile;
@@ -60,7 +60,7 @@ final class SourceChain {
             ? NodeHttpClient.at(node.get())
             : NodeOption.publicPort(home.orElseThrow(), context);
     GenesisPair pair = RemoteGenesis.pair(client);
-    JsonNode height = client.get("/network/alpha/height/latest").path("height");
-    return new Source(pair, OptionalLong.of(height.asLong()));
+    long height = client.get("/network/alpha/height/latest", HeadJson.class).height();
+    return new Source(pair, OptionalLong.of(height));
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.cluster.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,6 +157,7 @@ final class ClusterInitCommand extends AdnCommand {
     } else {
       migration.mark();
     }
+    record Report(String machine, PublicKey validator, boolean first) {}
     print(
         List.of(
             machine + " is now a machine of validator " + validator.hex(),
@@ -165,11 +165,7 @@ final class ClusterInitCommand extends AdnCommand {
                 ? "The signing state and journal are now in the database. Copy "
                     + "keys/validator.key and keys/cluster.key to the other machines."
                 : "Start it with 'adn start'."),
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("machine", machine)
-            .put("validator", validator.hex())
-            .put("first", first));
+        new Report(machine, validator, first));
     return ExitCode.DONE;
   }
 

@@ -1,12 +1,12 @@
 package org.alphadelta.cluster.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Overview;
@@ -36,31 +36,54 @@ final class ClusterStatusCommand extends DatabaseCommand {
     Overview overview = database.overview();
     int unseen =
         Math.max(0, config.settings().get(ClusterKeys.MACHINES) - overview.machines().size());
-    print(lines(overview, unseen), json(overview).put("never_seen", unseen));
+    print(lines(overview, unseen), json(overview, unseen));
     return overview.complete() && unseen == 0 ? ExitCode.DONE : ExitCode.NO;
   }
 
-  private static ObjectNode json(Overview overview) {
+  private static Record json(Overview overview, int unseen) {
+    record Machine(
+        String name,
+        boolean runs,
+        boolean signs,
+        boolean joined,
+        @Json.Numeric long lag,
+        Optional<String> trouble,
+        double seenSecondsAgo) {}
+    record Report(
+        Optional<String> holder,
+        @Json.Numeric long epoch,
+        String since,
+        Optional<String> doubt,
+        Map<String, String> database,
+        List<Machine> machines,
+        Optional<String> halted,
+        int neverSeen) {}
     Seat seat = overview.seat();
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("holder", seat.holder().isEmpty() ? null : seat.holder());
-    json.put("epoch", seat.epoch());
-    json.put("since", overview.since().toString());
-    json.put("doubt", seat.doubt().exists() ? seat.doubt().reason() : null);
-    overview.settings().forEach(json.putObject("database")::put);
-    ArrayNode machines = json.putArray("machines");
-    for (Overview.Machine machine : overview.machines()) {
-      machines
-          .addObject()
-          .put("name", machine.name())
-          .put("runs", machine.runs())
-          .put("signs", overview.signs(machine))
-          .put("joined", machine.joined())
-          .put("lag", machine.lag())
-          .put("trouble", machine.trouble().isEmpty() ? null : machine.trouble())
-          .put("seen_seconds_ago", machine.secondsAgo());
-    }
-    return json.put("halted", seat.halted().isEmpty() ? null : seat.halted());
+    List<Machine> machines =
+        Json.list(
+            overview.machines(),
+            m ->
+                new Machine(
+                    m.name(),
+                    m.runs(),
+                    overview.signs(m),
+                    m.joined(),
+                    m.lag(),
+                    nonEmpty(m.trouble()),
+                    m.secondsAgo()));
+    return new Report(
+        nonEmpty(seat.holder()),
+        seat.epoch(),
+        overview.since().toString(),
+        Optional.of(seat.doubt()).filter(Seat.Doubt::exists).map(Seat.Doubt::reason),
+        overview.settings(),
+        machines,
+        nonEmpty(seat.halted()),
+        unseen);
+  }
+
+  private static Optional<String> nonEmpty(String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
   private static List<String> lines(Overview overview, int unseen) {

@@ -1,8 +1,6 @@
 package org.alphadelta.cluster.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
-import java.util.List;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
@@ -68,14 +66,11 @@ final class MigrateCommand extends AdnCommand {
       ClusterKey.ensure(config, database, context.shell().random());
       migration.there();
     }
+    record Report(PublicKey validator, boolean back) {}
+    String location = back ? existing.toString() : "the database";
     print(
-        List.of(
-            "validator "
-                + validator.hex()
-                + " is now stored in "
-                + (back ? existing : "the database")
-                + "."),
-        JsonNodeFactory.instance.objectNode().put("validator", validator.hex()).put("back", back));
+        "validator " + validator.hex() + " is now stored in " + location,
+        new Report(validator, back));
     return ExitCode.DONE;
   }
 }

@@ -1,9 +1,9 @@
 package org.alphadelta.cluster.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.Database;
@@ -53,8 +53,7 @@ final class MoveCommand extends DatabaseCommand {
     if (!now.seat().holder().equals(machine)) {
       move(database, now.seat().epoch());
     }
-    print(
-        machine + " holds the seat", JsonNodeFactory.instance.objectNode().put("machine", machine));
+    print(machine + " holds the seat", Map.of("machine", machine));
     return ExitCode.DONE;
   }
 

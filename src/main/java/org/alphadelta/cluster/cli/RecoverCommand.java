@@ -1,11 +1,10 @@
 package org.alphadelta.cluster.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cluster.Database;
@@ -51,17 +50,29 @@ final class RecoverCommand extends DatabaseCommand {
     SigningRecovery found = database.recollection();
     found.seat().requireNotHalted();
     Seat.Doubt doubt = found.seat().doubt();
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("doubt", doubt.exists() ? doubt.reason() : null);
+
     if (!doubt.exists()) {
-      print(List.of("the database has every signature"), json);
+      print(List.of("the database has every signature"), Map.of("doubt", Optional.empty()));
       return ExitCode.DONE;
     }
     List<String> lines = new ArrayList<>(List.of("doubt    " + doubt.reason()));
-    machines(found, lines, json);
+    found
+        .missing()
+        .forEach(
+            (machine, missing) ->
+                lines.add(
+                    machine
+                        + ": "
+                        + (missing.isEmpty()
+                            ? "has signed nothing that the database lacks"
+                            : missing)));
+    found
+        .silent()
+        .forEach(
+            machine -> lines.add(machine + ": is not running, or has lost its home directory"));
     Map<String, String> unaccounted =
         found.unaccounted(RollbackDetector.seen(new FileDisk(), HomeFiles.layout(config.home())));
-    unaccounted.forEach(json.putObject("unaccounted")::put);
+
     unaccounted.forEach(
         (file, position) ->
             lines.add(
@@ -80,28 +91,12 @@ final class RecoverCommand extends DatabaseCommand {
                   + "other validators with more than two thirds of the voting weight, or use "
                   + "--complete.");
     }
-    print(lines, json);
+    record Report(
+        String doubt,
+        Map<String, Map<String, String>> remembers,
+        List<String> silent,
+        Map<String, String> unaccounted) {}
+    print(lines, new Report(doubt.reason(), found.missing(), found.silent(), unaccounted));
     return complete ? ExitCode.DONE : ExitCode.NO;
-  }
-
-  private static void machines(SigningRecovery found, List<String> lines, ObjectNode json) {
-    ObjectNode remembers = json.putObject("remembers");
-    found
-        .missing()
-        .forEach(
-            (machine, missing) -> {
-              lines.add(
-                  machine
-                      + (missing.isEmpty()
-                          ? ": has signed nothing that the database lacks"
-                          : ": " + missing));
-              ObjectNode signed = remembers.putObject(machine);
-              missing.forEach(signed::put);
-            });
-    found.silent().forEach(json.putArray("silent")::add);
-    found
-        .silent()
-        .forEach(
-            machine -> lines.add(machine + ": is not running, or has lost its home directory"));
   }
 }

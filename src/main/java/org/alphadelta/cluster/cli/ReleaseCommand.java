@@ -1,7 +1,7 @@
 package org.alphadelta.cluster.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.sql.SQLException;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Seat;
@@ -31,9 +31,8 @@ final class ReleaseCommand extends DatabaseCommand {
     Seat seat = database.overview().seat();
     seat.requireMovable();
     database.offer(seat.epoch(), ANY);
-    print(
-        "released the seat held in epoch " + seat.epoch(),
-        JsonNodeFactory.instance.objectNode().put("epoch", seat.epoch()));
+    record Report(@Json.Numeric long epoch) {}
+    print("released the seat held in epoch " + seat.epoch(), new Report(seat.epoch()));
     return ExitCode.DONE;
   }
 }

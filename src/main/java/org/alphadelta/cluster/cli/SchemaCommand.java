@@ -1,6 +1,5 @@
 package org.alphadelta.cluster.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -105,12 +104,10 @@ final class SchemaCommand extends AdnCommand {
                 authority),
             node,
             Schema.MIGRATIONS);
+    record Report(int version, int applied) {}
     print(
         "the schema is at version " + Schema.VERSION + "; migrations applied now: " + applied,
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("version", Schema.VERSION)
-            .put("applied", applied));
+        new Report(Schema.VERSION, applied));
     return ExitCode.DONE;
   }
 

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.alphadelta.api.json.JournalApi.RecordsJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.FakeNode;
 import org.alphadelta.cli.JournalHome;
@@ -32,11 +34,13 @@ class FollowedJournalTest {
 
   /** Starts a fake node in this home that serves the given records of the ratifier stream. */
   private FakeNode node(HomeLayout home, List<JournalRecord> ratifier) throws IOException {
-    FakeNode node = new FakeNode().otherwise(200, "{\"records\":[]}");
+    FakeNode node =
+        new FakeNode().otherwise(200, Json.write(new RecordsJson("ratifier", 1, List.of())).utf8());
     node.on("GET /v1/admin/journal/streams", 200, "{\"streams\":[\"ratifier\"]}");
     for (JournalRecord record : ratifier) {
-      String page = "{\"records\":[\"" + record.canonical().hex() + "\"]}";
-      node.on(RECORDS + "?from=" + record.sequence() + "&limit=500", 200, page);
+      RecordsJson page =
+          new RecordsJson("ratifier", record.sequence() + 1, List.of(record.canonical()));
+      node.on(RECORDS + "?from=" + record.sequence() + "&limit=500", page);
     }
     AdminFile.write(home.admin(), node.port(), "token", URI.create(node.url()));
     return node;

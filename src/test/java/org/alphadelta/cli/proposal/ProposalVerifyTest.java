@@ -2,9 +2,6 @@ package org.alphadelta.cli.proposal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,18 +10,34 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
+import org.alphadelta.api.json.GenesisApi.AttestationJson;
+import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi.ProofJson;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.FakeNode;
+import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.PinFile;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -45,7 +58,7 @@ class ProposalVerifyTest {
   private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
   private static final GenesisPair TARGET =
       Pairs.pair(1, Actors.committee(3, 0), 1000, Optional.of(SOURCE.alpha().hash()));
-  private static final JsonMapper JSON = new JsonMapper();
+
   private static final int ACTIVATION = 40;
 
   @TempDir Path parameters;
@@ -131,8 +144,7 @@ class ProposalVerifyTest {
   void rejectsAProofOfAnotherProposal() {
     Hash id = serve(propose(terms));
     Hash other = SOURCE.delta().hash();
-    node.on(
-        "GET " + address(other), 200, proof(id, chains.alpha.height(), chains.alpha).toString());
+    node.on("GET " + address(other), proof(id, chains.alpha.height(), chains.alpha));
     refused(other, 3, "a proof for credits.alpha");
   }
 
@@ -143,14 +155,14 @@ class ProposalVerifyTest {
     assertThat(chains.alpha.committee().size()).isEqualTo(1);
     serve(id);
     serveBlock(chains.alphaBlocks.get(ACTIVATION - 1));
-    serveUpgrade("approved", chains.alpha.committee());
+    serveUpgrade(id, "approved", chains.alpha.committee());
     assertThat(verify(id).exitCode()).describedAs(verify(id).err()).isZero();
 
-    serveUpgrade("open", chains.alpha.committee());
+    serveUpgrade(id, "open", chains.alpha.committee());
     refused(id, 3, "no approved upgrade");
-    serveUpgrade("approved", Actors.committee(List.of(7), List.of()));
+    serveUpgrade(id, "approved", Actors.committee(List.of(7), List.of()));
     refused(id, 3, "neither the genesis committee");
-    serveUpgrade("approved", chains.alpha.committee());
+    serveUpgrade(id, "approved", chains.alpha.committee());
     CertifiedBlock earlier = chains.alphaBlocks.get(ACTIVATION - 2);
     serveBlock(ACTIVATION, earlier, earlier);
     refused(id, 3, "at height " + ACTIVATION);
@@ -203,18 +215,24 @@ class ProposalVerifyTest {
   }
 
   private void serveProof(Hash id, long height, ChainHead head) {
-    node.on("GET " + address(id), 200, proof(id, height, head).toString());
+    node.on("GET " + address(id), proof(id, height, head));
   }
 
   /** Returns a response with a proof from this state, labelled with the given height. */
-  private static ObjectNode proof(Hash id, long height, ChainHead head) {
+  private static Record proof(Hash id, long height, ChainHead head) {
     StateProof proof = head.state().prove(Mappings.proposal(ChainKind.ALPHA, id)).orElseThrow();
-    ObjectNode json = JSON.createObjectNode();
-    ObjectNode fields = json.putObject("proof");
-    fields.put("height", String.valueOf(height));
-    fields.put("state_root", head.state().root().hex());
-    fields.put("canonical", proof.canonical().hex());
-    return json;
+    record Entry(ProofJson proof) {}
+    Hash root = head.state().root();
+    return new Entry(
+        new ProofJson(
+            ChainIdJson.of(head.chain()),
+            height,
+            root,
+            root,
+            proof.value(),
+            proof.siblings(),
+            proof.mappings(),
+            proof.canonical()));
   }
 
   private void serveBlock(CertifiedBlock block) {
@@ -223,40 +241,46 @@ class ProposalVerifyTest {
 
   /** Serves the header of one block with the certificate of another block at this height. */
   private void serveBlock(long height, CertifiedBlock header, CertifiedBlock certificate) {
-    ObjectNode json = JSON.createObjectNode();
-    json.putObject("header").put("canonical", header.block().header().canonical().hex());
-    json.putObject("certificate").put("canonical", certificate.certificate().canonical().hex());
-    node.on("GET /network/alpha/block/" + height, 200, json.toString());
+    BlockJson json = BlockJson.of(header);
+    node.on(
+        "GET /network/alpha/block/" + height,
+        new BlockJson(
+            json.hash(),
+            json.header(),
+            json.transactions(),
+            BlockJson.of(certificate).certificate()));
   }
 
-  private void serveUpgrade(String status, Committee stayers) {
+  private void serveUpgrade(Hash id, String status, Committee remaining) {
+    long height = chains.alpha.height();
+    Bytes value =
+        chains
+            .alpha
+            .state()
+            .prove(Mappings.proposal(ChainKind.ALPHA, id))
+            .flatMap(StateProof::value)
+            .orElseThrow();
+    ProposalJson approved = ProposalJson.of(RemoteGenesis.decoded(value, Proposal.CODEC));
+    String proposals = Json.write(new ProposalsJson(height, List.of(approved))).utf8();
+    node.on("GET /v1/proposals", 200, proposals.replace("approved", status));
     node.on(
-        "GET /v1/proposals",
-        200,
-        "{\"proposals\":[{\"status\":\""
-            + status
-            + "\",\"activation_height\":\""
-            + ACTIVATION
-            + "\"}]}");
-    node.on(
-        "GET /network/alpha/committee/" + chains.alpha.height(),
-        200,
-        "{\"canonical\":\"" + stayers.canonical().hex() + "\"}");
+        "GET /network/alpha/committee/" + height,
+        new CommitteeAtJson(
+            ChainIdJson.of(chains.alpha.chain()),
+            height,
+            CommitteeJson.of(NetworkId.TESTNET, remaining),
+            remaining.canonical()));
   }
 
   private void serveGenesis(GenesisPair pair) {
-    ObjectNode json = JSON.createObjectNode();
-    for (ChainKind kind : ChainKind.values()) {
-      json.putObject(kind.label()).put("canonical", pair.of(kind).canonical().hex());
-    }
-    node.on("GET /network/genesis", 200, json.toString());
+    node.on("GET /network/genesis", GenesisPairJson.of(pair));
   }
 
   private void serveAttestations(List<SignedAttestation> attestations) {
-    ObjectNode json = JSON.createObjectNode();
-    ArrayNode list = json.putArray("attestations");
-    attestations.forEach(one -> list.addObject().put("canonical", one.canonical().hex()));
-    node.on("GET /network/genesis/certificate", 200, json.toString());
+    node.on(
+        "GET /network/genesis/certificate",
+        new GenesisCertificateJson(
+            PairJson.of(SOURCE.id()), Json.list(attestations, AttestationJson::of), List.of()));
   }
 
   private Cli.Outcome verify(Hash id, Object... more) {

@@ -2,6 +2,7 @@ package org.alphadelta.swap.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,9 +11,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.HeadJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.VersionJson;
 import org.alphadelta.cli.FakeNode;
+import org.alphadelta.cli.Responses;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.TestChains;
 import org.alphadelta.swap.Preflight.Answer;
 import org.alphadelta.swap.Preflight.Check;
 import org.junit.jupiter.api.AfterEach;
@@ -24,16 +35,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeChecksTest {
   private static final long TIME = 1_800_000_000_000L;
   private static final String LATEST = "GET /network/alpha/height/latest";
-  private static final Hash PROPOSAL = Hash.ofHex("5f".repeat(32));
+  private static final Hash PROPOSAL = Responses.ID;
+  private static final Address SELF = Responses.address(1);
+  private static final Address OTHER = Responses.address(2);
+
+  private final TestChains chains = Pairs.chains(Pairs.testnet(Actors.committee(4, 0), 1_000));
 
   private FakeNode node;
 
   @BeforeEach
   void startsANode() throws Exception {
     node = new FakeNode();
-    node.on("GET /v1/node/status", 200, "{\"validator\":{\"address\":\"axtest1self\"}}")
-        .on("GET /v1/node/version", 200, "{\"heap_bytes\":\"518979584\"}")
-        .on(LATEST, 200, "{\"height\":\"7\"}");
+    chains.alphaBlock();
+    node.on("GET /v1/node/status", Responses.status("running"))
+        .on("GET /v1/node/version", new VersionJson("1", "dev", "21", 518979584))
+        .on(LATEST, head(7));
   }
 
   @AfterEach
@@ -41,22 +57,25 @@ class NodeChecksTest {
     node.close();
   }
 
-  private static String block(String proposer) {
-    return "{\"header\":{\"proposer\":\"" + proposer + "\",\"time_millis\":" + TIME + "}}";
+  private HeadJson head(long height) {
+    return new HeadJson(ChainIdJson.of(chains.alpha.chain()), height, PROPOSAL);
+  }
+
+  private String block(Address proposer) {
+    JsonNode json = Json.tree(BlockJson.of(chains.alphaBlocks.getLast()));
+    json.withObjectProperty("header").put("proposer", proposer.toString()).put("time_millis", TIME);
+    return json.toString();
   }
 
   /**
    * Runs the clock check with a clock fixed at {@code now}, while one proposer keeps adding blocks.
    */
-  private Check clock(long now, String proposer, Duration patience) throws InterruptedException {
+  private Check clock(long now, Address proposer, Duration patience) throws InterruptedException {
     node.otherwise(200, block(proposer));
     AtomicLong height = new AtomicLong(7);
     try (ScheduledExecutorService chain = Executors.newSingleThreadScheduledExecutor()) {
       chain.scheduleAtFixedRate(
-          () -> node.on(LATEST, 200, "{\"height\":\"" + height.incrementAndGet() + "\"}"),
-          0,
-          20,
-          TimeUnit.MILLISECONDS);
+          () -> node.on(LATEST, head(height.incrementAndGet())), 0, 20, TimeUnit.MILLISECONDS);
       Check check =
           new NodeChecks(client(), InstantSource.fixed(Instant.ofEpochMilli(now)), patience)
               .clock();
@@ -68,16 +87,15 @@ class NodeChecksTest {
   @ParameterizedTest
   @CsvSource({"0, OK", "10000, OK", "10001, FAILS", "-10000, OK", "-10001, FAILS"})
   void allowsTheSameClockDriftAsBlockValidation(long ahead, Answer answer) throws Exception {
-    Check check = clock(TIME + ahead, "axtest1other", Duration.ofMinutes(1));
+    Check check = clock(TIME + ahead, OTHER, Duration.ofMinutes(1));
     assertThat(check.answer()).describedAs(check.detail()).isEqualTo(answer);
     assertThat(check.detail()).contains("the proposer of block");
   }
 
   @Test
   void clockCheckIgnoresOwnAndOldBlocks() throws Exception {
-    assertThat(clock(TIME, "axtest1self", Duration.ofMillis(500)).answer())
-        .isEqualTo(Answer.NOT_YET);
-    node.on(LATEST, 200, "{\"height\":\"7\"}").otherwise(200, block("axtest1other"));
+    assertThat(clock(TIME, SELF, Duration.ofMillis(500)).answer()).isEqualTo(Answer.NOT_YET);
+    node.on(LATEST, head(7)).otherwise(200, block(OTHER));
     assertThat(
             new NodeChecks(client(), InstantSource.system(), Duration.ofMillis(500))
                 .clock()
@@ -109,10 +127,6 @@ class NodeChecksTest {
 
   private void tally(boolean open) {
     node.on(
-        "GET /v1/proposals/" + PROPOSAL.hex() + "/tally",
-        200,
-        "{\"can_still_pass\":"
-            + open
-            + ",\"tolerates\":{\"staying\":\"none\",\"staying_members\":1,\"new\":\"1\",\"new_members\":5}}");
+        "GET /v1/proposals/" + PROPOSAL.hex() + "/tally", Responses.tally("governors_yes", open));
   }
 }

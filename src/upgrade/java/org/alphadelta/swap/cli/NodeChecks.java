@@ -1,14 +1,23 @@
 package org.alphadelta.swap.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.HeadJson;
+import org.alphadelta.api.json.ChainApi.HeaderJson;
+import org.alphadelta.api.json.ChainApi.KeyJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.GovernanceApi.ToleranceJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.NodeApi.VersionJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.swap.Preflight.Answer;
 import org.alphadelta.swap.Preflight.Check;
@@ -37,10 +46,9 @@ final class NodeChecks {
     this.patience = patience;
   }
 
-  /** Returns the node's maximum heap size in bytes, if the node reports it. */
+  /** Returns the node's maximum heap size in bytes. */
   OptionalLong heapBytes() {
-    JsonNode bytes = node.get("/v1/node/version").path("heap_bytes");
-    return bytes.isTextual() ? OptionalLong.of(bytes.asLong()) : OptionalLong.empty();
+    return OptionalLong.of(node.get("/v1/node/version", VersionJson.class).heapBytes());
   }
 
   /**
@@ -48,22 +56,22 @@ final class NodeChecks {
    * Honest validators reject a block whose timestamp is too far ahead of their own clock.
    */
   Check clock() throws InterruptedException {
-    JsonNode status = node.get("/v1/node/status");
+    StatusJson status = node.get("/v1/node/status", StatusJson.class);
     if (isAlone(status)) {
       return new Check("clock", Answer.OK, "there is no other validator to compare clocks with");
     }
-    String self = status.path("validator").path("address").asText();
+    Optional<Address> self = status.validator().map(KeyJson::address);
     MonotonicClock elapsed = MonotonicClock.system();
     long end = elapsed.millis() + patience.toMillis();
-    long seen = node.get("/network/alpha/height/latest").path("height").asLong();
+    long seen = node.get("/network/alpha/height/latest", HeadJson.class).height();
     while (elapsed.millis() < end) {
       Thread.sleep(POLL_INTERVAL);
-      long height = node.get("/network/alpha/height/latest").path("height").asLong();
+      long height = node.get("/network/alpha/height/latest", HeadJson.class).height();
       if (height > seen) {
         long now = clock.millis();
-        JsonNode header = node.get("/network/alpha/block/" + height).path("header");
-        if (!header.path("proposer").asText().equals(self)) {
-          return compared(now - header.path("time_millis").asLong(), height);
+        HeaderJson header = node.get("/network/alpha/block/" + height, BlockJson.class).header();
+        if (!self.equals(Optional.of(header.proposer()))) {
+          return compared(now - header.timeMillis(), height);
         }
         seen = height;
       }
@@ -77,13 +85,11 @@ final class NodeChecks {
   }
 
   /** Returns whether this validator is the only member of its Alpha committee. */
-  private static boolean isAlone(JsonNode status) {
+  private static boolean isAlone(StatusJson status) {
     return status
-        .path("chains")
-        .valueStream()
-        .filter(chain -> chain.path("genesis_hash").equals(status.path("pair").path("alpha")))
-        .filter(chain -> chain.path("activity").asText().equals("agreeing"))
-        .anyMatch(chain -> chain.path("committee_size").asInt() == 1);
+        .chain(ChainKind.ALPHA)
+        .filter(chain -> chain.activity().equals("agreeing") && chain.committeeSize() == 1)
+        .isPresent();
   }
 
   private static Check compared(long aheadMillis, long height) {
@@ -105,8 +111,7 @@ final class NodeChecks {
    * votes. The check fails if the proposal can no longer pass.
    */
   Check split(Hash proposal) {
-    Optional<JsonNode> tally = node.find("/v1/proposals/" + proposal.hex() + "/tally");
-    return tally
+    return node.find("/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class)
         .map(NodeChecks::split)
         .orElseGet(
             () ->
@@ -114,9 +119,9 @@ final class NodeChecks {
                     "split", Answer.FAILS, "the node's current chain does not have this proposal"));
   }
 
-  private static Check split(JsonNode tally) {
-    boolean open = tally.path("can_still_pass").asBoolean();
-    JsonNode sides = tally.path("tolerates");
+  private static Check split(TallyJson tally) {
+    boolean open = tally.canStillPass();
+    ToleranceJson sides = tally.tolerates();
     return new Check(
         "split",
         open ? Answer.OK : Answer.FAILS,
@@ -125,9 +130,9 @@ final class NodeChecks {
             "%s; with the current votes, the source chain keeps %s validators (faults "
                 + "tolerated: %s) and the target chain has %s (faults tolerated: %s)",
             open ? "can pass" : "can no longer pass",
-            sides.path("staying_members").asText(),
-            sides.path("staying").asText(),
-            sides.path("new_members").asText(),
-            sides.path("new").asText()));
+            sides.stayingMembers(),
+            sides.staying(),
+            sides.newMembers(),
+            sides.target()));
   }
 }

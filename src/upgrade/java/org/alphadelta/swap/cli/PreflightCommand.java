@@ -1,8 +1,5 @@
 package org.alphadelta.swap.cli;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -15,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
@@ -173,24 +171,17 @@ final class PreflightCommand extends AdnCommand {
   }
 
   private int printResult(Optional<Hash> proposal, List<Check> checks) {
-    List<String> lines = new ArrayList<>();
-    ObjectNode json = new JsonMapper().createObjectNode();
+
     boolean fails = checks.stream().anyMatch(c -> c.answer() == Answer.FAILS);
     boolean waits = checks.stream().anyMatch(c -> c.answer() == Answer.NOT_YET);
-    json.put("proposal_id", proposal.map(Hash::hex).orElse(null));
-    json.put("ready", !fails && !waits);
-    ArrayNode array = json.putArray("checks");
-    for (Check check : checks) {
-      lines.add(
-          String.format(
-              Locale.ROOT, "%-8s %-17s %s", check.answer().label(), check.name(), check.detail()));
-      array
-          .addObject()
-          .put("name", check.name())
-          .put("answer", check.answer().label())
-          .put("detail", check.detail());
-    }
-    print(lines, json);
+    record Row(String name, String answer, String detail) {}
+    record Report(Optional<Hash> proposalId, boolean ready, List<Row> checks) {}
+    List<Row> rows = Json.list(checks, c -> new Row(c.name(), c.answer().label(), c.detail()));
+    print(
+        Json.list(
+            rows,
+            r -> String.format(Locale.ROOT, "%-8s %-17s %s", r.answer(), r.name(), r.detail())),
+        new Report(proposal, !fails && !waits, rows));
     if (fails) {
       return ExitCode.PREFLIGHT_FAILS;
     }

@@ -1,14 +1,14 @@
 package org.alphadelta.swap.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -33,15 +33,13 @@ final class RetryCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    JsonNode accepted =
-        AdminFile.node(HomeFiles.existing(home))
-            .post("/v1/admin/upgrades/retry", new JsonMapper().createObjectNode());
-    String proposal = accepted.path("id").asText();
+    Hash proposal =
+        AdminFile.node(HomeFiles.existing(home)).submit("/v1/admin/upgrades/retry", Map.of());
     print(
         "Retrying the upgrade of proposal "
             + proposal
             + ". Run 'adn upgrade status' to see the result.",
-        new JsonMapper().createObjectNode().put("proposal_id", proposal));
+        Map.of("proposal_id", proposal));
     return ExitCode.DONE;
   }
 }

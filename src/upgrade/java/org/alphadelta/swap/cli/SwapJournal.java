@@ -1,12 +1,11 @@
 package org.alphadelta.swap.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.NodeHttpClient;
-import org.alphadelta.cli.journal.RecordForm;
+import org.alphadelta.cli.journal.RemoteRecords;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -27,39 +26,15 @@ sealed interface SwapJournal {
   Optional<NodeHttpClient> node();
 
   record OfNode(NodeHttpClient client) implements SwapJournal {
-    private static final int PAGE = 500;
 
     @Override
     public List<JournalRecord> records(String stream) {
-      List<JournalRecord> records = new ArrayList<>();
-      while (true) {
-        Optional<JsonNode> page =
-            client.find(
-                "/v1/journal/streams/"
-                    + stream
-                    + "/events?from="
-                    + (records.size() + 1)
-                    + "&limit="
-                    + PAGE);
-        if (page.isEmpty() || page.get().path("events").isEmpty()) {
-          return List.copyOf(records);
-        }
-        page.get().path("events").forEach(event -> records.add(record(stream, event)));
-      }
+      return new OfFiles(RemoteRecords.ofPublicPort(client), node()).records(stream);
     }
 
     @Override
     public Optional<NodeHttpClient> node() {
       return Optional.of(client);
-    }
-
-    private static JournalRecord record(String stream, JsonNode event) {
-      try {
-        return RecordForm.parse(stream, event);
-      } catch (IllegalArgumentException e) {
-        throw OperatorError.no(
-            "The node sent a malformed journal record (" + e.getMessage() + ").");
-      }
     }
   }
 

@@ -1,16 +1,17 @@
 package org.alphadelta.swap.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.NodeApi.UpgradeJson;
+import org.alphadelta.api.json.NodeApi.UpgradesJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -18,7 +19,6 @@ import org.alphadelta.cli.client.WatchOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
@@ -33,7 +33,6 @@ import picocli.CommandLine.Mixin;
 
 /** The read-only subcommands of {@code adn upgrade}. */
 final class UpgradeQueryCommands {
-  private static final JsonMapper JSON = new JsonMapper();
 
   private UpgradeQueryCommands() {}
 
@@ -58,7 +57,7 @@ final class UpgradeQueryCommands {
 
     @Override
     protected int run() throws IOException, ConfigException {
-      JsonNode json = upgrades(where.journal(context), context.codecs());
+      UpgradesJson json = upgrades(where.journal(context), context.codecs());
       print(text(json), json);
       return ExitCode.DONE;
     }
@@ -96,8 +95,8 @@ final class UpgradeQueryCommands {
       return ExitCode.DONE;
     }
 
-    private static boolean isDone(JsonNode json) {
-      String step = json.path("upgrades").path(0).path("step").asText();
+    private static boolean isDone(UpgradesJson json) {
+      String step = json.upgrades().isEmpty() ? "" : json.upgrades().getFirst().step();
       return step.equals(UpgradeStep.COMPLETED.label())
           || step.equals(UpgradeStep.HANDED_OVER.label());
     }
@@ -120,8 +119,8 @@ final class UpgradeQueryCommands {
     @Override
     protected int run() throws IOException, ConfigException {
       List<String> lines = new ArrayList<>();
-      ObjectNode json = JSON.createObjectNode();
-      ArrayNode events = json.putArray("events");
+      record Event(long sequence, String manifest, String time, String sentence) {}
+      List<Event> events = new ArrayList<>();
       for (JournalRecord record : where.journal(context).records(ChainSwap.STREAM)) {
         String sentence =
             switch (context.codecs().read(record)) {
@@ -133,14 +132,9 @@ final class UpgradeQueryCommands {
             };
         String time = Instant.ofEpochMilli(record.timeMillis()).toString();
         lines.add(String.format(Locale.ROOT, "%4d  %-24s  %s", record.sequence(), time, sentence));
-        events
-            .addObject()
-            .put("sequence", String.valueOf(record.sequence()))
-            .put("manifest", record.manifest())
-            .put("time", time)
-            .put("sentence", sentence);
+        events.add(new Event(record.sequence(), record.manifest(), time, sentence));
       }
-      print(lines.isEmpty() ? List.of("no upgrade so far") : lines, json);
+      print(lines.isEmpty() ? List.of("no upgrade so far") : lines, Map.of("events", events));
       return ExitCode.DONE;
     }
   }
@@ -149,9 +143,9 @@ final class UpgradeQueryCommands {
    * Returns the node's response to {@code /v1/upgrades}, or builds the same document from the
    * journal.
    */
-  private static JsonNode upgrades(SwapJournal journal, EventCodecs codecs) {
+  private static UpgradesJson upgrades(SwapJournal journal, EventCodecs codecs) {
     if (journal instanceof SwapJournal.OfNode(NodeHttpClient node)) {
-      return node.get("/v1/upgrades");
+      return node.get("/v1/upgrades", UpgradesJson.class);
     }
     ChainSwapState state = ChainSwapState.EMPTY;
     for (JournalRecord record : journal.records(ChainSwap.STREAM)) {
@@ -160,40 +154,32 @@ final class UpgradeQueryCommands {
         state = state.after(event);
       }
     }
-    ObjectNode json = JSON.createObjectNode();
-    ArrayNode upgrades = json.putArray("upgrades");
-    Stream.concat(state.shown().stream(), state.known().stream())
-        .distinct()
-        .forEach(upgrade -> upgrades.add(json(upgrade)));
-    return json;
+    return new UpgradesJson(
+        Stream.concat(state.shown().stream(), state.known().stream())
+            .distinct()
+            .map(UpgradeQueryCommands::json)
+            .toList());
   }
 
-  private static ObjectNode json(Upgrade upgrade) {
-    GenesisPairId target = upgrade.target();
-    ObjectNode json = JSON.createObjectNode();
-    json.put("proposal_id", upgrade.proposal().hex());
-    json.put("step", upgrade.label());
-    json.putObject("target")
-        .put("network", target.network().label())
-        .put("generation", target.generation())
-        .put("alpha", target.alpha().hex())
-        .put("delta", target.delta().hex())
-        .put("name", target.directory());
-    json.put("blocked", upgrade.obstacle().map(Obstacle::sentence).orElse(null));
-    json.put("sentence", UpgradeStatusText.of(upgrade));
-    return json;
+  private static UpgradeJson json(Upgrade upgrade) {
+    return new UpgradeJson(
+        upgrade.proposal(),
+        upgrade.label(),
+        Optional.of(PairJson.of(upgrade.target())),
+        upgrade.obstacle().map(Obstacle::sentence),
+        UpgradeStatusText.of(upgrade));
   }
 
-  private static List<String> text(JsonNode json) {
+  private static List<String> text(UpgradesJson json) {
     List<String> lines = new ArrayList<>();
-    for (JsonNode upgrade : json.path("upgrades")) {
+    for (UpgradeJson upgrade : json.upgrades()) {
       if (!lines.isEmpty()) {
         lines.add("");
       }
-      lines.add("proposal  " + upgrade.path("proposal_id").asText());
-      lines.add("target    " + upgrade.path("target").path("name").asText("none"));
-      lines.add("step      " + upgrade.path("step").asText());
-      lines.add("          " + upgrade.path("sentence").asText());
+      lines.add("proposal  " + upgrade.proposalId());
+      lines.add("target    " + upgrade.target().map(PairJson::name).orElse("none"));
+      lines.add("step      " + upgrade.step());
+      lines.add("          " + upgrade.sentence());
     }
     return lines.isEmpty() ? List.of("no upgrade so far") : lines;
   }
