@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.alphadelta.app.Main;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
@@ -59,7 +60,8 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
     Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-sole"));
     try {
       LiveMember voter = network.members().getFirst();
-      network.start(voter);
+      // Without a launcher, the preflight does not look for an installed mainnet build.
+      network.start(voter, Main.class, List.of("-Dadn.launcher="));
       Supplier<TrialGoal> goal = life.apply(voter);
       network.kill(voter);
       return new SingleValidatorUpgrade(network, goal.get());
