@@ -39,7 +39,7 @@ class FewDescriptorsTest {
 
       process.outputWriter().append('\n').flush();
       assertThat(out.readLine()).isEqualTo("full");
-      // A blocked accept may have reserved a descriptor, so several connections may be needed.
+      // The port has a spare descriptor, so several connections may be needed.
       await()
           .atMost(PATIENCE)
           .pollInterval(Duration.ofMillis(500))

@@ -18,6 +18,8 @@ import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.IO;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +43,9 @@ final class SlotConnector extends ServerConnector {
   private final MonotonicClock clock = MonotonicClock.system();
   private final RateLimitedLog acceptFailures = new RateLimitedLog(clock);
   private final Semaphore admitted = new Semaphore(0);
+
+  /** An unused descriptor that is released for a client when the process has no others. */
+  private @Nullable SocketChannel spare;
 
   SlotConnector(Server jetty, HttpGateway gateway, ConnectionEviction slots, Deadlines deadlines) {
     super(jetty, 1, 1, new StrictHttp());
@@ -76,11 +81,41 @@ final class SlotConnector extends ServerConnector {
   public void accept(int acceptorId) throws IOException {
     admitted.drainPermits();
     super.accept(acceptorId);
+    reserveSpare();
     try {
       boolean unused = admitted.tryAcquire(BACKOFF.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  @Override
+  protected void doStart() throws Exception {
+    reserveSpare();
+    super.doStart();
+  }
+
+  @Override
+  protected void doStop() throws Exception {
+    super.doStop();
+    releaseSpare();
+  }
+
+  private synchronized void reserveSpare() {
+    try {
+      if (spare == null && isOpen()) {
+        spare = SocketChannel.open();
+      }
+    } catch (IOException e) {
+      // No descriptor is free. The next accepted connection tries again.
+    }
+  }
+
+  private synchronized boolean releaseSpare() {
+    boolean wasReserved = spare != null;
+    IO.close(spare);
+    spare = null;
+    return wasReserved;
   }
 
   @Override
@@ -100,11 +135,17 @@ final class SlotConnector extends ServerConnector {
     }
   }
 
-  /** Frees the descriptor of a silent client, so that a new client waits only about a second. */
+  /**
+   * Frees the spare descriptor or that of a silent client, so that a new client waits only about a
+   * second.
+   */
   @Override
   protected boolean handleAcceptFailure(Throwable failure) {
     if (!isOpen()) {
       return false;
+    }
+    if (releaseSpare()) {
+      return true;
     }
     ConnectionEviction.waitingSince(slots(), clock.nanos() - GRACE.toNanos())
         .ifPresent(ClientConnection::abort);

@@ -2,6 +2,7 @@ package org.alphadelta.api.http;
 
 import static org.alphadelta.FewDescriptorsProcess.say;
 import static org.alphadelta.FewDescriptorsProcess.takeAll;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +38,8 @@ public final class FewDescriptors {
     LoggerFactory.getLogger(FewDescriptors.class).warn("ready");
     say("port " + server.port());
     System.in.read();
+    // Wait until no connection is left whose descriptor the port could reuse.
+    await().until(() -> server.connections() == 0);
     List<InputStream> taken = takeAll();
     System.in.read();
     say("had " + taken.size());
