@@ -43,37 +43,38 @@ class AdminServerTest {
     assertThat(answer.statusCode()).isEqualTo(401);
     assertThat(answer.headers().firstValue("WWW-Authenticate")).hasValue("Bearer");
     assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo("no-token");
-    assertThat(servers.node.wishes).isEmpty();
+    assertThat(servers.node.commands).isEmpty();
   }
 
   @Test
   void votes() {
-    HttpResponse<String> answer = servers.wish("/v1/admin/votes", vote("abstain"));
+    HttpResponse<String> answer = servers.postAdmin("/v1/admin/votes", vote("abstain"));
     assertThat(answer.statusCode()).isEqualTo(202);
-    assertThat(servers.node.wishes)
+    assertThat(servers.node.commands)
         .containsExactly("vote abstain on " + servers.node.world.proposal.id());
   }
 
   @Test
   void submitsTheTermsItWasGiven() {
     String terms = servers.node.world.proposal.terms().canonical().hex();
-    assertThat(servers.wish("/v1/admin/proposals", "{\"terms\":\"" + terms + "\"}").statusCode())
+    assertThat(
+            servers.postAdmin("/v1/admin/proposals", "{\"terms\":\"" + terms + "\"}").statusCode())
         .isEqualTo(202);
-    assertThat(servers.node.wishes).containsExactly("submit to testnet g1");
+    assertThat(servers.node.commands).containsExactly("submit to testnet g1");
   }
 
   @Test
   void retriesABlockedUpgrade() {
-    assertThat(servers.wish("/v1/admin/upgrades/retry", "").statusCode()).isEqualTo(202);
-    assertThat(servers.node.wishes).containsExactly("retry");
+    assertThat(servers.postAdmin("/v1/admin/upgrades/retry", "").statusCode()).isEqualTo(202);
+    assertThat(servers.node.commands).containsExactly("retry");
   }
 
   @Test
   void withdraws() {
     String id = servers.node.world.proposal.id().hex();
-    assertThat(servers.wish("/v1/admin/proposals/" + id + "/withdraw", "").statusCode())
+    assertThat(servers.postAdmin("/v1/admin/proposals/" + id + "/withdraw", "").statusCode())
         .isEqualTo(202);
-    assertThat(servers.node.wishes).containsExactly("withdraw " + id);
+    assertThat(servers.node.commands).containsExactly("withdraw " + id);
   }
 
   @Test
@@ -81,14 +82,17 @@ class AdminServerTest {
     var recipient = servers.node.world.key(6).publicKey();
     String address = new Address(SmallWorld.NETWORK, recipient).toString();
     for (String to : new String[] {address, recipient.hex()}) {
-      assertThat(servers.wish("/v1/admin/transfers", transfer("delta", to, "\"7\"")).statusCode())
+      assertThat(
+              servers.postAdmin("/v1/admin/transfers", transfer("delta", to, "\"7\"")).statusCode())
           .isEqualTo(202);
     }
-    assertThat(servers.node.wishes).hasSize(2).containsOnly("transfer 7 on delta to " + recipient);
+    assertThat(servers.node.commands)
+        .hasSize(2)
+        .containsOnly("transfer 7 on delta to " + recipient);
   }
 
   @Test
-  void takesAParameterFile() {
+  void acceptsAParameterFile() {
     HttpResponse<String> answer =
         servers.send(
             HttpRequest.newBuilder(servers.admin.resolve("/v1/admin/parameters"))
@@ -96,7 +100,7 @@ class AdminServerTest {
                 .header("Content-Type", "application/octet-stream")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[300_000])));
     assertThat(answer.statusCode()).isEqualTo(202);
-    assertThat(servers.node.wishes).containsExactly("pin 300000 bytes");
+    assertThat(servers.node.commands).containsExactly("pin 300000 bytes");
   }
 
   @ParameterizedTest(name = "{0}")
@@ -118,10 +122,10 @@ class AdminServerTest {
       })
   void rejectsAMalformedRequest(String target, String json, String code) {
     HttpResponse<String> answer =
-        servers.wish(target, json.replace("PROPOSAL", servers.node.world.proposal.id().hex()));
+        servers.postAdmin(target, json.replace("PROPOSAL", servers.node.world.proposal.id().hex()));
     assertThat(answer.statusCode()).isEqualTo(400);
     assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo(code);
-    assertThat(servers.node.wishes).isEmpty();
+    assertThat(servers.node.commands).isEmpty();
   }
 
   @ParameterizedTest
@@ -129,7 +133,7 @@ class AdminServerTest {
   void forwardsTheNodesRejection(String code, int status) {
     servers.node.refusal =
         Optional.of(new CommandResult.Refused(code, "what is", "what should be"));
-    HttpResponse<String> answer = servers.wish("/v1/admin/votes", vote("yes"));
+    HttpResponse<String> answer = servers.postAdmin("/v1/admin/votes", vote("yes"));
     JsonNode problem = LoopbackServers.json(answer);
     assertThat(answer.statusCode()).isEqualTo(status);
     assertThat(problem.path("code").asText()).isEqualTo(code);
@@ -138,7 +142,7 @@ class AdminServerTest {
   }
 
   @Test
-  void handsOutRecordsThatAVerifierCanParse() {
+  void returnsRecordsThatAVerifierCanParse() {
     HttpResponse<String> answer =
         servers.send(
             HttpRequest.newBuilder(

@@ -53,7 +53,7 @@ import org.alphadelta.ledger.SignedTransaction;
  */
 public final class FakeNode implements NodePort {
   final SmallWorld world = new SmallWorld();
-  final List<String> wishes = new ArrayList<>();
+  final List<String> commands = new ArrayList<>();
   volatile boolean genesisAccepted = true;
   volatile boolean silent;
 
@@ -64,7 +64,7 @@ public final class FakeNode implements NodePort {
 
   /** Clears the recorded commands and restores the state of a running node. */
   void forget() {
-    wishes.clear();
+    commands.clear();
     genesisAccepted = true;
     silent = false;
     refusal = Optional.empty();
@@ -213,7 +213,7 @@ public final class FakeNode implements NodePort {
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
     }
-    wishes.add(wish);
+    commands.add(wish);
     return CompletableFuture.completedFuture(new CommandResult.Accepted(id));
   }
 

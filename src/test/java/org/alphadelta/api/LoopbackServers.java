@@ -58,7 +58,7 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
             .POST(BodyPublishers.ofByteArray(body)));
   }
 
-  HttpResponse<String> wish(String target, String json) {
+  HttpResponse<String> postAdmin(String target, String json) {
     return send(
         HttpRequest.newBuilder(admin.resolve(target))
             .header("Authorization", "Bearer " + TOKEN)

@@ -135,7 +135,7 @@ class RestServerTest {
   }
 
   @Test
-  void takesTheNameOfTheNetworkItRuns() {
+  void acceptsTheNameOfItsNetworkInThePath() {
     assertThat(servers.get("/testnet/alpha/height/latest").body())
         .isEqualTo(servers.get("/network/alpha/height/latest").body());
   }
@@ -260,7 +260,7 @@ class RestServerTest {
   }
 
   @Test
-  void takesATransactionInBothForms() {
+  void acceptsATransactionAsBytesOrJson() {
     SignedTransaction transfer = servers.node.world.transfer;
     byte[] bytes = transfer.canonical().toArray();
     String json = "{\"transaction\":\"" + transfer.canonical().hex() + "\"}";
@@ -275,7 +275,7 @@ class RestServerTest {
             answer ->
                 assertThat(LoopbackServers.json(answer).path("id").asText())
                     .isEqualTo(transfer.id().hex()));
-    assertThat(servers.node.wishes).hasSize(2).containsOnly("broadcast " + transfer.id());
+    assertThat(servers.node.commands).hasSize(2).containsOnly("broadcast " + transfer.id());
   }
 
   @Test
@@ -291,7 +291,7 @@ class RestServerTest {
       assertThat(servers.post(target, "application/octet-stream", new byte[size]).statusCode())
           .isEqualTo(413);
     }
-    assertThat(servers.node.wishes).isEmpty();
+    assertThat(servers.node.commands).isEmpty();
   }
 
   @Test

@@ -28,7 +28,7 @@ class RestExamplesIT {
   private static final RestDocExamples EXAMPLES = RestDocExamples.read(Path.of("docs/rest.md"));
 
   @TempDir private static Path directory;
-  private static final List<String> wishes = new ArrayList<>();
+  private static final List<String> mismatches = new ArrayList<>();
   private static Optional<SoleValidator> started = Optional.empty();
   private static Map<String, String> places = Map.of();
 
@@ -43,24 +43,24 @@ class RestExamplesIT {
     // its own.
     String terms = hex(validator.draft("upgrade.terms", SoleValidator.FAR));
     for (String parameters : List.of("alpha.params", "delta.params")) {
-      wish(
+      postAdmin(
           "/v1/admin/parameters",
           Map.of("parameters", hex(validator.genesis(1).resolve(parameters))));
     }
-    wish("/v1/admin/proposals", Map.of("terms", terms));
+    postAdmin("/v1/admin/proposals", Map.of("terms", terms));
     String first = validator.newestProposal(0).path("proposal_id").asText();
-    wish("/v1/admin/proposals/{proposal}/withdraw", Map.of("proposal", first));
+    postAdmin("/v1/admin/proposals/{proposal}/withdraw", Map.of("proposal", first));
     validator.until(
         "/v1/proposals/" + first, p -> p.body().path("status").asText().equals("withdrawn"));
-    wish("/v1/admin/proposals", Map.of("terms", terms));
+    postAdmin("/v1/admin/proposals", Map.of("terms", terms));
     String proposal = validator.newestProposal(1).path("proposal_id").asText();
-    wish("/v1/admin/votes", Map.of("proposal", proposal));
-    wish("/v1/admin/transfers", Map.of("address", validator.address()));
+    postAdmin("/v1/admin/votes", Map.of("proposal", proposal));
+    postAdmin("/v1/admin/transfers", Map.of("address", validator.address()));
     validator.until(
         "/v1/proposals/" + proposal + "/votes",
         votes -> votes.body().path("votes").path(0).path("readiness").isObject());
     validator.until("/v1/upgrades/" + proposal, upgrade -> upgrade.status() == 200);
-    wish("/v1/admin/upgrades/retry", Map.of());
+    postAdmin("/v1/admin/upgrades/retry", Map.of());
     places =
         Map.of(
             "proposal", proposal,
@@ -70,10 +70,11 @@ class RestExamplesIT {
             "voter", validator.address());
   }
 
-  private static void wish(String target, Map<String, String> filled) {
+  private static void postAdmin(String target, Map<String, String> filled) {
     SoleValidator validator = started.orElseThrow();
     for (RestDocExamples example : EXAMPLES.adminPort().at(target).each()) {
-      wishes.addAll(example.differences(validator.admin(), Optional.of(validator.token()), filled));
+      mismatches.addAll(
+          example.differences(validator.admin(), Optional.of(validator.token()), filled));
     }
   }
 
@@ -84,7 +85,7 @@ class RestExamplesIT {
     for (RestDocExamples example : EXAMPLES.at("/network/transaction/broadcast").each()) {
       long next = validator.nextSequence();
       SignedTransaction transfer = validator.transfer(validator.alpha());
-      wishes.addAll(
+      mismatches.addAll(
           example.differences(
               URI.create(validator.node().rest()),
               Optional.empty(),
@@ -103,8 +104,8 @@ class RestExamplesIT {
   }
 
   @Test
-  void takesEveryDocumentedWish() {
-    assertThat(wishes).isEmpty();
+  void acceptsEveryDocumentedPostRequest() {
+    assertThat(mismatches).isEmpty();
   }
 
   @Test
