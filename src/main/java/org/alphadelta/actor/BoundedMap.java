@@ -38,12 +38,4 @@ public final class BoundedMap<K, V> {
   public void remove(K key) {
     entries.remove(key);
   }
-
-  public void clear() {
-    entries.clear();
-  }
-
-  public int size() {
-    return entries.size();
-  }
 }

@@ -15,7 +15,7 @@ class BoundedMapTest {
     assertThat(map.get("b")).isEmpty();
     assertThat(map.get("a")).contains(3);
     assertThat(map.get("c")).contains(4);
-    assertThat(map.size()).isEqualTo(2);
+    assertThat(map.values()).hasSize(2);
   }
 
   @Test
@@ -23,7 +23,7 @@ class BoundedMapTest {
     BoundedMap<Integer, Integer> map = new BoundedMap<>(16);
     for (int i = 0; i < 10_000; i++) {
       map.put(i, i);
-      assertThat(map.size()).isLessThanOrEqualTo(16);
+      assertThat(map.values()).hasSizeLessThanOrEqualTo(16);
     }
     map.remove(9_999);
     assertThat(map.get(9_999)).isEmpty();

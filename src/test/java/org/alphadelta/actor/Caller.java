@@ -68,8 +68,8 @@ public final class Caller {
       Peer.Command command = heard.receiveMessage(Life.PATIENCE);
       if (command instanceof Peer.Send send) {
         send.written().ifPresent(Runnable::run);
-        if (type.isInstance(send.message())) {
-          return type.cast(send.message());
+        if (type.isInstance(send.frame().message())) {
+          return type.cast(send.frame().message());
         }
       }
     }
@@ -93,8 +93,8 @@ public final class Caller {
     while (true) {
       Peer.Command command = heard.receiveMessage(Life.PATIENCE);
       assertThat(command).isNotInstanceOf(Peer.Close.class);
-      if (command instanceof Peer.Send send && type.isInstance(send.message())) {
-        return type.cast(send.message());
+      if (command instanceof Peer.Send send && type.isInstance(send.frame().message())) {
+        return type.cast(send.frame().message());
       }
     }
   }
@@ -104,7 +104,7 @@ public final class Caller {
     while (true) {
       Peer.Command command = heard.receiveMessage(Life.PATIENCE);
       handled += command instanceof Peer.Handled ? 1 : 0;
-      if (command instanceof Peer.Send send && type.isInstance(send.message())) {
+      if (command instanceof Peer.Send send && type.isInstance(send.frame().message())) {
         return send.written().orElseThrow();
       }
     }

@@ -67,7 +67,7 @@ final class GenesisBootstrap {
   /** Whether the node has already started from a genesis, possibly of an earlier generation. */
   private boolean running;
 
-  /** Whether the state download was requested by {@link FindState}. */
+  /** Whether the state download was requested by {@link #findState}. */
   private boolean forUpgraded;
 
   /**

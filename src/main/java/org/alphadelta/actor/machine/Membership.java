@@ -75,7 +75,7 @@ public final class Membership implements AutoCloseable {
       while (true) {
         try {
           runActorSystem();
-          log.accept("is out of the cluster of machines, and joins it again");
+          log.accept("this machine has dropped out of its cluster and joins it again");
         } catch (RuntimeException | ExecutionException e) {
           log.accept("cannot join the other machines: " + e.getMessage());
           Thread.sleep(AFTER_FAILURE);

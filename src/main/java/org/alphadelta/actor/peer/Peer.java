@@ -37,11 +37,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   public sealed interface Command extends LocalMessage {}
 
   /** Queues a message in its priority lane. {@code written} runs once the socket has taken it. */
-  public record Send(SharedFrame frame, Optional<Runnable> written) implements Command {
-    public WireMessage message() {
-      return frame.message();
-    }
-  }
+  public record Send(SharedFrame frame, Optional<Runnable> written) implements Command {}
 
   /** A recipient has handled the message with this delivery number. */
   public record Handled(long delivery) implements Command {}

@@ -6,7 +6,7 @@ import org.alphadelta.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
 /** A message and its frame, which is encoded once for all connections that send it. */
-final class SharedFrame {
+public final class SharedFrame {
   private final WireMessage message;
   private @Nullable ByteString encoded;
 
@@ -14,7 +14,7 @@ final class SharedFrame {
     this.message = message;
   }
 
-  WireMessage message() {
+  public WireMessage message() {
     return message;
   }
 

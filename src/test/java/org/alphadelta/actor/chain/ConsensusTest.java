@@ -270,7 +270,7 @@ class ConsensusTest {
     Object hears() {
       while (true) {
         if (peer.receiveMessage(Life.PATIENCE) instanceof Peer.Send send) {
-          return send.message();
+          return send.frame().message();
         }
       }
     }

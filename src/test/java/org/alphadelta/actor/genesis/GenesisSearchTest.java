@@ -93,7 +93,7 @@ class GenesisSearchTest {
   private static long sent(TestInbox<Peer.Command> heard, Class<? extends GenesisMessage> kind) {
     return heard.getAllReceived().stream()
         .filter(Peer.Send.class::isInstance)
-        .filter(sent -> kind.isInstance(((Peer.Send) sent).message()))
+        .filter(sent -> kind.isInstance(((Peer.Send) sent).frame().message()))
         .count();
   }
 

@@ -3,10 +3,11 @@ package org.alphadelta.actor.peer;
 import static org.alphadelta.FewDescriptorsProcess.say;
 import static org.alphadelta.FewDescriptorsProcess.takeAll;
 
-import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -16,7 +17,8 @@ import org.slf4j.LoggerFactory;
 final class FewDescriptors {
   private FewDescriptors() {}
 
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws Exception {
+    loadClasses();
     try (ListeningNode node =
         new ListeningNode(
             Path.of(args[0]), new HeapShare(150L << 20, 40, 64), ListeningNode.Patience.USUAL)) {
@@ -31,6 +33,22 @@ final class FewDescriptors {
       }
       say("free");
       System.in.read();
+    }
+  }
+
+  /** Loads the classes that a connection may need, because class files cannot be opened later. */
+  private static void loadClasses() throws Exception {
+    Path classes = Path.of(Peers.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    if (!Files.isDirectory(classes)) {
+      return; // a jar stays open
+    }
+    for (String folder : List.of("actor/peer", "core", "wire")) {
+      try (Stream<Path> files = Files.walk(classes.resolve("org/alphadelta").resolve(folder))) {
+        for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
+          String name = classes.relativize(file).toString().replace(".class", "").replace('/', '.');
+          Class.forName(name, false, Peers.class.getClassLoader());
+        }
+      }
     }
   }
 }
