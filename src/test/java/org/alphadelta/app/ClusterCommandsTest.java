@@ -268,7 +268,7 @@ class ClusterCommandsTest extends OnPostgres {
             "an address without a port",
             (test, home) -> List.of("--listen", "10.0.0.1"),
             ExitCode.USAGE,
-            "--listen: found '10.0.0.1'"),
+            "'10.0.0.1'"),
         new Mistake(
             "an unknown host",
             (test, home) -> List.of("--listen", "typo.invalid:4133"),

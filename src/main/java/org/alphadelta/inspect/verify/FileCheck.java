@@ -34,6 +34,8 @@ public final class FileCheck {
   private final GenesisFiles genesis;
 
   /**
+   * Creates a check of a home.
+   *
    * @param found receives damage to data that exists only on this node and cannot be restored
    */
   public FileCheck(HomeLayout home, Consumer<StoreDamage> found) {

@@ -41,6 +41,8 @@ public final class JournalVerifier {
   private final List<Supplier<SemanticCheck>> checks;
 
   /**
+   * Creates a verifier with the standard checks.
+   *
    * @param more additional checks for events that only this build has
    */
   public JournalVerifier(

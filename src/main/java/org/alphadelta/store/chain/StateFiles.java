@@ -35,6 +35,8 @@ public final class StateFiles {
   private final Path directory;
 
   /**
+   * Opens a directory of state trees.
+   *
    * @param directory a home's {@link HomeLayout#state}, or a directory next to a genesis file
    */
   public StateFiles(Disk disk, Path directory) {

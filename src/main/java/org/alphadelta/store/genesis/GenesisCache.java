@@ -33,6 +33,8 @@ public final class GenesisCache {
   public record Damaged(String reason, Path quarantined) implements Reading {}
 
   /**
+   * Opens the cache of a home.
+   *
    * @param check verifies the hashes, cross-references and attestations of a cached genesis
    */
   public GenesisCache(

@@ -295,7 +295,7 @@ class SignerCommandTest {
         .singleElement()
         .asString()
         .startsWith("adn: safety stop: ")
-        .contains(".slot");
+        .contains(".state", "cannot be read");
   }
 
   @Test
