@@ -251,7 +251,7 @@ class BadInputIT {
     refuses(
         home,
         NO,
-        List.of(damaged.getFileName() + "|found|expected"),
+        List.of(damaged.getFileName().toString()),
         "genesis",
         "import",
         damaged.toString(),
@@ -393,8 +393,8 @@ class BadInputIT {
         .until(
             "/v1/proposals/" + proposal + "/votes",
             votes -> votes.body().path("votes").path(0).path("readiness").isObject());
-    says(vote(proposal, "yes"), NO, List.of("refused by the node: yes-is-final|found|expected"));
-    says(vote(proposal, "no"), NO, List.of("refused by the node: yes-is-final|found|expected"));
+    says(vote(proposal, "yes"), NO, List.of("refused by the node: yes-is-final"));
+    says(vote(proposal, "no"), NO, List.of("refused by the node: yes-is-final"));
     SoleValidator.command(
         "proposal", "withdraw", proposal, "--home", validator().home().toString(), "--yes");
     validator()
@@ -430,7 +430,7 @@ class BadInputIT {
     long end = proposal.path("voting_ends_height").asLong();
     validator().runTo(end + 1);
     validator().until("/network/alpha/height/latest", a -> a.body().path("height").asLong() > end);
-    says(vote(id(proposal), "yes"), NO, List.of("refused by the node: voting-over|found|expected"));
+    says(vote(id(proposal), "yes"), NO, List.of("refused by the node: voting-over"));
   }
 
   private static String id(JsonNode proposal) {

@@ -37,7 +37,9 @@ public final class Itf {
     }
   }
 
-  /** Plain or gzip by the first two bytes, whatever the name says. */
+  /**
+   * Reads a trace file. Gzip is detected from the first two bytes, not from the file name.
+   */
   static JsonNode read(Path file) throws IOException {
     try (BufferedInputStream raw = new BufferedInputStream(Files.newInputStream(file))) {
       raw.mark(2);
@@ -48,8 +50,7 @@ public final class Itf {
   }
 
   /**
-   * The states of a trace, each with these variables under their plain names: a module that is an
-   * instance of another puts its own name before them.
+   * Returns the states of a trace with the given variables. The module prefix that instantiation adds to variable names is removed.
    */
   public static List<JsonNode> states(JsonNode trace, String... variables) {
     List<JsonNode> states = new ArrayList<>();
@@ -86,7 +87,9 @@ public final class Itf {
     return node.isInt() ? node.asInt() : Integer.parseInt(node.get("#bigint").asText());
   }
 
-  /** A round; theirs is -1 where there is none. */
+  /**
+   * Reads an optional round. The specification uses -1 for "none".
+   */
   public static Optional<Integer> round(JsonNode node) {
     return Optional.of(number(node)).filter(r -> r >= 0);
   }
@@ -99,14 +102,18 @@ public final class Itf {
     return StreamSupport.stream(node.path("#set").spliterator(), false).toList();
   }
 
-  /** Pairs of key and value, each a two-element array. */
+  /**
+   * Reads a map, which is encoded as two-element arrays of key and value.
+   */
   public static List<JsonNode> map(JsonNode node) {
     List<JsonNode> pairs = new ArrayList<>();
     node.path("#map").forEach(pairs::add);
     return pairs;
   }
 
-  /** A specification's value is a word; ours is the hash of it. */
+  /**
+   * Converts a value of the specification, which is a string, to our value, its hash.
+   */
   public static Hash id(String word) {
     return Sha256.plain(Bytes.utf8(word));
   }

@@ -8,11 +8,12 @@ import org.alphadelta.chaos.twins.Trial;
 import org.alphadelta.consensus.engine.EditedProduct;
 
 /**
- * What notices a mistake. Each net calls the product it was loaded with: the real one, or an {@link
- * EditedProduct}.
+ * The test suites that can detect a seeded bug. Each runs against the code that it was loaded with, either the real code or an {@link EditedProduct}.
  */
 public enum Net implements Callable<List<String>> {
-  /** The names of all stories that fail. */
+  /**
+   * Reports the names of all failing stories.
+   */
   STORYBOARDS {
     @Override
     public List<String> call() {
@@ -20,7 +21,9 @@ public enum Net implements Callable<List<String>> {
     }
   },
 
-  /** The first of every so many schedules that goes wrong. */
+  /**
+   * Runs a sample of the Twins schedules and reports the first that fails.
+   */
   TWINS {
     @Override
     public List<String> call() {
@@ -32,7 +35,9 @@ public enum Net implements Callable<List<String>> {
     }
   },
 
-  /** The first seed that goes wrong. */
+  /**
+   * Reports the first simulation seed that fails.
+   */
   SIMULATION {
     @Override
     public List<String> call() {
@@ -58,7 +63,9 @@ public enum Net implements Callable<List<String>> {
   private static final int SEEDS = Integer.getInteger("seeded-bugs.seeds", 24);
   private static final int HEIGHTS = Integer.getInteger("seeded-bugs.heights", 20);
 
-  /** What this net notices of an edited product; empty when nothing. */
+  /**
+   * Returns the failures that this suite finds in the edited code.
+   */
   public List<String> notices(EditedProduct product) {
     try {
       Object there = product.loadClass(Net.class.getName()).getEnumConstants()[ordinal()];

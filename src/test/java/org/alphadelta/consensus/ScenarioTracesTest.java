@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import org.alphadelta.consensus.round.ScenarioTraces;
 import org.junit.jupiter.api.Test;
 
-/** What the replay of foreign runs makes of a step that none of the runs at hand has. */
+/**
+ * Tests how the trace replay handles a kind of step that no available trace contains.
+ */
 class ScenarioTracesTest {
   private static final String STATE =
       """

@@ -12,13 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Other text in the place of what stands exactly once in the source of a class of the product.
- * Where lines break does not matter.
+ * Replaces text that occurs exactly once in the source of a production class. Differences in line breaks are ignored.
  */
 public record SourceEdit(Class<?> in, String found, String instead) {
   private static final Path SOURCES = Path.of("src", "main", "java");
 
-  /** The source as it is. */
+  /**
+   * Returns the unedited source of a class.
+   */
   public static String source(Class<?> of) {
     try {
       return Files.readString(SOURCES.resolve(of.getName().replace('.', '/') + ".java"));
@@ -28,9 +29,8 @@ public record SourceEdit(Class<?> in, String found, String instead) {
   }
 
   /**
-   * The source with this edit.
-   *
-   * @throws IllegalStateException when the text does not stand there exactly once
+   * Returns the source with this edit applied.
+   * @throws IllegalStateException if the text does not occur exactly once
    */
   public String applied(String source) {
     List<MatchResult> places = pattern().matcher(source).results().toList();

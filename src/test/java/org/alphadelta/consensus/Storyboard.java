@@ -12,7 +12,9 @@ import org.alphadelta.consensus.round.DriverStories;
 import org.alphadelta.consensus.round.LineStories;
 import org.junit.jupiter.api.Test;
 
-/** A short story that ends well: a test whose name is the behaviour it tells. */
+/**
+ * A story is a short scripted consensus test whose name states the behaviour that it checks.
+ */
 record Storyboard(Method test) {
   private static final List<Class<?>> STORIES =
       List.of(
@@ -22,7 +24,9 @@ record Storyboard(Method test) {
           HeightStories.class,
           LineStories.class);
 
-  /** All of this package, in the order of their classes and names. */
+  /**
+   * Returns all stories, ordered by class and name.
+   */
   static List<Storyboard> all() {
     return STORIES.stream()
         .flatMap(
@@ -38,7 +42,9 @@ record Storyboard(Method test) {
     return test.getName();
   }
 
-  /** Whether it ends otherwise than told. */
+  /**
+   * Runs the story and returns whether it fails.
+   */
   boolean fails() {
     try {
       test.invoke(test.getDeclaringClass().getDeclaredConstructor().newInstance());

@@ -9,11 +9,15 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What the storyboards tell together. They are tests themselves, each by its name. */
+/**
+ * Checks the set of stories as a whole. Each story also runs as a test of its own.
+ */
 class StoryboardTest {
   private static final Pattern RULE = Pattern.compile("^rule(\\d+)_");
 
-  /** The last rule of agreement; the one after it is governance's and has its stories there. */
+  /**
+   * The number of the last consensus rule. The next rule is about governance and is tested there.
+   */
   private static final int LAST_RULE = 28;
 
   @Test

@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Holds a run of several validators against itself: the states it tells must follow from the
- * outputs it tells, step by step, also where their driver is in the middle of internal inputs and
- * ours cannot be compared yet; and nobody else's state may change.
+ * Checks that a trace of several validators is consistent in itself. Each recorded state must follow from the recorded outputs, and no other validator's state may change. This also covers the intermediate steps that cannot be compared with our driver.
  */
 public final class ToldStates {
   private final TraceTally tally;
@@ -27,7 +25,9 @@ public final class ToldStates {
     }
   }
 
-  /** These begin the height that the step tells; it is an input, the rest follows from it. */
+  /**
+   * These inputs start the step's height. The height is taken from the trace, and the rest of the state follows from it.
+   */
   public void newHeight(String where, JsonNode step) {
     for (JsonNode each : step.path("validators")) {
       JsonNode state = step.path("cs").path(each.asText());
@@ -54,7 +54,9 @@ public final class ToldStates {
     others(where, step, self);
   }
 
-  /** L42: in step precommit a polka for the round changes the valid value and says nothing. */
+  /**
+   * In the precommit step, a polka for the round changes the valid value without any output (paper line 42).
+   */
   private static boolean quietPolka(JsonNode step, JsonNode before) {
     JsonNode after = step.path("cs").path(step.path("validator").asText());
     return Itf.tag(step.path("output")).equals("NoConsensusOutput")
@@ -105,7 +107,7 @@ public final class ToldStates {
         state.withObject("/step").put("tag", "CommitStep");
         decided.merge(state.path("p").asText(), 1, Integer::sum);
       }
-      default -> {} // nothing was said, or what ScenarioTraces does not know and reports
+      default -> {} // no output, or an unknown one that ScenarioTraces reports
     }
   }
 

@@ -3,7 +3,9 @@ package org.alphadelta.consensus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a replay of foreign traces found. */
+/**
+ * Collects the results of replaying third-party traces.
+ */
 public final class TraceTally {
   public int traces;
   public int steps;
@@ -17,7 +19,9 @@ public final class TraceTally {
     }
   }
 
-  /** A file that cannot be replayed is a mismatch: nothing that lies there is passed over. */
+  /**
+   * Counts a file that cannot be replayed as a mismatch, so that no trace is skipped silently.
+   */
   void unreadable(String name, Exception reason) {
     mismatches.add(
         name

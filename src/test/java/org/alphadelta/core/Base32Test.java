@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Base32Test {
   private static final String FOLDER = "multiformats/multibase_";
 
-  /** One line of a file: the name of a base, and a content in it. */
+  /**
+   * One line of a test vector file: the name of a base, and the content encoded in that base.
+   */
   private record Line(String base, String text) {
     static Line of(String line) {
       String quoted = line.substring(line.indexOf('"') + 1, line.lastIndexOf('"'));
@@ -39,7 +41,9 @@ class Base32Test {
     assertThat(lines).extracting(Line::base).containsOnlyOnce("base32");
   }
 
-  /** The table lets a reader be lenient here; a content id has one text, so this one is not. */
+  /**
+   * The multibase table allows lenient decoding here. Ours is strict, so that a content id has only one text form.
+   */
   @Test
   void refusesTheMixedCaseOfTheMultibaseTable() {
     List<Line> lines = lines("case_insensitivity");

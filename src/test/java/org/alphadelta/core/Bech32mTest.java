@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 class Bech32mTest {
   private static final String FILE = "bech32/bip173_bip350.json";
 
-  /** Reasons of refusal that are bech32m's own and not those of the addresses built on it. */
+  /**
+   * The rejection reasons that belong to bech32m itself, not to the segwit addresses built on it.
+   */
   private static final List<String> OWN_REASONS =
       List.of("checksum", "character", "mixed case", "padding");
 
@@ -119,7 +121,9 @@ class Bech32mTest {
     text.setCharAt(at, charset.charAt((old + 1 + random.nextInt(31)) % 32));
   }
 
-  /** A segwit program follows one group that holds the version. */
+  /**
+   * Extracts the segwit program, which follows one 5-bit group with the version.
+   */
   private static Bech32m.Decoded program(Bech32m.Decoded decoded) {
     Bytes groups = decoded.groups();
     return new Bech32m.Decoded(

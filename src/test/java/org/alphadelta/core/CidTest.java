@@ -16,12 +16,13 @@ class CidTest {
   private static final String DAG_PB = "bafybei";
   private static final String DAG_JSON = "baguqeera";
 
-  /** Worked out by hand: "b" and base32 of 01 55 12 20 and the SHA-256 of nothing. */
+  /**
+   * Computed by hand: "b" and the base32 of 01 55 12 20 followed by the SHA-256 of empty input.
+   */
   private static final String EMPTY = "bafkreihdwdcefgh4dqkjv67uzcmw7ojee6xedzdetojuzjevtenxquvyku";
 
   /**
-   * The fixtures are of other codecs than ours. What is shared with them is the digest, and, where
-   * the codec is one byte as ours is, every character of the text but the first seven.
+   * The fixtures use other codecs than ours. They share the digest with our ids and, if their codec is also one byte, all characters but the first seven.
    */
   @Test
   void agreesWithForeignContentIdsOnDigestAndText() {
@@ -97,7 +98,9 @@ class CidTest {
         .orElseThrow(() -> new AssertionError("unknown codec: " + name));
   }
 
-  /** The last 32 bytes of a base32 text, whatever comes before them. */
+  /**
+   * Returns the last 32 bytes encoded in a base32 string.
+   */
   private static Hash digestOf(String name) {
     String bits =
         name.substring(1)

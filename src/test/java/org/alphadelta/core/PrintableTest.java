@@ -13,7 +13,7 @@ class PrintableTest {
         0, 7, 8, 9, 0xa, 0xd, 0x1b, 0x7f, 0x85, 0x9b, 0x9d, 0xad, 0x61c, 0x200b, 0x200e, 0x200f,
         0x2028, 0x2029, 0x202a, 0x202e, 0x2066, 0x2069, 0xfeff, 0xfff9, 0xe001, 0xd800, 0xe0041
       })
-  void writesWhatIsNotVisibleAsItsNumber(int character) {
+  void escapesInvisibleCharacters(int character) {
     String text = "a" + new String(Character.toChars(character)) + "b";
 
     assertThat(Printable.line(text)).matches("a(\\\\u[0-9a-f]{4}){1,2}b");

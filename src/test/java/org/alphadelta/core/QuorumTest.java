@@ -25,7 +25,7 @@ class QuorumTest {
     "103, 69, 35, 70",
     "200, 134, 67, 134"
   })
-  void leastCountsAreTheTable(long total, long agreement, long oneHonest, long governance) {
+  void smallestQuorumsMatchTheTable(long total, long agreement, long oneHonest, long governance) {
     assertThat(Quorum.agreementNeeded(total)).isEqualTo(agreement);
     assertThat(Quorum.governanceNeeded(total)).isEqualTo(governance);
     assertThat(Quorum.agreement(agreement, total)).isTrue();
@@ -36,9 +36,11 @@ class QuorumTest {
     assertThat(Quorum.governance(governance - 1, total)).isFalse();
   }
 
-  /** The thresholds as written, in exact fractions, for every size that a committee could have. */
+  /**
+   * Checks the thresholds against exact fractions, for every possible committee size.
+   */
   @Test
-  void leastCountsAreTheFirstThatHoldForOneToAThousandMembers() {
+  void smallestQuorumsAreExactForUpToAThousandMembers() {
     BigDecimal share = new BigDecimal("0.67");
     for (long total = 1; total <= 1000; total++) {
       BigDecimal members = BigDecimal.valueOf(total);
@@ -59,7 +61,7 @@ class QuorumTest {
   }
 
   @Test
-  void governanceImpliesAgreementForEveryCommittee() {
+  void governanceQuorumImpliesConsensusQuorum() {
     for (long total = 1; total <= 1000; total++) {
       for (long yes = 0; yes <= total; yes++) {
         if (Quorum.governance(yes, total)) {
@@ -70,7 +72,7 @@ class QuorumTest {
   }
 
   @Test
-  void agreementDoesNotImplyGovernance() {
+  void consensusQuorumDoesNotImplyGovernanceQuorum() {
     assertThat(Quorum.agreement(69, 103)).isTrue();
     assertThat(Quorum.governance(69, 103)).isFalse();
   }
@@ -85,7 +87,7 @@ class QuorumTest {
   }
 
   @Test
-  void nobodyDecidesNothing() {
+  void anEmptyCommitteeHasNoQuorum() {
     assertThat(Quorum.agreement(0, 0)).isFalse();
     assertThat(Quorum.oneHonest(0, 0)).isFalse();
     assertThat(Quorum.governance(0, 0)).isFalse();
@@ -93,7 +95,7 @@ class QuorumTest {
   }
 
   @Test
-  void anOverflowIsOurMistakeAndNoVerdict() {
+  void overflowThrows() {
     assertThatThrownBy(() -> Quorum.agreement(Long.MAX_VALUE, 1))
         .isInstanceOf(ArithmeticException.class);
     assertThatThrownBy(() -> Quorum.governance(Long.MAX_VALUE, 1))

@@ -79,7 +79,7 @@ class Sha256Test {
   }
 
   @Test
-  void partsMayBeHashesThatAreMadeWhileTheyAreRead() {
+  void theIteratorMayComputeHashesItself() {
     List<Bytes> texts = List.of(Bytes.utf8("one"), Bytes.utf8("two"));
     assertThat(Sha256.plain(texts.stream().map(text -> Sha256.plain(text).bytes()).iterator()))
         .isEqualTo(

@@ -16,8 +16,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Test vectors that others wrote, read where they lie: property {@code vectors.dir}, by default
- * beside the project. A test that asks for a missing one is skipped and says so.
+ * Reads third-party test vectors from the directory in the {@code vectors.dir} property, by default next to the project. A test whose vectors are missing is skipped with a reason.
  */
 public final class Vectors {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -62,7 +61,9 @@ public final class Vectors {
     }
   }
 
-  /** The regular files of a (gzipped) tar archive, by name; POSIX ustar with pax paths. */
+  /**
+   * Returns the regular files of a tar archive (ustar with pax paths, optionally gzipped), by name.
+   */
   public static SortedMap<String, byte[]> archive(String name) {
     byte[] tar = bytes(name);
     SortedMap<String, byte[]> files = new TreeMap<>();

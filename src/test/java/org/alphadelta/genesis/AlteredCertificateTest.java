@@ -14,9 +14,13 @@ import org.alphadelta.crypto.VerifiedSignatures;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An upgrade certificate as bytes, on its way through the decoder that a joiner uses. */
+/**
+ * Alters the bytes of an upgrade certificate, then decodes and verifies them as a joining node does.
+ */
 class AlteredCertificateTest {
-  /** Most of a certificate's signatures are those of the unaltered one. */
+  /**
+   * Caches results, because an altered certificate shares most signatures with the original.
+   */
   private static final SignatureVerifier VERIFIER = new VerifiedSignatures(Ed25519.verifier());
 
   private static final GenesisPair SOURCE =
@@ -35,7 +39,9 @@ class AlteredCertificateTest {
     assertThat(proves(CERTIFICATE.canonical().toArray())).isTrue();
   }
 
-  /** One flipped bit in every byte, at a place that walks through the byte. */
+  /**
+   * Flips one bit in each byte in turn, varying the bit position.
+   */
   @Test
   @Tag("slow")
   void oneFlippedBitInAnyByteFails() {

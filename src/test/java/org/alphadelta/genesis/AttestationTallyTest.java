@@ -56,7 +56,7 @@ class AttestationTallyTest {
   }
 
   @Test
-  void whoIsKnownToHaveContradictedItselfCountsForNeitherPairAndStaysInTheDenominator() {
+  void aKnownDoubleAttesterDoesNotCountButStaysInTheDenominator() {
     DoubleAttestation known =
         new DoubleAttestation(
             TestGenesis.attest(OTHER, pair(1)), TestGenesis.attest(PAIR, pair(1)));
@@ -109,7 +109,7 @@ class AttestationTallyTest {
   }
 
   @Test
-  void aForgedWordIsNotCountedAndDoesNotSpoilTheRealOne() {
+  void aForgedAttestationDoesNotBlockTheRealOne() {
     Attestation attestation = Attestation.of(OTHER, v(1));
     SignedAttestation forged = TestGenesis.sign(attestation, pair(2));
     assertThat(agreement.with(forged, VERIFIER).rejection().orElseThrow().code())
@@ -121,7 +121,7 @@ class AttestationTallyTest {
   }
 
   @Test
-  void theSameWordTwiceCountsOnce() {
+  void theSameAttestationTwiceCountsOnce() {
     hear(1, 2, 3, 4);
     hear(1, 2, 3, 4);
     assertThat(((Result.Short) agreement.result()).have()).isEqualTo(4);
@@ -144,7 +144,7 @@ class AttestationTallyTest {
   }
 
   @Test
-  void theOrderOfContradictingWordsDoesNotMatter() {
+  void theOrderOfConflictingAttestationsDoesNotMatter() {
     agreement = agreement.with(TestGenesis.attest(OTHER, pair(5)), VERIFIER).tally();
     hear(1, 2, 3, 4, 5);
     assertThat(((Result.Short) agreement.result()).have()).isEqualTo(4);
@@ -179,7 +179,7 @@ class AttestationTallyTest {
   }
 
   @Test
-  void aWordForOneGenesisIsNoWordForAnother() {
+  void anAttestationIsValidForOneGenesisOnly() {
     SignedAttestation real = TestGenesis.attest(PAIR, pair(1));
     SignedAttestation moved = new SignedAttestation(Attestation.of(OTHER, v(1)), real.signature());
     assertThat(agreement.with(moved, VERIFIER).rejection().orElseThrow().code())

@@ -70,7 +70,9 @@ class DownloadTest {
     return List.copyOf(ticksPerChunk.keySet());
   }
 
-  /** The ticks until every chunk was there. */
+  /**
+   * Returns the number of ticks until the download is complete.
+   */
   private int run() {
     for (int tick = 1; tick < 10_000; tick++) {
       send(download.requests().tick(peers()));

@@ -12,8 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Two upgrades: from testnet g0 to g1, to which validators 1, 2 and 3 agreed and 4 did not, and
- * from there to mainnet, to which 1, 2, 3 and the new 5 agreed.
+ * Tests joining after two upgrades. Validators 1, 2 and 3 approved the upgrade from testnet g0 to g1, and validator 4 did not. Validators 1, 2, 3 and the new 5 then approved the upgrade to mainnet.
  */
 class FollowRuleTest {
   private static final Committee NEXT = Actors.committee(List.of(1, 2, 3, 5), List.of());
@@ -28,7 +27,7 @@ class FollowRuleTest {
           TestGenesis.pins(SOURCE), List.of(FIRST.certificate(), SECOND.certificate()));
 
   /**
-   * Validator 0 is none; {@code signedIn} is the generation of testnet that this home signed in.
+   * Validator 0 means a node without a validator key. {@code signedIn} is the testnet generation in which the node has signed.
    */
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -57,7 +56,7 @@ class FollowRuleTest {
   }
 
   @Test
-  void whoHasLeftByItsOwnUpgradeFollowsALaterOneInWhichItHadNoVote() {
+  void anUpgradedValidatorFollowsALaterUpgradeInWhichItHadNoVote() {
     TestGenesis.Upgrade out =
         TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, NEXT, List.of(1, 2, 3, 4));
     TestGenesis.Upgrade later =

@@ -21,7 +21,7 @@ class GenesisStateTest {
   private GenesisState state = GenesisState.EMPTY;
 
   @Test
-  void anImportThatFitsThePinsIsBelievedOnce() {
+  void anImportThatFitsThePinsIsAcceptedOnce() {
     assertThat(take(state.decide(new GenesisCommand.Import(PAIR, PINS))))
         .containsExactly(new GenesisEvent.GenesisImported(PAIR.id()));
     assertThat(take(state.decide(new GenesisCommand.Import(PAIR, PINS)))).isEmpty();
@@ -30,7 +30,7 @@ class GenesisStateTest {
   }
 
   @Test
-  void anotherPairForABelievedGenerationIsAContradiction() {
+  void anotherPairForAnAcceptedGenerationIsAContradiction() {
     take(state.decide(new GenesisCommand.Import(PAIR, PINS)));
     assertThat(code(state.decide(new GenesisCommand.Import(OTHER, PINS))))
         .isEqualTo("genesis-contradiction");
@@ -67,7 +67,7 @@ class GenesisStateTest {
   }
 
   @Test
-  void aGovernorsContradictionIsKeptOnceWhicheverWordCameFirst() {
+  void aDoubleAttestationIsRecordedOnceInEitherOrder() {
     DoubleAttestation found = twice(1, PAIR, OTHER);
     assertThat(accuse(found, twice(1, OTHER, PAIR)))
         .containsExactly(new GenesisEvent.AttestedTwice(found));
@@ -91,7 +91,7 @@ class GenesisStateTest {
   }
 
   @Test
-  void twoWordsProveAContradictionOnlyOfOneGovernorOfOneGenerationAndSigned() {
+  void evidenceNeedsOneGovernorOneGenerationAndValidSignatures() {
     GenesisPair next = TestGenesis.pair(NetworkId.TESTNET, 1, committee(4, 1), Optional.empty());
     SignedAttestation one = TestGenesis.attest(PAIR, pair(1));
     SignedAttestation other = TestGenesis.attest(OTHER, pair(1));
@@ -119,7 +119,7 @@ class GenesisStateTest {
   }
 
   @Test
-  void aDamagedCacheLeavesTheBeliefAsItWas() {
+  void aDamagedCacheDoesNotUndoTheAcceptance() {
     take(state.decide(new GenesisCommand.Import(PAIR, PINS)));
     List<GenesisEvent> events = state.quarantine(PINS, "one bit");
     assertThat(events).containsExactly(new GenesisEvent.CacheQuarantined(PAIR.id(), "one bit"));

@@ -36,8 +36,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The same parameters give the same bytes in every locale and time zone: those of the file {@code
- * golden/genesis.hex}.
+ * Checks that the same parameters give the bytes in {@code golden/genesis.hex} in every locale and time zone.
  */
 @Isolated("sets locale and time zone of the process")
 class GoldenGenesisTest {
@@ -68,7 +67,9 @@ class GoldenGenesisTest {
     assertThat(lines(new Random(tag.hashCode()))).isEqualTo(golden());
   }
 
-  /** Processes on every JDK of this machine that can run the code. */
+  /**
+   * Runs a process on every suitable JDK installed on this machine.
+   */
   static Stream<Arguments> processes() throws IOException {
     Path parent = Path.of(System.getProperty("java.home")).toRealPath().getParent();
     try (Stream<Path> installed = Files.list(parent)) {
@@ -132,8 +133,7 @@ class GoldenGenesisTest {
   }
 
   /**
-   * Ten validators with keys from a hash, a predecessor, balances of every size: nothing here comes
-   * from a key maker. Members and accounts come in any order.
+   * Builds a pair with ten validators, a predecessor and balances of every magnitude. Keys are derived from hashes, and members and accounts are shuffled.
    */
   private static GenesisPair pair(Random order) {
     List<Member> members = new ArrayList<>();
@@ -191,10 +191,8 @@ class GoldenGenesisTest {
   }
 
   /**
-   * Prints the default charset, then the file's content, to be judged by a person before it
-   * replaces the golden one.
-   *
-   * @param seed of the order in which members and accounts are given
+   * Prints the default charset and then the content for the golden file. Review it before replacing that file.
+   * @param seed the seed for shuffling members and accounts
    */
   public static void main(String[] seed) {
     StringBuilder out = new StringBuilder(Charset.defaultCharset() + "\n");

@@ -9,7 +9,7 @@ class HeapShortageTest {
 
   /** Measured with 100,000 accounts in the parameters. */
   @Test
-  void aHeapThatIsEnoughHoldsTheStartAndLaterTheNodeBesideItsPeers() {
+  void theRequiredHeapCoversStartUpAndPeers() {
     long genesis = 75 * MIB / 10;
     long atStart = 130 * MIB;
     long running = 74 * MIB;

@@ -12,7 +12,9 @@ import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Test;
 
-/** Lists that have one order are refused in another, as values and as bytes. */
+/**
+ * Tests that lists with a canonical order are rejected in any other order, both by constructors and by decoders.
+ */
 class SortedPartsTest {
   private static final GenesisParameters SOME = new Samples(1).of(GenesisParameters.class);
   private static final GenesisAccount FIRST = account(1);

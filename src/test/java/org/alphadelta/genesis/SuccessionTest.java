@@ -76,7 +76,7 @@ class SuccessionTest {
   }
 
   @Test
-  void theLongestLineIsFoundInAnyHeap() {
+  void findsTheLongestSeriesAmongUnorderedCertificates() {
     List<UpgradeCertificate> heap = new ArrayList<>(certificates(THIRD, FIRST, SECOND, FIRST));
     Succession.Line line =
         (Succession.Line) Succession.longest(PINS, Optional.empty(), heap, VERIFIER);
@@ -105,7 +105,9 @@ class SuccessionTest {
     assertThat(line.until(testnet.target().id())).contains(line.first(1));
   }
 
-  /** Whoever has the keys of an old generation can go on for ever. */
+  /**
+   * An attacker with the keys of an old generation could otherwise certify upgrades without end.
+   */
   @Test
   void anEndlessSuccessionIsFollowedUpToALimit() {
     Committee one = committee(1, 0);

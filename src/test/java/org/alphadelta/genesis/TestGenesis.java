@@ -19,8 +19,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 
 /**
- * Genesis pairs of test validators, their attestations, and whole upgrades from one to the next
- * with the certificate.
+ * Creates genesis pairs, attestations and complete upgrades with their certificates, for the test validators.
  */
 final class TestGenesis {
   static final ChainParameters NUMBERS = new ChainParameters(400, 5, 8, 2, 100, 3, 1);
@@ -55,7 +54,9 @@ final class TestGenesis {
     return new SignedAttestation(attestation, signer.sign(attestation.signingBytes()));
   }
 
-  /** The word of every governor. */
+  /**
+   * Returns an attestation from every governor.
+   */
   static List<SignedAttestation> attestations(GenesisPair pair) {
     return pair.committee().keys(Role.GOVERNOR).stream()
         .map(key -> attest(pair, Actors.pair(key)))
@@ -82,8 +83,7 @@ final class TestGenesis {
   }
 
   /**
-   * An upgrade that was approved: both pairs, the certificate, and the chains after the activation
-   * block.
+   * An approved upgrade: both pairs, the certificate, and the chains after the activation block.
    */
   record Upgrade(
       GenesisPair source, GenesisPair target, UpgradeCertificate certificate, TestChains chains) {}
@@ -123,8 +123,7 @@ final class TestGenesis {
   }
 
   /**
-   * Each Yes voter's transaction, found as a node finds it: by the id that the vote in the state
-   * names.
+   * Finds each Yes voter's transaction as a node does, by the transaction id recorded in chain state.
    */
   private static List<SignedTransaction> yesVotes(TestChains chains, Hash proposal) {
     List<SignedTransaction> votes = new ArrayList<>();

@@ -76,7 +76,9 @@ class UpgradeCertificatesTest {
     assertThat(UPGRADE.certificate().stayers()).isEqualTo(committee(List.of(4), List.of()));
   }
 
-  /** One byte in each place, over its whole length. */
+  /**
+   * Changes one byte at a time, over the whole certificate.
+   */
   @Test
   @Tag("slow")
   void everySingleByteThatIsChangedIsRefused() {
@@ -96,7 +98,7 @@ class UpgradeCertificatesTest {
   }
 
   @Test
-  void ofAHundredGovernorsItIsSmall() {
+  void aCertificateOfAHundredGovernorsIsSmall() {
     List<KeyPair> keys =
         IntStream.range(0, 100)
             .mapToObj(i -> KeyPair.ofSeed(Sha256.plain(Bytes.utf8("governor " + i)).bytes()))
@@ -173,7 +175,7 @@ class UpgradeCertificatesTest {
   }
 
   @Test
-  void whenEverybodyLeavesTheStayersAreNobody() {
+  void noValidatorsRemainWhenAllVoteYes() {
     TestGenesis.Upgrade all =
         TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, committee(4, 1), List.of(1, 2, 3, 4, 5));
     assertThat(all.certificate().stayers().isEmpty()).isTrue();
@@ -319,7 +321,9 @@ class UpgradeCertificatesTest {
         new Tampering("vote order", "Yes voter", f -> f.yes.add(0, f.yes.remove(3))));
   }
 
-  /** One order and nobody twice, so that a certificate has one form for one set of signers. */
+  /**
+   * Signers are sorted and unique, so that one set of signers has only one encoding.
+   */
   @ParameterizedTest
   @MethodSource("disorders")
   void signersInAnotherOrderOrTwiceMakeNoCertificate(Tampering disorder) {
@@ -350,7 +354,7 @@ class UpgradeCertificatesTest {
   }
 
   @Test
-  void otherTrustedGovernorsBelieveNothing() {
+  void aCertificateFailsAgainstOtherGovernors() {
     Pins others = new Pins(NetworkId.TESTNET, 0, new TreeSet<>(List.of(v(1), v(2), v(3))));
     Pins later = new Pins(NetworkId.TESTNET, 1, PINS.governors());
     Pins devnet = new Pins(NetworkId.DEVNET, 0, PINS.governors());
@@ -372,7 +376,9 @@ class UpgradeCertificatesTest {
         .isInstanceOf(UpgradeVerdict.Refused.class);
   }
 
-  /** Public validators alone: they forge a whole certificate with every signature they can make. */
+  /**
+   * The public validators forge a certificate with every signature that they can create.
+   */
   @Test
   void publicValidatorsAloneNeverMakeACertificate() {
     Committee c =
@@ -506,7 +512,9 @@ class UpgradeCertificatesTest {
     return out;
   }
 
-  /** A certificate's parts, to be changed one at a time. */
+  /**
+   * A mutable copy of a certificate's parts, so that tests can change one at a time.
+   */
   private static final class Fields {
     GenesisHeader source;
     Committee committee;
@@ -542,7 +550,9 @@ class UpgradeCertificatesTest {
       commit = CommitCertificate.of(height, round, value, signatures);
     }
 
-    /** What a certificate of these parts would be, whether there can be one or not. */
+    /**
+     * Encodes these parts as a certificate, even if the constructor would reject them.
+     */
     Bytes bytes() {
       CanonicalWriter out = new CanonicalWriter().message(1, source).message(2, committee);
       attestations.forEach(a -> out.message(3, a));

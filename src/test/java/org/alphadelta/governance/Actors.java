@@ -20,7 +20,9 @@ public final class Actors {
 
   private Actors() {}
 
-  /** The key pair of validator {@code number}, from 1. */
+  /**
+   * Returns the key pair of validator {@code number}, counted from 1.
+   */
   public static KeyPair pair(int number) {
     return PAIRS.get(number - 1);
   }
@@ -33,7 +35,9 @@ public final class Actors {
     return PAIRS.stream().filter(p -> p.publicKey().equals(key)).findFirst().orElseThrow();
   }
 
-  /** Validators 1 to {@code governors} govern, the next {@code publics} are public. */
+  /**
+   * Returns a committee of {@code governors} governors followed by {@code publics} public validators.
+   */
   public static Committee committee(int governors, int publics) {
     List<Member> members = new ArrayList<>();
     for (int i = 1; i <= governors + publics; i++) {

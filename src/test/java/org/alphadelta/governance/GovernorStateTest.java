@@ -18,7 +18,9 @@ class GovernorStateTest {
   private static final Committee C = committee(4, 1);
   private static final Hash CHAIN = Polls.CHAIN.genesis();
 
-  /** The genesis that the parameter files lead to when the operator votes. */
+  /**
+   * The genesis computed from the parameter files at the moment the operator votes.
+   */
   private Optional<GenesisPairId> onDisk = Optional.empty();
 
   private final List<GovernorEvent> journal = new ArrayList<>();

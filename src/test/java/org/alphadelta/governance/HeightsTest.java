@@ -10,9 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What a chain takes at each height around the end of voting, the notice, the freeze and the
- * activation: one below, the height itself, one above. Created at 10, E = 35, notice until 51, F =
- * 95, H = 100.
+ * Tests which transactions are accepted just below, at and just above each deadline. The proposal is created at height 10. Voting ends at 35, the notice at 51, the freeze height is 95 and the activation height is 100.
  */
 class HeightsTest {
   private static final String OK = "ok";
@@ -36,7 +34,7 @@ class HeightsTest {
     "100, APPROVED, proposal-not-open, proposal-not-open, proposal-not-open, upgrade-approved",
     "101, APPROVED, proposal-not-open, proposal-not-open, proposal-not-open, upgrade-approved"
   })
-  void takesAtEachHeightWhatTheRulesSay(
+  void acceptsTransactionsUntilTheirDeadlines(
       long height,
       ProposalStatus status,
       String vote,

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Several proposals at once, whose activation heights lie close together: members vote on all of
- * them, change their votes, attest readiness, and proposers withdraw, each up to the last height.
+ * Tests several open proposals with close activation heights. Members vote, change their votes and attest readiness, and proposers withdraw, each until the last possible height.
  */
 @Tag("slow")
 class OverlappingProposalsTest {
@@ -26,7 +25,9 @@ class OverlappingProposalsTest {
   private static final int LAST = 110;
   private static final Committee C = committee(4, 1);
 
-  /** What was said about the future, which has to come true. */
+  /**
+   * The predictions made so far, which must come true.
+   */
   private static final class Promises {
     private final Map<Hash, Boolean> couldPass = new HashMap<>();
     private Optional<Long> scheduled = Optional.empty();
@@ -64,7 +65,7 @@ class OverlappingProposalsTest {
   }
 
   @Test
-  void oneAtMostIsApprovedAsWasCertainFromItsFreezeOn() {
+  void atMostOneProposalIsApprovedAsPredictedAtItsFreeze() {
     int approved = 0;
     int withCompany = 0;
     for (long seed = 0; seed < STORIES; seed++) {

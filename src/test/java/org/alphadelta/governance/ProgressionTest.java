@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ProgressionTest {
   /**
-   * Source, its generation, target, its generation: everything that is allowed up to generation 2.
+   * All allowed upgrades up to generation 2, as source network, source generation, target network and target generation.
    */
   private static final List<String> ALLOWED =
       List.of(

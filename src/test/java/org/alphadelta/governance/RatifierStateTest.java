@@ -23,7 +23,7 @@ class RatifierStateTest {
   }
 
   /**
-   * A story of an approved, a lapsed and a withdrawn proposal: the states after heights 10 to 110.
+   * Returns the states after heights 10 to 110 of a history with an approved, a lapsed and a withdrawn proposal.
    */
   private static List<GovernanceState> story() {
     List<GovernanceState> states = new ArrayList<>();

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rule 29 of agreement, over seeded proposals and histories: what a chain takes can come to pass,
- * and everything it took ends.
+ * Tests consensus rule 29 on seeded random histories: every accepted proposal can be approved, and every accepted proposal is eventually closed.
  */
 class StoredProposalsTest {
   private static final Committee C = committee(4, 1);
@@ -28,7 +27,7 @@ class StoredProposalsTest {
   private static final long LAST_HEIGHT = 140;
 
   @Test
-  void rule29_whatIsTakenCanBeApprovedAtItsHeight() {
+  void rule29_anAcceptedProposalCanBeApproved() {
     int taken = 0;
     for (int seed = 0; seed < SEEDS; seed++) {
       Random random = new Random(seed);
@@ -49,7 +48,7 @@ class StoredProposalsTest {
 
   @Test
   @Tag("slow")
-  void rule29_whatIsTakenHasAnOutcomeFromItsHeightOn() {
+  void rule29_anAcceptedProposalIsClosedByItsActivationHeight() {
     Set<ProposalStatus> seen = EnumSet.noneOf(ProposalStatus.class);
     int stored = 0;
     for (int seed = 0; seed < SEEDS; seed++) {
@@ -68,7 +67,9 @@ class StoredProposalsTest {
     assertThat(stored).isGreaterThan(SEEDS);
   }
 
-  /** Members say whatever they like at every height until nothing can be open any more. */
+  /**
+   * Members send random transactions at every height, until no proposal can still be open.
+   */
   private static Polls history(Random random, int seed) {
     Polls polls = new Polls(C);
     long sequence = 0;
@@ -146,7 +147,9 @@ class StoredProposalsTest {
     return v(1 + random.nextInt(6));
   }
 
-  /** Some that a chain takes, some that could never pass, fire or start. */
+  /**
+   * Generates terms, some valid and some that could never pass, activate or start a chain.
+   */
   private static ProposalTerms terms(Random random) {
     List<Integer> governors = new ArrayList<>();
     List<Integer> publics = new ArrayList<>();

@@ -48,7 +48,7 @@ class TallyTest {
   }
 
   @Test
-  void afterTheFreezeMissingReadinessIsTheAbort() {
+  void missingReadinessAfterTheFreezeCannotPass() {
     Polls polls = new Polls(C);
     Hash id = polls.submit(v(1), 0, TermsBuilder.from(Polls.CHAIN, N).readiness().build());
     for (int i : List.of(1, 2, 3, 5)) {
@@ -86,8 +86,7 @@ class TallyTest {
   }
 
   /**
-   * 400 random stories: when the tally says it cannot pass any more, it does not; when it says it
-   * can, some future does.
+   * Checks 400 random histories. If the tally says that a proposal cannot pass, it does not. Otherwise some continuation makes it pass.
    */
   @Test
   @Tag("slow")

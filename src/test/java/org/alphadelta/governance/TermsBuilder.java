@@ -15,8 +15,7 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Terms that a source chain takes, with one thing at a time made wrong. Headers follow the other
- * fields unless replaced.
+ * Builds valid proposal terms, so that tests can break one field at a time. The headers are derived from the other fields unless replaced.
  */
 public final class TermsBuilder {
   NetworkId sourceNetwork;

@@ -22,7 +22,7 @@ class BlockExecutorTest {
   private final BlockExecutor executor = new BlockExecutor(chains.view, TestChains.VERIFIER);
 
   @Test
-  void ofMoreThanEightThatWaitTheEarliestGivesWay() {
+  void dropsTheOldestOfMoreThanEightPostponedBlocks() {
     List<Candidate> all = new ArrayList<>();
     for (int i = 1; i <= 11; i++) {
       Candidate future = candidate(NOW + DRIFT + i);
@@ -33,7 +33,7 @@ class BlockExecutorTest {
   }
 
   @Test
-  void whatWaitsIsHandedOutOnceAndJudgedWhenItsTimeHasCome() {
+  void aPostponedBlockIsReturnedOnceAndValidatedLater() {
     Candidate future = candidate(NOW + DRIFT + 1);
     assertThat(judge(future, NOW)).isInstanceOf(Verdict.Later.class);
     assertThat(executor.held()).containsExactly(future);
@@ -43,14 +43,16 @@ class BlockExecutorTest {
   }
 
   @Test
-  void theLeastPossibleTimeIsJudgedWhateverTheClockSays() {
+  void theEarliestValidTimeIgnoresTheClock() {
     Candidate least = candidate(0);
     assertThat(judge(least, -10 * DRIFT)).isInstanceOf(Verdict.Valid.class);
   }
 
-  /** Others may be locked on it: without it the chain would wait for every clock. */
+  /**
+   * Other validators may be locked on the block, so the chain must not wait for the slowest clock.
+   */
   @Test
-  void whatAQuorumVotedForIsJudgedWhateverTheClockSays() {
+  void aBlockWithAQuorumIgnoresTheClock() {
     Candidate future = candidate(NOW + DRIFT + 1);
     assertThat(judge(future, NOW)).isInstanceOf(Verdict.Later.class);
     Candidate backed = new Candidate(future.height(), future.id(), future.body(), false);
@@ -72,7 +74,7 @@ class BlockExecutorTest {
   }
 
   @Test
-  void anotherFinalBlockForgetsWhatWaitedForTheHeightBefore() {
+  void aFinalBlockDropsOutdatedCandidates() {
     Candidate old = candidate(NOW + DRIFT + 1);
     assertThat(judge(old, NOW)).isInstanceOf(Verdict.Later.class);
     chains.alphaBlock();
@@ -83,7 +85,7 @@ class BlockExecutorTest {
   }
 
   @Test
-  void whatWasJudgedOrBuiltIsNotExecutedAgainUntilAnotherBlockIsFinal() {
+  void executionsAreCachedUntilABlockIsFinal() {
     ChainHead head = chains.alpha;
     Block judged = built(NOW);
     assertThat(judge(candidate(judged), NOW)).isInstanceOf(Verdict.Valid.class);
@@ -98,7 +100,9 @@ class BlockExecutorTest {
     assertThat(executor.known(head, certificate(judged))).isEmpty();
   }
 
-  /** More of one height are judged as well, and executed again if decided. */
+  /**
+   * Blocks beyond the cache limit are still validated, and executed again if they are decided.
+   */
   @Test
   void sixtyFourExecutedBlocksAreRemembered() {
     List<Block> blocks = new ArrayList<>();
@@ -113,7 +117,7 @@ class BlockExecutorTest {
   }
 
   @Test
-  void whatIsNoBlockOrNoneOfThisHeightIsInvalidAndDoesNotWait() {
+  void malformedOrWrongHeightCandidatesAreInvalidAtOnce() {
     Bytes noise = Bytes.utf8("no block");
     assertThat(judge(new Candidate(1, Sha256.plain(noise), noise, true), NOW))
         .isInstanceOf(Verdict.Invalid.class);
@@ -136,7 +140,9 @@ class BlockExecutorTest {
     return new Candidate(block.height(), block.hash(), block.canonical(), true);
   }
 
-  /** A block for Alpha's next height, of this time or the least possible one. */
+  /**
+   * Returns a block for Alpha's next height, with this time or the earliest valid time.
+   */
   private Block built(long timeMillis) {
     return ((BuiltBlock.Built)
             BlockBuilder.build(

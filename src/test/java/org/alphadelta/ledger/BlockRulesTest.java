@@ -101,7 +101,7 @@ class BlockRulesTest {
   }
 
   @Test
-  void strangersBuildNothing() {
+  void nonMembersCannotBuildBlocks() {
     BuiltBlock built =
         BlockBuilder.build(chains.alpha, chains.view, v(6), 0, List.of(), TestChains.VERIFIER);
     assertThat(((BuiltBlock.Refused) built).rejection().code()).isEqualTo("proposer-not-a-member");

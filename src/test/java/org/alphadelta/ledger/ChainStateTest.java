@@ -71,7 +71,9 @@ class ChainStateTest {
     assertThat(state.prove(new StateKey("credits.alpha", "nothing", "any"))).isEmpty();
   }
 
-  /** A liar shows another leaf, which is in the tree, but not where the key's own would be. */
+  /**
+   * A malicious peer presents a leaf that is in the tree, but not on the key's path.
+   */
   @Test
   void theAbsenceOfAValueThatExistsCannotBeProven() {
     ChainState state = upgraded().alpha.state();
@@ -129,9 +131,11 @@ class ChainStateTest {
         .contains(state.governance().vote(id, v(1)).orElseThrow().canonical());
   }
 
-  /** {@code docs/state-proofs.md} gives them to who writes a verifier in another language. */
+  /**
+   * {@code docs/state-proofs.md} offers these proofs as test vectors for verifiers in other languages.
+   */
   @Test
-  void thePublishedProofsAreThose() throws IOException {
+  void matchesThePublishedProofs() throws IOException {
     ChainState state = upgraded().alpha.state();
     List<StateKey> keys = new ArrayList<>(keys(state));
     for (int i = 0; i < 4; i++) {

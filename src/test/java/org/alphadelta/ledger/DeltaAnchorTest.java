@@ -44,7 +44,7 @@ class DeltaAnchorTest {
   }
 
   @Test
-  void anOldAnchorIsValidFreshnessIsNot() {
+  void anOldAnchorIsValid() {
     chains.alphaTo(5);
     assertThat(verdictAnchoredAt(1)).isInstanceOf(BlockVerdict.Valid.class);
   }
@@ -71,7 +71,7 @@ class DeltaAnchorTest {
   }
 
   @Test
-  void whatIsWrongAnywayIsNotWaitedFor() {
+  void anInvalidBlockDoesNotWaitForItsAnchor() {
     chains.alphaTo(2);
     Block future =
         Headers.edit(
@@ -133,8 +133,7 @@ class DeltaAnchorTest {
   }
 
   /**
-   * A leaver never executes Alpha above H: it must be able to refuse without waiting for what it
-   * will never have.
+   * A departing validator never executes Alpha above the activation height, so it must reject such an anchor instead of waiting.
    */
   @Test
   void aLeaverRefusesAnAnchorAboveTheActivationWithoutExecutingIt() {
@@ -191,8 +190,7 @@ class DeltaAnchorTest {
   }
 
   /**
-   * Random proposers of any anchor they like: exactly one closing block, anchors never fall,
-   * committees follow.
+   * With random valid anchors, there is exactly one closing block, anchors never decrease, and Delta's committee follows Alpha's.
    */
   @Test
   void anyChoiceOfValidAnchorsLeadsThroughExactlyOneClosingBlock() {
@@ -225,7 +223,9 @@ class DeltaAnchorTest {
         .build();
   }
 
-  /** The block that a proposer of this head makes when it sees no further than this Alpha block. */
+  /**
+   * Returns the block that a proposer builds if this is the latest Alpha block that it has.
+   */
   private Block anchored(ChainHead head, AlphaBlock alpha) {
     Selection selection =
         Execution.select(

@@ -8,7 +8,9 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 
-/** A header's fields, to be changed one at a time. */
+/**
+ * A mutable copy of a header's fields, so that tests can change one at a time.
+ */
 public final class Headers {
   public ChainId chain;
   public long height;

@@ -72,7 +72,7 @@ class LedgerTest {
   }
 
   @Test
-  void aCertifiedBlockThatBreaksOurRulesIsNobodysNormalCase() {
+  void aCertifiedInvalidBlockIsAContradiction() {
     Block wrong = Headers.edit(chains.build(chains.alpha), h -> h.stateRoot = OTHER);
     LedgerStep step = apply(certify(chains.alpha, wrong));
     assertThat(((LedgerStep.Contradicted) step).rejection().code()).isEqualTo("wrong-state-root");
@@ -185,7 +185,9 @@ class LedgerTest {
     assertThat(store.headersRead).isLessThan(10);
   }
 
-  /** Alpha goes on on a thread of its own while a block of Delta is judged. */
+  /**
+   * Alpha advances on its own thread while a Delta block is validated.
+   */
   @Test
   void aSnapshotOfAlphaSeesNothingThatIsExecutedLater() {
     split();

@@ -5,7 +5,9 @@ import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 
-/** A block store in memory that holds the state too, and counts the headers that are read. */
+/**
+ * An in-memory block store that also holds the state and counts header reads.
+ */
 final class MemoryStore extends SimStore {
   private Optional<ChainState> newest = Optional.empty();
   int headersRead;

@@ -26,18 +26,21 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 
 /**
- * Every codec of the product, found in its classes: a new one is tested without anybody adding it
- * here. Its message in the published schema is its noun in camel case.
+ * Finds every production codec by scanning the classes, so that new codecs are tested automatically. A codec's message in the published schema is its type name in camel case.
  */
 record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descriptor) {
   private static final Map<String, Descriptor> SCHEMA = schema();
 
-  /** Every message of the published schema by its name. */
+  /**
+   * Returns every message of the published schema, by name.
+   */
   static Map<String, Descriptor> messages() {
     return SCHEMA;
   }
 
-  /** One element per codec, and one per kind of frame for the envelope. */
+  /**
+   * Returns one element per codec, and one envelope per kind of frame.
+   */
   static List<AllCodecs> list() {
     List<AllCodecs> found = new ArrayList<>();
     for (Class<?> holder : classes()) {
@@ -50,7 +53,9 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     return List.copyOf(found);
   }
 
-  /** The name of a codec's message. */
+  /**
+   * Returns the name of a codec's message in the published schema.
+   */
   static String message(Codec<?> codec) {
     return Arrays.stream(codec.type().split(" ", -1))
         .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
@@ -75,7 +80,9 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     }
   }
 
-  /** All classes of this build, those of its upgrade code too. */
+  /**
+   * Returns all classes of this build, including its upgrade code.
+   */
   static List<Class<?>> classes() {
     Path root = Path.of(System.getProperty("adn.classes"));
     try (Stream<Path> files = Files.walk(root)) {
@@ -113,7 +120,9 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     return messages;
   }
 
-  /** The schema's files, as the build has compiled them, each after those that it imports. */
+  /**
+   * Returns the compiled schema files, each after the files that it imports.
+   */
   private static Collection<FileDescriptor> files() {
     Path compiled =
         Path.of(System.getProperty("adn.classes")).resolveSibling("published-schema.binpb");
@@ -132,12 +141,16 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     }
   }
 
-  /** One value of every record that the decoded type can be. */
+  /**
+   * Returns a sample value of every record that the decoded type can be.
+   */
   List<Canonical> samples(Samples samples) {
     return Samples.leaves(type).stream().map(leaf -> (Canonical) samples.of(leaf)).toList();
   }
 
-  /** The value's bytes by this codec. */
+  /**
+   * Encodes a value with this codec.
+   */
   Bytes encode(Object value) {
     return encode(codec, value);
   }
@@ -147,7 +160,9 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     return codec.encode((T) value);
   }
 
-  /** The value, or empty when the bytes are refused. */
+  /**
+   * Decodes the bytes, or returns empty if they are rejected.
+   */
   Optional<?> decode(Bytes input) {
     return codec.decode(input).toOptional();
   }

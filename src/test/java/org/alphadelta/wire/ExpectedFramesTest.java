@@ -32,7 +32,7 @@ class ExpectedFramesTest {
   }
 
   @Test
-  void aQuestionIsAnsweredOnceUpToTheSizeOfItsAnswer() {
+  void aRequestAllowsOneResponseUpToItsSizeLimit() {
     expected.asked(FrameKind.BLOCKS_REQUEST);
     int most = Limits.BLOCKS_RESPONSE_BYTES;
     assertThat(takes(PeerClass.STRANGER, FrameKind.BLOCKS_RESPONSE, most)).isTrue();
@@ -43,7 +43,7 @@ class ExpectedFramesTest {
   }
 
   @Test
-  void whoLeavesQuestionsOpenMaySendABoundedNumberOfAnswersLater() {
+  void outstandingResponsesAreBounded() {
     for (int i = 0; i < 2 * ExpectedFrames.MAX_MISSING; i++) {
       expected.asked(FrameKind.BLOCKS_REQUEST);
     }

@@ -11,7 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rows that others rely on. */
+/**
+ * Tests the entries of the frame table that other packages rely on.
+ */
 class FrameKindTest {
   private static Set<FrameKind> of(Lane lane) {
     return Arrays.stream(FrameKind.values())
@@ -39,7 +41,7 @@ class FrameKindTest {
   }
 
   @Test
-  void votesAndQuestionsLeaveFirstThenProposalsAndStatus() {
+  void votesAndQueriesAreSentBeforeProposalsAndStatus() {
     assertThat(of(Lane.URGENT))
         .containsExactly(
             FrameKind.HELLO,

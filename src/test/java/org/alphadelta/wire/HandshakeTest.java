@@ -30,7 +30,9 @@ class HandshakeTest {
   private static final Wanted WANTED = new Wanted.Pair(PAIR);
   private static final Wanted UNKNOWN = new Wanted.Unknown(NetworkId.TESTNET, 0);
 
-  /** One node of a test; everything about it can be bent. */
+  /**
+   * One side of a test connection. Tests can override any of its properties.
+   */
   private record Node(
       String name,
       Wanted wanted,
@@ -96,7 +98,9 @@ class HandshakeTest {
     }
   }
 
-  /** How a whole connection ended on both sides, and all that was said. */
+  /**
+   * The outcome of a handshake on both sides, with all messages sent.
+   */
   private record Ending(HandshakeStep dialer, HandshakeStep listener, List<HandshakeMessage> said) {
     HandshakeResult dialerResult() {
       return ((HandshakeStep.Established) dialer).result();
@@ -331,7 +335,7 @@ class HandshakeTest {
   }
 
   @Test
-  void nobodysProofCanBeSentBackToThem() {
+  void aProofCannotBeReflectedToItsSigner() {
     Node mallory = new Node("mallory", WANTED, true, 1, 1, "m", granting(Scope.FULL));
     Hello claimsBob =
         new Hello(
@@ -475,7 +479,9 @@ class HandshakeTest {
             });
   }
 
-  /** The listener's answer to a proof that follows this hello. */
+  /**
+   * Returns the listener's response to a proof that follows this hello.
+   */
   private static HandshakeStep listening(Node node, Hello dialer, HandshakeMessage.Proof proof) {
     Handshake listener = node.side(Side.LISTENER, dialer.nodeKey());
     HandshakeStep.Continue greeted =
@@ -483,7 +489,9 @@ class HandshakeTest {
     return listener.on(greeted.state(), proof);
   }
 
-  /** The listener's proof (0) or the dialer's (1) of a connection that went well. */
+  /**
+   * Returns the listener's proof (0) or the dialer's proof (1) from a successful handshake.
+   */
   private static HandshakeMessage.Proof proofOf(Ending ending, int index) {
     return ending.said().stream()
         .filter(HandshakeMessage.Proof.class::isInstance)
@@ -492,7 +500,9 @@ class HandshakeTest {
         .get(index);
   }
 
-  /** Lets two nodes talk, through frames, until both have come to an end or nobody says more. */
+  /**
+   * Exchanges encoded frames between two nodes until both have finished or neither sends more.
+   */
   private static Ending connect(Node dialing, Node listening) {
     Handshake dialer = dialing.side(Side.DIALER, listening.nodeKey().publicKey());
     Handshake listener = listening.side(Side.LISTENER, dialing.nodeKey().publicKey());

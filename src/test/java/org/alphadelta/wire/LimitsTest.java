@@ -43,8 +43,7 @@ import org.alphadelta.ledger.sync.BlockSync;
 import org.junit.jupiter.api.Test;
 
 /**
- * The largest honest value of each type fits its cap: a cap that refuses honest peers would halt a
- * chain.
+ * Tests that the largest honest value of each type fits its size limit. A limit that rejects honest peers would halt the chain.
  */
 class LimitsTest {
   private static final Signature SIGNATURE = Signature.of(filled(Signature.LENGTH));
@@ -181,7 +180,7 @@ class LimitsTest {
   }
 
   @Test
-  void whatWeSayOfAnotherNodesWordsIsPrintableAndShort() {
+  void textForPeersIsPrintableAndShort() {
     assertThat(Text.sentence("a\u001b[31m\u00e9" + "b".repeat(500)))
         .startsWith("a?[31m?b")
         .hasSize(Text.MAX_SENTENCE);
@@ -271,7 +270,9 @@ class LimitsTest {
         SIGNATURE);
   }
 
-  /** Different keys, in ascending order. */
+  /**
+   * Returns distinct keys in ascending order.
+   */
   private static Stream<PublicKey> keys(int count) {
     return IntStream.range(0, count).mapToObj(LimitsTest::key).sorted();
   }

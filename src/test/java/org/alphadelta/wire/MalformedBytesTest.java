@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever bytes are, decoding them ends in a value that has exactly this form or in a rejection.
+ * Tests that decoding any bytes gives either a rejection or a value that encodes to exactly those bytes.
  */
 class MalformedBytesTest {
   private static final int FEW = 300;
@@ -45,7 +45,7 @@ class MalformedBytesTest {
   @ParameterizedTest
   @MethodSource("codecs")
   @Tag("slow")
-  void manyMutatedBytesDoNeither(AllCodecs codec) {
+  void severalMutationsNeverThrowOrDecodeNonCanonically(AllCodecs codec) {
     mutate(codec, FEW, MANY);
   }
 

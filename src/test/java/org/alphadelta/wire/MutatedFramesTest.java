@@ -12,7 +12,9 @@ import org.alphadelta.core.codec.Decoded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The way of received bytes, with a million frames that somebody altered. */
+/**
+ * Sends randomly mutated frames through the frame reader and the decoders.
+ */
 @Tag("slow")
 class MutatedFramesTest {
   private static final int FRAMES = 1_000_000;

@@ -27,8 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The .proto files are what others read our bytes with: each says exactly what the codec beside the
- * value says, and the parser generated from it reads and writes the same bytes.
+ * Tests that the published .proto files match the codecs, and that a parser generated from them reads and writes the same bytes.
  */
 class PublishedSchemaTest {
   private static final int ROUNDS = 40;
@@ -86,11 +85,11 @@ class PublishedSchemaTest {
   }
 
   @Test
-  void everyMessageIsSomeCodecs() {
+  void everySchemaMessageHasACodec() {
     Set<String> known = new TreeSet<>(Set.of("Envelope"));
     AllCodecs.list().forEach(codec -> collect(codec.codec(), known));
     Arrays.stream(FrameKind.values()).forEach(kind -> collect(kind.message(), known));
-    // Akka's own two messages are read by AkkaEnvelope, which jumps over what it does not need.
+    // AkkaEnvelope reads Akka's own two messages, and skips the fields that it does not need.
     Set<String> published =
         AllCodecs.messages().keySet().stream()
             .filter(name -> !name.startsWith("AkkaPersistent"))
@@ -135,7 +134,9 @@ class PublishedSchemaTest {
     }
   }
 
-  /** What we accept, the generated parser accepts, and writes as it was. */
+  /**
+   * The generated parser must accept everything that our decoder accepts, and write the same bytes back.
+   */
   @ParameterizedTest
   @MethodSource("codecs")
   @Tag("slow")
@@ -192,8 +193,7 @@ class PublishedSchemaTest {
   }
 
   /**
-   * A class is initialized after its family when that has default methods: a codec of the family
-   * that takes one of its members would find none yet.
+   * Java initializes a sealed interface with default methods before its subtypes, so its codec must not refer to their codec constants.
    */
   @Test
   void aFamilyWithDefaultMethodsTakesNoCodecOfItsMembers() {

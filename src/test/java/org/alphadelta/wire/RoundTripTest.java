@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every value that can be on the wire comes back as it was. */
+/**
+ * Tests that every wire value survives encoding and decoding unchanged.
+ */
 class RoundTripTest {
   private static final int ROUNDS = 60;
 
@@ -76,7 +78,7 @@ class RoundTripTest {
   }
 
   @Test
-  void everyFrameKindIsSomeMessages() {
+  void everyFrameKindHasAMessage() {
     Set<FrameKind> said = new TreeSet<>();
     for (int seed = 0; seed < ROUNDS; seed++) {
       Samples samples = new Samples(seed);

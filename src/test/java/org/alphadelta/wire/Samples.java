@@ -19,8 +19,7 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.Manifest;
 
 /**
- * Seeded values of any record, enum or sealed family, built through their constructors by
- * reflection: a new case of a family is sampled without anybody adding it here.
+ * Generates seeded sample values of any record, enum or sealed type by reflection, so that new subtypes are sampled automatically.
  */
 public final class Samples {
   private static final int ATTEMPTS = 1000;
@@ -33,7 +32,9 @@ public final class Samples {
     this(seed, Map.of());
   }
 
-  /** {@code others}: how to sample types that are no records, by raw type. */
+  /**
+   * Creates a sampler. {@code others} has the generators for types that are not records.
+   */
   public Samples(long seed, Map<Class<?>, Function<Samples, ?>> others) {
     this.random = new Random(seed);
     this.others = others;
@@ -43,7 +44,9 @@ public final class Samples {
     return type.cast(value(type, ""));
   }
 
-  /** Every record of a sealed family, in declared order. */
+  /**
+   * Returns every record of a sealed type, in declaration order.
+   */
   public static List<Class<?>> leaves(Class<?> family) {
     List<Class<?>> leaves = new ArrayList<>();
     if (!family.isSealed()) {

@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Protobuf bytes as a tree of fields, to be written again with one thing wrong. Written for tests,
- * without the parser.
+ * Parses protobuf bytes into a tree of fields, so that tests can write them back with a single defect. It is independent of the production decoder.
  */
 final class WireTree {
   /** One field: a number, bytes, or a nested tree. */
@@ -47,8 +46,7 @@ final class WireTree {
   }
 
   /**
-   * Everything that can be wrong with the form of these bytes while a lenient parser still reads
-   * the same value.
+   * Returns the non-canonical encodings of these bytes that a lenient parser would still read as the same value.
    */
   static Map<String, byte[]> spoiled(Descriptor type, byte[] source) {
     Map<String, byte[]> spoiled = new LinkedHashMap<>();
@@ -69,7 +67,7 @@ final class WireTree {
     UNKNOWN_FIELD {
       @Override
       boolean spoil(Descriptor type, List<Leaf> fields) {
-        // Its number is known to the envelope alone, which may hold one message only.
+        // Only the envelope has this field number, and it may hold only one message.
         FieldDescriptor foreign = AllCodecs.messages().get("Envelope").findFieldByNumber(27);
         return fields.add(new Leaf(foreign));
       }
@@ -200,7 +198,9 @@ final class WireTree {
     return 1 + fields.stream().filter(Leaf::isMessage).mapToInt(f -> count(f.children)).sum();
   }
 
-  /** The n-th nested message, from 1, in the order of the bytes. */
+  /**
+   * Returns the n-th nested message in byte order, counted from 1.
+   */
   private static Leaf nth(List<Leaf> fields, int n) {
     int left = n;
     for (Leaf leaf : fields) {

@@ -27,8 +27,7 @@ import org.alphadelta.core.chain.Committee;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever a peer can make longer has an end (rule 13). Votes of later rounds, messages about them,
- * double votes and messages of the next height have stories; the other lists are here.
+ * Tests that every collection a peer can grow is bounded (consensus rule 13). The stories cover future-round votes, double votes and next-height messages; this class covers the rest.
  */
 class BoundsTest {
   private static final int MANY = 1_000;
@@ -90,7 +89,7 @@ class BoundsTest {
   }
 
   @Test
-  void aMemberKeepsOneBodyOfTheNextHeightHere() {
+  void buffersOneNextHeightBodyPerMember() {
     EngineStage stage = new EngineStage(4, 3).ready();
     NextHeightBuffer next = new NextHeightBuffer();
     for (int i = 0; i < MANY; i++) {
@@ -140,7 +139,7 @@ class BoundsTest {
   }
 
   @Test
-  void namesThatComeAndGoLeaveNothing() {
+  void disconnectedPeersLeaveNoState() {
     PeerLimits limits = new PeerLimits(Stage.committee(4));
     for (int i = 0; i < MANY; i++) {
       limits.servesHeight(stranger(i));
@@ -178,7 +177,9 @@ class BoundsTest {
     assertThat(evidence).isEqualTo(HeightState.MAX_ACCUSATIONS);
   }
 
-  /** A height of four validators. */
+  /**
+   * Creates the state of a height with four validators.
+   */
   static HeightState height() {
     Committee committee = Stage.committee(4);
     Driver.Setup setup = new Driver.Setup(1, committee, Proposers.ROTATING, Optional.empty());

@@ -19,7 +19,9 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Signature;
 import org.junit.jupiter.api.Test;
 
-/** Four validators; number 1 has left the chain with block 5. */
+/**
+ * Tests evidence against departed keys. There are four validators, and validator 1 left the chain after block 5.
+ */
 class DepartedKeysTest {
   private static final int DEPARTED = 1;
   private static final int STAYER = 2;
@@ -132,7 +134,7 @@ class DepartedKeysTest {
   }
 
   @Test
-  void aVoteBelowOrOfAStayerOrThatDoesNotVerifyIsNone() {
+  void votesBelowTheSplitOrOfRemainingValidatorsOrForgedAreNoEvidence() {
     split();
     assertThat(found(vote(5, 0, DEPARTED))).isEmpty();
     assertThat(found(vote(6, 0, STAYER))).isEmpty();
@@ -153,7 +155,7 @@ class DepartedKeysTest {
   }
 
   @Test
-  void soManyOfOneKeyAreShownAndNoMoreAreChecked() {
+  void evidencePerKeyIsLimited() {
     split();
     for (int round = 0; round < Evidence.MAX_PER_OFFENDER; round++) {
       assertThat(found(vote(6, round, DEPARTED))).hasSize(1);

@@ -24,8 +24,7 @@ import javax.tools.ToolProvider;
 import org.alphadelta.consensus.SourceEdit;
 
 /**
- * The product with edits in its sources, beside the real one and only in memory. Every class of
- * ours is loaded here once more, tests and tools too, so that they meet the edited classes.
+ * An in-memory copy of the production code with source edits applied. It reloads all our classes, including tests and tools, so that they use the edited classes.
  */
 public final class EditedProduct extends ClassLoader {
   private static final String OURS = "org.alphadelta.";
@@ -42,10 +41,8 @@ public final class EditedProduct extends ClassLoader {
   }
 
   /**
-   * Edits and compiles.
-   *
-   * @throws IllegalStateException when an edit does not fit its source, or what comes of it does
-   *     not compile
+   * Applies the edits and compiles the result.
+   * @throws IllegalStateException if an edit does not match its source, or the result does not compile
    */
   public static EditedProduct of(List<SourceEdit> edits) {
     Map<Class<?>, String> sources = new LinkedHashMap<>();
@@ -102,7 +99,9 @@ public final class EditedProduct extends ClassLoader {
     }
   }
 
-  /** The real product; what it needs of libraries none of the edited classes names. */
+  /**
+   * The class path holds only the real production classes, because no edited class refers to a library.
+   */
   private static String classPath() {
     try {
       return Path.of(Engine.class.getProtectionDomain().getCodeSource().getLocation().toURI())
@@ -139,7 +138,9 @@ public final class EditedProduct extends ClassLoader {
     }
   }
 
-  /** Takes what the compiler writes. */
+  /**
+   * Collects the compiler's output in memory.
+   */
   private static final class Memory extends ForwardingJavaFileManager<JavaFileManager> {
     private final Map<String, Code> written = new TreeMap<>();
 

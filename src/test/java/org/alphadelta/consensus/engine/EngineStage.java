@@ -34,9 +34,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 
 /**
- * Where storyboards of the engine play: one engine over a log and a sign-state that write down the
- * order of calls, lose what was not synced when told, and fail when told. Signatures are hashes:
- * cheap, and as unforgeable as needed here.
+ * The fixture for engine stories. It runs one engine on a fake log and signing state, which record the order of calls and can simulate power loss and disk failure. Signatures are cheap hashes.
  */
 public final class EngineStage {
   public static final ChainId CHAIN =
@@ -64,8 +62,8 @@ public final class EngineStage {
   private int durableAtSignature;
 
   /**
-   * @param self the place of this validator; outside the range means an observer with a key of no
-   *     member
+   * Creates the fixture.
+   * @param self this validator's index; an index out of range creates an observer with a non-member key
    */
   public EngineStage(int validators, int self) {
     List<Member> members = new ArrayList<>();
@@ -118,13 +116,17 @@ public final class EngineStage {
     return this;
   }
 
-  /** From now on everybody speaks of this height. */
+  /**
+   * Makes all later messages refer to this height.
+   */
   public EngineStage start(long next) {
     height = next;
     return on(new EngineInput.StartHeight(next, committee));
   }
 
-  /** Starts height 1 and lets enough members answer the query, so that signing may begin. */
+  /**
+   * Starts height 1 and lets enough members respond to the height query that signing can start.
+   */
   public EngineStage ready() {
     List<Effect> all = new ArrayList<>(start(1).effects);
     for (int i = 0; i < 3; i++) {
@@ -162,12 +164,16 @@ public final class EngineStage {
     return this;
   }
 
-  /** A fresh value. */
+  /**
+   * Creates a proposal of a new value.
+   */
   public SignedProposal proposal(int round, Hash value, int proposer) {
     return proposal(round, value, Optional.empty(), proposer);
   }
 
-  /** A value once more. */
+  /**
+   * Creates a re-proposal of an earlier value.
+   */
   SignedProposal proposedAgain(int round, Hash value, int validRound, int proposer) {
     return proposal(round, value, Optional.of(validRound), proposer);
   }
@@ -180,7 +186,9 @@ public final class EngineStage {
         proposal, sign(keys.get(proposer), proposal.signingBytes(CHAIN)), Optional.empty());
   }
 
-  /** The proposal of its round's proposer, with the body, judged valid. */
+  /**
+   * Delivers a proposal from the round's proposer, with its body, and reports the block as valid.
+   */
   public EngineStage hearsProposal(int round, Bytes body) {
     Hash value = Sha256.plain(body);
     hears(
@@ -198,7 +206,9 @@ public final class EngineStage {
     return effects;
   }
 
-  /** The consensus messages that were broadcast in the last step. */
+  /**
+   * Returns the consensus messages that were broadcast in the last step.
+   */
   public List<ConsensusMessage> broadcasts() {
     return effects.stream()
         .filter(e -> e instanceof Effect.Broadcast)
@@ -238,19 +248,25 @@ public final class EngineStage {
     return this;
   }
 
-  /** Every later call of log and sign-state fails. */
+  /**
+   * Makes every later call to the log and the signing state fail.
+   */
   public EngineStage failingDisk() {
     failing = true;
     return this;
   }
 
-  /** The process dies; what was not synced is gone. */
+  /**
+   * Simulates a power loss, which drops all unsynced data.
+   */
   public EngineStage powerLoss() {
     buffered.clear();
     return restart();
   }
 
-  /** The power fails when the last signature is durable, and nothing that came later. */
+  /**
+   * Simulates a power loss right after the last signature became durable.
+   */
   public EngineStage powerLossAfterSignature() {
     return logCutTo(durableAtSignature).powerLoss();
   }
@@ -263,7 +279,9 @@ public final class EngineStage {
     return this;
   }
 
-  /** The log as it was when so many entries were durable. */
+  /**
+   * Truncates the log to this many entries.
+   */
   public EngineStage logCutTo(int entries) {
     durable.subList(entries, durable.size()).clear();
     return this;

@@ -29,7 +29,9 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.codec.Decoded;
 import org.junit.jupiter.api.Test;
 
-/** Storyboards of the engine: what a peer can and cannot do, and what it gets. */
+/**
+ * Stories about the engine's handling of peer messages and its responses.
+ */
 public class EngineStories {
   private static final Optional<Hash> VALUE_A = Optional.of(A);
   private static final Optional<Hash> NIL = Optional.empty();
@@ -85,7 +87,7 @@ public class EngineStories {
   }
 
   @Test
-  void rule13_whoIsNoMemberSaysNothingAboutLaterRounds() {
+  void rule13_futureRoundMessagesFromNonMembersAreIgnored() {
     EngineStage stage = new EngineStage(4, 3).ready();
     int before = logged(stage);
     stage.hears(4, new ConsensusMessage.VoteMessage(stage.vote(VoteType.PREVOTE, 1, 7, NIL, 0)));
@@ -94,9 +96,11 @@ public class EngineStories {
     assertThat(logged(stage)).isEqualTo(before + 1);
   }
 
-  /** What the first member says of the second's old rounds does not shut the second's mouth. */
+  /**
+   * Relaying another member's old votes does not use up that member's quota.
+   */
   @Test
-  void rule13_nobodyUsesUpWhatAnotherMaySayAboutLaterRounds() {
+  void rule13_aPeerCannotUseUpAnotherPeersQuota() {
     EngineStage stage = new EngineStage(4, 3).ready();
     for (int round = 1; round < 100; round++) {
       stage.hears(
@@ -120,7 +124,7 @@ public class EngineStories {
   }
 
   @Test
-  void rule13_whoIsFarBehindSkipsAllTheSame() {
+  void rule13_aLaggingValidatorStillSkips() {
     EngineStage stage = new EngineStage(4, 3).ready();
     floods(stage, 0);
     stage.hearsVotes(VoteType.PRECOMMIT, 4_000, NIL, 1);
@@ -130,7 +134,7 @@ public class EngineStories {
   }
 
   @Test
-  void rule13_whoIsFarBehindSkipsByOneAnswer() {
+  void rule13_aLaggingValidatorSkipsOnOneResponse() {
     EngineStage stage = new EngineStage(4, 3).ready();
     floods(stage, 0);
     stage.elapses(TimeoutKind.REPAIR, 0);
@@ -153,7 +157,9 @@ public class EngineStories {
     assertThat(stage.effects()).filteredOn(e -> e instanceof Effect.EvidenceFound).hasSize(1);
   }
 
-  /** One member says more about ever later rounds than anybody listens to. */
+  /**
+   * One member sends more future-round messages than its quota allows.
+   */
   private static void floods(EngineStage stage, int validator) {
     for (int i = 0; i < 10 * PeerLimits.MAX_FUTURE_MESSAGES; i++) {
       stage.hearsVotes(VoteType.PREVOTE, 10_000 + i, NIL, validator);
@@ -165,7 +171,7 @@ public class EngineStories {
   }
 
   @Test
-  void rule15_aBodyThatTheIdDoesNotNameIsRefusedAndStainsNothing() {
+  void rule15_aWrongBodyIsRefusedWithoutInvalidatingTheBlock() {
     EngineStage stage = new EngineStage(4, 3).ready();
     stage.hears(
         0, new ConsensusMessage.ProposalMessage(stage.proposal(0, A, 0), Optional.of(BODY_B)));
@@ -236,7 +242,9 @@ public class EngineStories {
     assertThat(stage.verified).containsExactly(stage.keys.get(0));
   }
 
-  /** Votes of 0 and 1 are held; each certificate differs from what they prove in one thing. */
+  /**
+   * The votes of validators 0 and 1 are already verified. Each certificate differs from them in one detail.
+   */
   @Test
   void rule17_aHeldVoteVouchesForNoOtherKeyBytesOrSignature() {
     EngineStage stage = new EngineStage(4, 3).ready();
@@ -266,7 +274,9 @@ public class EngineStories {
     assertThat(refusals(stage)).as("%s", forged).containsExactly("certificate-bad-signature");
   }
 
-  /** Its certificate need not be verified again, but the proposal's own signature must. */
+  /**
+   * A known polka need not be verified again, but the proposal's own signature must be.
+   */
   @Test
   void rule17_aKnownPolkaVouchesForNoOtherProposal() {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PRECOMMIT, 0);
@@ -363,7 +373,7 @@ public class EngineStories {
   }
 
   @Test
-  void aStuckRoundSaysItsWordsAgainAndAsks() {
+  void aStalledRoundResendsItsMessagesAndQueriesPeers() {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PROPOSE, 0);
     ConsensusMessage said = stage.broadcasts().getFirst();
     stage.elapses(TimeoutKind.REPAIR, 0);
@@ -372,7 +382,9 @@ public class EngineStories {
         .anyMatch(e -> e instanceof Effect.Schedule s && s.timeout().kind() == TimeoutKind.REPAIR);
   }
 
-  /** The ledger keeps few candidates that wait, so one may have had to give way. */
+  /**
+   * The ledger keeps only a few postponed candidates, so it may have dropped this one.
+   */
   @Test
   void rule10_aCandidateWithoutVerdictIsJudgedAgainInEveryRoundThatNeedsIt() {
     EngineStage stage = new EngineStage(4, 3).ready();
@@ -386,8 +398,7 @@ public class EngineStories {
   }
 
   /**
-   * A block whose time is ahead of this machine's clock has to wait, but others may be locked on it
-   * already.
+   * A block whose time is ahead of the local clock is postponed, but other validators may already be locked on it.
    */
   @Test
   void rule26_aValueThatAQuorumVotedForIsJudgedAgainWhateverTheClockSays() {

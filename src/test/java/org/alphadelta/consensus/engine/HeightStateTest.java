@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The phases of a height: which follows which, and which do not. */
+/**
+ * Tests the legal and illegal transitions between the phases of a height.
+ */
 class HeightStateTest {
   @Test
   void aHeightBeginsByReadingItsLog() {

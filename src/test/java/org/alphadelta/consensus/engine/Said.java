@@ -4,7 +4,9 @@ import java.util.List;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Hash;
 
-/** What an engine said in its last step, picked out for storyboards. */
+/**
+ * Extracts the messages and effects of an engine's last step, for assertions in stories.
+ */
 public final class Said {
   private Said() {}
 

@@ -11,7 +11,9 @@ import org.alphadelta.consensus.round.VoteKeeper;
 import org.alphadelta.consensus.signing.MessageSigner;
 import org.alphadelta.consensus.signing.SignRecord;
 
-/** Mistakes that others made, each as the edit that makes it in an otherwise correct product. */
+/**
+ * Known bugs of Tendermint implementations, each as a source edit that introduces it into our code.
+ */
 public enum SeededBugs {
   MAJORITY_IS_A_QUORUM(
       "1",
@@ -251,12 +253,16 @@ public enum SeededBugs {
     return mistake;
   }
 
-  /** The product that makes this mistake. */
+  /**
+   * Returns the production code with this bug compiled in.
+   */
   public EditedProduct product() {
     return EditedProduct.of(edits);
   }
 
-  /** Whether a story is told of the rule that this mistake breaks. */
+  /**
+   * Returns whether a story tests the rule that this bug breaks.
+   */
   public boolean breaksRuleOf(String story) {
     return Stream.of(rule.split(", "))
         .map(r -> r.startsWith("L") ? r : r.startsWith("(") ? "addition" : "rule" + r + "_")

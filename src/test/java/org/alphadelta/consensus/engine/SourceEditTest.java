@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Mistakes are made in today's sources, or nobody makes them. */
+/**
+ * Checks that every seeded bug still applies to the current sources and is detected.
+ */
 @Tag("slow")
 class SourceEditTest {
   @ParameterizedTest

@@ -15,9 +15,7 @@ import org.alphadelta.consensus.round.VoteCount;
 import org.alphadelta.consensus.round.VoteKeeper;
 
 /**
- * Compares the specification's bookkeeper with our vote keeper, vote by vote: rounds, counts,
- * voters, every vote received and who contradicted itself. What ours does not keep, it keeps here:
- * conflicting votes, and the thresholds that the trace says were emitted.
+ * Compares the specification's vote bookkeeper with our vote keeper after every vote: rounds, counts, voters and equivocations. It tracks the data that ours does not keep, namely conflicting votes and emitted thresholds.
  */
 final class BookkeeperComparison {
   private final TraceTally tally;

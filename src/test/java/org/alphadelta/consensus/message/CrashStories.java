@@ -22,8 +22,7 @@ import org.alphadelta.core.Hash;
 import org.junit.jupiter.api.Test;
 
 /**
- * Storyboards of the engine: what is durable when, what a start says, and when it stops (rules 19
- * to 25).
+ * Stories about the engine's durability: what is synced when, what is resent after a restart, and when the engine stops (consensus rules 19 to 25).
  */
 public class CrashStories {
   private static final Optional<Hash> VALUE_A = Optional.of(A);
@@ -40,9 +39,7 @@ public class CrashStories {
   }
 
   /**
-   * Otherwise its proposal of round 1 has no effect on anybody, and with one member mute the chain
-   * never goes on. The answer before has made its prevote durable, which would else take the polka
-   * with it.
+   * Without the polka, its proposal in round 1 would have no effect, and with one silent member the chain would stall. The earlier response has already synced its prevote.
    */
   @Test
   void rule19_aLockComesBackWithItsPolkaWhereverThePowerFails() {
@@ -57,7 +54,9 @@ public class CrashStories {
     assertThat(proposals(stage)).allMatch(p -> p.polka().isPresent());
   }
 
-  /** Its proposal may have no effect, as with a polka that nobody has any more. */
+  /**
+   * The re-proposal may have no effect, for example if nobody has its polka any more.
+   */
   @Test
   void rule5_theProposerOfAnOldValueHasATimerToo() {
     EngineStage stage = new EngineStage(4, 1).ready().hearsProposal(0, BODY_A);
@@ -143,9 +142,11 @@ public class CrashStories {
     assertThat(stage.current().view().orElseThrow().step()).isEqualTo(Step.PRECOMMIT);
   }
 
-  /** The inputs of a precommit were synced, the precommit itself was never made. */
+  /**
+   * The inputs for a precommit were synced, but the precommit was never signed.
+   */
   @Test
-  void rule22_whatTheReplayWantedToSayIsSaidAfterTheExchange() {
+  void rule22_votesDueFromTheReplayAreSentAfterTheExchange() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2);
     SignRecord prevoted =
@@ -230,7 +231,7 @@ public class CrashStories {
   }
 
   @Test
-  void rule25_whoIsStillBelowAHeightAnswersWithTheVotesItHoldsForIt() {
+  void rule25_aQueryForTheNextHeightGetsTheBufferedVotes() {
     EngineStage stage = new EngineStage(4, 3).ready();
     SignedVote own = stage.vote(VoteType.PREVOTE, 2, 4, VALUE_A, 1);
     SignedVote other = stage.vote(VoteType.PREVOTE, 2, 0, NIL, 0);
@@ -267,7 +268,9 @@ public class CrashStories {
     assertThat(stage.votesSaid()).extracting(Vote::value).containsExactly(VALUE_A);
   }
 
-  /** Who passed a height without a word of its own has still to ask about the one it speaks at. */
+  /**
+   * A validator that passed a height without signing must still query its peers at the height where it first signs.
+   */
   @Test
   void rule25_theExchangeIsOfTheHeightThatIsSigned() {
     EngineStage stage = new EngineStage(4, 3).ready();
@@ -294,7 +297,7 @@ public class CrashStories {
   }
 
   @Test
-  void rule25_aMemberThatConnectsLaterIsAskedAtOnceAndAStrangerIsNot() {
+  void rule25_onlyMembersAreQueriedWhenTheyConnect() {
     EngineStage stage = new EngineStage(4, 3).start(1);
     PeerIdentity member = new PeerIdentity("late", Optional.of(stage.keys.get(0)));
     assertThat(stage.on(new EngineInput.MeetPeer(member)).effects())
@@ -322,7 +325,7 @@ public class CrashStories {
   }
 
   @Test
-  void rule25_whoAsksAboutAHeightBehindUsHasToSync() {
+  void rule25_aQueryForAPastHeightGetsNoResponse() {
     EngineStage stage = new EngineStage(4, 3).start(5);
     stage.hears(1, new ConsensusMessage.HeightQuery(4));
     assertThat(stage.effects()).isEmpty();

@@ -21,7 +21,9 @@ import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.core.Hash;
 import org.junit.jupiter.api.Test;
 
-/** Storyboards of the engine: how a height ends, and what the next one begins with. */
+/**
+ * Stories about how the engine ends a height and starts the next.
+ */
 public class HeightStories {
   private static final Optional<Hash> VALUE_A = Optional.of(A);
   private static final Optional<Hash> VALUE_B = Optional.of(B);
@@ -68,7 +70,7 @@ public class HeightStories {
   }
 
   @Test
-  void aDecisionIsToldOnce() {
+  void aDecisionIsReportedOnce() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 1, 2);
     assertThat(decisions(stage)).containsExactly(A);
@@ -87,7 +89,9 @@ public class HeightStories {
     assertThat(stage.effects()).isEmpty();
   }
 
-  /** Four validators, this one is number 3: A was proposed, and is invalid here. */
+  /**
+   * Sets up validator 3 of four. A has been proposed, and this validator finds it invalid.
+   */
   private static EngineStage refusedA() {
     EngineStage stage = new EngineStage(4, 3).ready();
     stage.hears(
@@ -98,7 +102,9 @@ public class HeightStories {
     return stage;
   }
 
-  /** Four validators, this one is number 3: it has locked A, and decided it in round 0. */
+  /**
+   * Sets up validator 3 of four, which has locked A and decided it in round 0.
+   */
   private static EngineStage decidedA() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2);
@@ -130,7 +136,9 @@ public class HeightStories {
     assertThat(stage.votesSaid()).isEmpty();
   }
 
-  /** More than a third lie, so there is a second quorum. The first decision stands. */
+  /**
+   * More than a third are Byzantine, so there is a second quorum. The first decision stands.
+   */
   @Test
   void L51_anotherQuorumChangesNoDecision() {
     EngineStage stage = decidedA();
@@ -155,7 +163,9 @@ public class HeightStories {
     assertThat(timers(stage)).contains(new Timeout(2, 0, TimeoutKind.PROPOSE));
   }
 
-  /** With the old lock, B would get nil. */
+  /**
+   * If the old lock survived, the validator would prevote nil for B.
+   */
   @Test
   void L53_theNextHeightBeginsUnlocked() {
     EngineStage stage = decidedA().start(2).hearsProposal(0, BODY_B);
@@ -163,7 +173,9 @@ public class HeightStories {
         .containsExactly(new Vote(VoteType.PREVOTE, 2, 0, VALUE_B, stage.keys.get(3)));
   }
 
-  /** With the old valid value, the proposer would not ask for one. */
+  /**
+   * If the old valid value survived, the proposer would not request a new block.
+   */
   @Test
   void L53_theNextHeightBeginsWithoutValidValue() {
     EngineStage stage = new EngineStage(4, 0).ready();
@@ -261,7 +273,9 @@ public class HeightStories {
         .toList();
   }
 
-  /** The prevotes of the first three, of height 1. */
+  /**
+   * Returns the prevotes of the first three validators at height 1.
+   */
   private static List<VoteSignature> signatures(
       EngineStage stage, int round, Optional<Hash> value) {
     return IntStream.range(0, 3)

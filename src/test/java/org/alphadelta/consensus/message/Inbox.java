@@ -10,13 +10,12 @@ import org.alphadelta.consensus.round.VoteKeeper;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * What lay in a validator's inbox before it started a height: the projected trace counts the
- * deliveries and does not name them. The specification's first input is a function of those votes,
- * so they are chosen to explain it: all in the order of sending where that does, otherwise whole
- * groups of one round and type.
+ * Reconstructs the votes that a validator received before it started a height. The trace only counts these deliveries, so this class searches for votes that explain the specification's first input. It tries all sent votes first, then groups by round and type.
  */
 public record Inbox(Committee committee, List<SignedVote> possible, int deliveries) {
-  /** More groups than this are not tried: two to this many choices. */
+  /**
+   * The maximum number of groups, because the search tries every subset.
+   */
   private static final int MAX_GROUPS = 12;
 
   public List<SignedVote> before(JsonNode first) {
@@ -52,8 +51,7 @@ public record Inbox(Committee committee, List<SignedVote> possible, int deliveri
   }
 
   /**
-   * Theirs starts with a decision if a quorum of precommits is there, else in the last round with a
-   * quorum of any votes, else in round 0.
+   * The specification starts with a decision if it has a precommit quorum. Otherwise it starts in the last round with any quorum, or in round 0.
    */
   private boolean explains(List<SignedVote> votes, JsonNode first) {
     VoteKeeper keeper = VoteKeeper.of(committee);

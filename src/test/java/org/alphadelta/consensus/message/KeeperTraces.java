@@ -69,9 +69,7 @@ public final class KeeperTraces {
   }
 
   /**
-   * Where theirs is known to differ. It says a skip again, and before a precommit quorum; ours once
-   * and after it (rule 4). It names a threshold that stands when a vote comes that does not count;
-   * ours says nothing (rule 2). What one of both has said then, it does not say later.
+   * Recognizes the known differences. The specification repeats a skip and reports it before a precommit quorum; ours reports it once and afterwards (consensus rule 4). It also reports a threshold for a vote that does not count, and ours does not (consensus rule 2). Neither reports such a threshold again later.
    */
   private static final class Differences {
     private final SortedSet<String> ours = new TreeSet<>();

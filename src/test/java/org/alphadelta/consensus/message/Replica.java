@@ -19,8 +19,7 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * One validator of a run: our driver, what it said, what theirs said since the two were last
- * compared. It does not know the other validators.
+ * One validator in a replayed trace: our driver, and the outputs of both drivers since the last comparison.
  */
 public final class Replica {
   public final String address;
@@ -47,7 +46,9 @@ public final class Replica {
     this.driver = driver;
   }
 
-  /** Starts another height afresh. */
+  /**
+   * Starts a new height with a new driver.
+   */
   public void begin(Driver next) {
     close();
     driver = next;
@@ -61,8 +62,7 @@ public final class Replica {
   }
 
   /**
-   * A run may end while their driver still has internal inputs to take: what it said so far, ours
-   * said too.
+   * A trace may end while the specification's driver has internal inputs left. Ours must have produced all its outputs so far.
    */
   public void end() {
     if (!unfinished) {
@@ -130,9 +130,7 @@ public final class Replica {
   }
 
   /**
-   * A commit certificate is believed whole, also if it names a vote of somebody whose other vote
-   * was counted first (rule 2). With us that is the ledger's sync, not the driver: so line 49 is
-   * applied to the driver's round here.
+   * The specification accepts a commit certificate even if it contains an equivocator's second vote. Our node does that in block sync, not in the driver, so this method applies paper line 49 directly.
    */
   private void sync() {
     for (Vote vote : committed) {
@@ -154,8 +152,7 @@ public final class Replica {
   }
 
   /**
-   * Addition (b) is ours alone: a polka of an earlier round that became known late is not adopted
-   * there. It is the last thing that a step of ours does, so it is taken back here.
+   * Undoes the adoption of a late polka, which only our driver does (addition (b) to the paper). It is always the last action of a step.
    */
   private static Driver withoutLatePolka(RoundState before, Driver d) {
     RoundState after = d.round();
@@ -209,8 +206,7 @@ public final class Replica {
   }
 
   /**
-   * Compares, unless their driver was interrupted in the middle: then the next comparison covers
-   * both.
+   * Compares both drivers. If the specification's driver was interrupted, the next comparison covers this step too.
    */
   public void close() {
     if (state.isEmpty() || unfinished) {

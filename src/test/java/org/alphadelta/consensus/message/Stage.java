@@ -22,9 +22,7 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 
 /**
- * Where storyboards of the driver play: validators 0 to n-1 in committee order, validator r mod n
- * proposes round r, at height 1. Outputs are compared as words, without evidence of what bodies are
- * lacking.
+ * The fixture for driver stories. Validators are numbered from 0 in committee order, the height is 1, and validator r mod n proposes round r. Outputs are compared as text, ignoring requests for missing bodies.
  */
 public final class Stage {
   public static final Hash A = Sha256.plain(Bytes.utf8("a"));
@@ -53,7 +51,9 @@ public final class Stage {
                 Optional.of(keys.get(self))));
   }
 
-  /** Four validators, this one is number 3 and has entered round 0. */
+  /**
+   * Sets up validator 3 of four, in round 0.
+   */
   public static Stage ofFour() {
     return new Stage(4, 3).on(new DriverInput.Act(true));
   }
@@ -77,12 +77,16 @@ public final class Stage {
     return on(new DriverInput.Validated(value, valid ? new Validity.Valid() : INVALID));
   }
 
-  /** A fresh value, by the proposer of this round. */
+  /**
+   * Proposes a new value from this round's proposer.
+   */
   public Stage proposal(int round, Hash value) {
     return proposal(round, value, Optional.empty());
   }
 
-  /** A value once more, by the proposer of this round. */
+  /**
+   * Proposes an earlier value again from this round's proposer.
+   */
   public Stage proposedAgain(int round, Hash value, int validRound) {
     return proposal(round, value, Optional.of(validRound));
   }
@@ -103,7 +107,9 @@ public final class Stage {
     return votes(VoteType.PRECOMMIT, round, value, validators);
   }
 
-  /** The outputs of all these votes together. */
+  /**
+   * Delivers these votes and collects all their outputs.
+   */
   private Stage votes(VoteType type, int round, Optional<Hash> value, int... validators) {
     List<String> all = new ArrayList<>();
     for (int i : validators) {
@@ -153,7 +159,9 @@ public final class Stage {
     return this;
   }
 
-  /** Begins this round and waits for its proposal. */
+  /**
+   * Enters this round and waits for its proposal.
+   */
   public Stage enters(int round) {
     return says("arm PROPOSE round " + round).is(round, Step.PROPOSE);
   }
@@ -189,7 +197,9 @@ public final class Stage {
     return this;
   }
 
-  /** This node precommits A in round 0 and so locks it; all others time out into round 1. */
+  /**
+   * This node precommits and locks A in round 0. All other validators time out into round 1.
+   */
   public Stage lockedOnA() {
     return judged(B, true)
         .proposed()
@@ -204,7 +214,9 @@ public final class Stage {
     return judged(A, true).proposal(0, A);
   }
 
-  /** The others precommit nil in this round, and its time is over. */
+  /**
+   * The other validators precommit nil in this round, and the precommit timer expires.
+   */
   public Stage failed(int round) {
     return precommits(round, NIL, 0, 1, 2).elapses(TimeoutKind.PRECOMMIT, round);
   }

@@ -20,7 +20,9 @@ import org.alphadelta.consensus.message.Step;
 import org.alphadelta.consensus.message.VoteType;
 import org.junit.jupiter.api.Test;
 
-/** Storyboards of Algorithm 1, line by line, and of the rules of counting, locking and skipping. */
+/**
+ * Stories for each line of Algorithm 1, and for the rules of vote counting, locking and round skipping.
+ */
 public class DriverStories {
   @Test
   void L14L18_aProposerWithoutValidValueAsksForOne() {
@@ -53,7 +55,7 @@ public class DriverStories {
   }
 
   @Test
-  void L21_whoDoesNotProposeArmsTheProposeTimer() {
+  void L21_aNonProposerArmsTheProposeTimer() {
     new Stage(4, 3).on(new DriverInput.Act(true)).says("arm PROPOSE round 0");
   }
 
@@ -120,7 +122,9 @@ public class DriverStories {
     Stage.ofFour().lockedOnA().proposedAgain(1, A, 0).says("prevote A round 1");
   }
 
-  /** Locked on B in round 1, A comes with its polka of round 0. */
+  /**
+   * The validator is locked on B in round 1. A is proposed again with its polka from round 0.
+   */
   @Test
   void L29L32_anEarlierPolkaDoesNotUnlock() {
     Stage.ofFour()
@@ -507,8 +511,7 @@ public class DriverStories {
   }
 
   /**
-   * The equivocator 0 prevoted nil to us and A to the victim 1, which locked A. We count the
-   * equivocator's nil, so the votes alone never show us the polka; the victim's certificate does.
+   * Validator 0 equivocates: it prevotes nil to this node and A to validator 1, which locks A. This node counts the nil, so it learns of the polka only from validator 1's certificate.
    */
   @Test
   void additionB_aHiddenLockIsDissolved() {

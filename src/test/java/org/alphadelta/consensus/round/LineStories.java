@@ -17,8 +17,7 @@ import org.alphadelta.core.chain.Committee;
 import org.junit.jupiter.api.Test;
 
 /**
- * Storyboards of what frames Algorithm 1: how a height and a round begin, which step is left only
- * once, and the rules that no single line tells.
+ * Stories for the remaining parts of Algorithm 1: how a height and a round start, that each step is left only once, and rules that span several lines.
  */
 public class LineStories {
   @Test
@@ -31,7 +30,7 @@ public class LineStories {
   }
 
   @Test
-  void L10L13_theFirstRoundIsZeroAndNothingIsSaidBefore() {
+  void L10L13_theFirstRoundIsZeroAndNothingIsSentBefore() {
     new Stage(4, 3)
         .proposed()
         .says()
@@ -65,7 +64,7 @@ public class LineStories {
   }
 
   @Test
-  void L46L64_whoHasPrecommittedNilDoesNotPrecommitAgain() {
+  void L46L64_doesNotPrecommitAgainAfterPrecommittingNil() {
     Stage.ofFour()
         .proposed()
         .prevotes(0, NIL, 0, 1)
@@ -92,12 +91,12 @@ public class LineStories {
   }
 
   @Test
-  void L58_theProposeTimerOfWhoHasPrevotedChangesNothing() {
+  void L58_theProposeTimerIsIgnoredAfterPrevoting() {
     Stage.ofFour().proposed().elapses(TimeoutKind.PROPOSE, 0).says().is(0, Step.PREVOTE);
   }
 
   @Test
-  void L62_thePrevoteTimerOfWhoHasPrecommittedChangesNothing() {
+  void L62_thePrevoteTimerIsIgnoredAfterPrecommitting() {
     Stage.ofFour()
         .proposed()
         .prevotes(0, VALUE_A, 0, 1, 2)

@@ -12,7 +12,9 @@ import org.alphadelta.consensus.message.Step;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 
-/** Replays traces of the specification's round machine. */
+/**
+ * Replays traces of the specification's round state machine against {@link RoundState}.
+ */
 public final class RoundTraces {
   private static final Hash NIL = Itf.id("nil");
 
@@ -59,13 +61,15 @@ public final class RoundTraces {
     }
   }
 
-  /** What the specification's machine is fed and no driver of ours can produce, as predicates. */
+  /**
+   * Recognizes inputs that occur in the traces but that our driver can never produce.
+   */
   private boolean excused(RoundState state, RoundInput input) {
     if (state.step() == Step.DECIDED) {
       return true;
     }
     if (theirs(state) < 0 && input instanceof RoundInput.PrecommitAny) {
-      return true; // there is no round whose timer could be armed
+      return true; // no round has started, so there is no timer
     }
     if (input instanceof RoundInput.PolkaAny || input instanceof RoundInput.PrecommitAny) {
       return armed.contains(key(input, state));
@@ -77,9 +81,7 @@ public final class RoundTraces {
   private record Theirs(List<String> said, RoundState state) {}
 
   /**
-   * What the specification's less guarded machine does instead: it arms the timer again, where ours
-   * does nothing; it prevotes nil in any step; it goes on after a decision, but decides once.
-   * Nothing else is excused.
+   * Recognizes the only accepted differences on such inputs. The specification restarts a timer where ours does nothing, prevotes nil in any step, and continues after a decision.
    */
   private static Theirs theirs(RoundState s, RoundInput input, String self) {
     if (input instanceof RoundInput.InvalidProposalAndPolkaPrevious) {
@@ -118,8 +120,7 @@ public final class RoundTraces {
   }
 
   /**
-   * The traces know no impossible input: theirs changes nothing then. And a lock of their round -1
-   * is none against a fresh value.
+   * Applies an input as the specification does. An impossible input changes nothing, and a lock from round -1 does not block a new value.
    */
   private static RoundState.Transition applied(RoundState state, RoundInput input) {
     Optional<RoundValue> none = state.locked().filter(l -> l.round() < ours(0));
@@ -139,7 +140,9 @@ public final class RoundTraces {
         s.height(), s.round(), s.step(), locked, s.valid(), s.prevoteArmed(), s.precommitArmed());
   }
 
-  /** Theirs may take a step before the first round, which is their -1; so ours are one more. */
+  /**
+   * The specification can act in round -1, so our rounds are numbered one higher.
+   */
   private static int ours(JsonNode theirRound) {
     return ours(Itf.number(theirRound));
   }
@@ -188,8 +191,7 @@ public final class RoundTraces {
   }
 
   /**
-   * The random traces lock nil, which no driver can: there it is a value like others, with a name
-   * of its own.
+   * The random traces can lock nil, which no driver can. Nil is then treated as an ordinary value.
    */
   private static Optional<RoundValue> value(JsonNode s, String which) {
     Optional<Hash> value = Itf.optionalId(s.path(which + "Value"));
@@ -230,7 +232,9 @@ public final class RoundTraces {
     };
   }
 
-  /** A valid round of -1 is none, and never an earlier one. */
+  /**
+   * A valid round of -1 means none, and never counts as an earlier round.
+   */
   private static int earlier(JsonNode theirRound) {
     return Itf.number(theirRound) < 0 ? Integer.MAX_VALUE : ours(theirRound);
   }
@@ -247,7 +251,9 @@ public final class RoundTraces {
         : new RoundInput.Elapsed(new Timeout(height, ours(round), kind));
   }
 
-  /** What the specification says, in words that name height and sender where it names them. */
+  /**
+   * Formats the specification's output as text, including height and sender where present.
+   */
   static List<String> output(JsonNode union) {
     JsonNode v = Itf.value(union);
     return switch (Itf.tag(union)) {
@@ -282,7 +288,9 @@ public final class RoundTraces {
     };
   }
 
-  /** What ours says, in the same words; heights and rounds are theirs and one. */
+  /**
+   * Formats our outputs in the same way, converting heights and rounds to the specification's numbering.
+   */
   private static List<String> words(List<RoundOutput> outputs, long height, String self) {
     List<String> words = new ArrayList<>();
     for (RoundOutput output : outputs) {

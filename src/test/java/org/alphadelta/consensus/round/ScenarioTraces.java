@@ -19,9 +19,7 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 
 /**
- * Replays runs of several validators. Their driver takes an external input and then internal ones,
- * step by step; ours does all at once. So outputs and state are compared where the next external
- * input of the same validator begins.
+ * Replays traces of several validators. The specification's driver handles an external input in several internal steps, and ours in one. Outputs and state are therefore compared just before each validator's next external input.
  */
 public final class ScenarioTraces {
   private final TraceTally tally;
@@ -32,7 +30,9 @@ public final class ScenarioTraces {
   private Proposers proposers = Proposers.ROTATING;
   private String name = "";
 
-  /** A vote that somebody honest sent. */
+  /**
+   * A vote that an honest validator sent.
+   */
   record Sent(SignedVote vote, JsonNode spec) {}
 
   public ScenarioTraces(TraceTally tally) {
@@ -124,7 +124,7 @@ public final class ScenarioTraces {
     Replica v = validators.get(step.path("validator").asText());
     JsonNode input = step.path("input");
     String tag = Itf.tag(input);
-    if (tag.equals("NoDInput")) { // nothing to take, so nothing is said and nothing changes
+    if (tag.equals("NoDInput")) { // Without an input, there is no output and no change.
       tally.compare(
           where(index, step) + " output", List.of(), RoundTraces.output(step.path("output")));
       return;
@@ -191,7 +191,9 @@ public final class ScenarioTraces {
     }
   }
 
-  /** Votes sent, and never taken one by one, may have lain in the inbox before the start. */
+  /**
+   * Votes that were sent but never delivered individually may have been in the inbox before the height started.
+   */
   private void preload(Replica v, JsonNode first) {
     List<SignedVote> possible =
         sent.stream()

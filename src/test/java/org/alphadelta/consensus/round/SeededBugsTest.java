@@ -24,10 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Makes known mistakes one at a time and expects twins and simulation to notice; {@link
- * SourceEditTest} expects it of the storyboards. The table that {@code docs/seeded-bugs.md} keeps
- * takes minutes: {@code -Dseeded-bugs.out=FILE} writes it, {@code -Dseeded-bugs.only=A,B} chooses
- * mistakes.
+ * Introduces known bugs one at a time and expects the Twins runs and the simulation to detect them. {@link SourceEditTest} does the same for the stories.
+ * <p>The full table in {@code docs/seeded-bugs.md} takes minutes. {@code -Dseeded-bugs.out=FILE} writes it, and {@code -Dseeded-bugs.only=A,B} selects bugs.
  */
 @Tag("slow")
 class SeededBugsTest {
@@ -73,14 +71,18 @@ class SeededBugsTest {
     }
   }
 
-  /** What the first schedules of twins show. A net that misses one of these has a hole. */
+  /**
+   * The first Twins schedules must detect these bugs.
+   */
   @ParameterizedTest
   @EnumSource(names = {"LOCK_FORGOTTEN", "NO_POLKA_CARRIED", "NO_EXCHANGE", "NO_REPAIR"})
   void twinsNotice(SeededBugs bug) {
     assertThat(Net.TWINS.notices(bug.product())).isNotEmpty();
   }
 
-  /** What the first seeds of the simulation show. */
+  /**
+   * The first simulation seeds must detect these bugs.
+   */
   @ParameterizedTest
   @EnumSource(
       names = {

@@ -31,7 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a key may sign after what it has signed, row by row (rules 21, 24 and 28). */
+/**
+ * Table tests of what a key may sign, given what it has already signed (consensus rules 21, 24 and 28).
+ */
 class SignRecordTest {
   private static final PublicKey KEY = KeeperTraces.key("signer");
   private static final PublicKey OTHER = KeeperTraces.key("another");
@@ -39,7 +41,9 @@ class SignRecordTest {
 
   private static final SignRecord FRESH = SignRecord.fresh(EngineStage.CHAIN, KEY);
 
-  /** It has prevoted A in round 2 of height 5. */
+  /**
+   * A signing state after a prevote for A in round 2 of height 5.
+   */
   private static final SignRecord PREVOTED = FRESH.signed(vote(PREVOTE, 5, 2, VALUE_A));
 
   static Stream<Arguments> table() {
@@ -47,7 +51,7 @@ class SignRecordTest {
         row("a first proposal", FRESH, proposal(1, 0, A), "fresh"),
         row("a first precommit anywhere", FRESH, vote(PRECOMMIT, 9, 4, NIL), "fresh"),
 
-        // Height, then round, then proposal, prevote, precommit.
+        // Positions are ordered by height, then round, then step.
         row("a lower height", PREVOTED, vote(PRECOMMIT, 4, 9, VALUE_A), "sign-below-watermark"),
         row("a lower round", PREVOTED, vote(PRECOMMIT, 5, 1, VALUE_A), "sign-below-watermark"),
         row("an earlier step", PREVOTED, proposal(5, 2, A), "sign-below-watermark"),
@@ -55,7 +59,7 @@ class SignRecordTest {
         row("the next round", PREVOTED, proposal(5, 3, A), "fresh"),
         row("the next height", PREVOTED, proposal(6, 0, A), "fresh"),
 
-        // The same step: the same message again, and no other.
+        // At the same step, only the same message may be signed again.
         row("the same vote", PREVOTED, vote(PREVOTE, 5, 2, VALUE_A), "repeat"),
         row(
             "the vote for another value",
@@ -88,7 +92,7 @@ class SignRecordTest {
             "sign-below-watermark"),
         row("above a raised watermark", raised(), proposal(7, 1, A), "fresh"),
 
-        // The terminal mark is the last height, which may still be signed.
+        // The terminal mark is the last height that may still be signed.
         row("at the mark", PREVOTED.stoppedAfter(6), vote(PRECOMMIT, 6, 8, VALUE_A), "fresh"),
         row(
             "one height above the mark",
@@ -122,7 +126,7 @@ class SignRecordTest {
             vote(PREVOTE, Long.MAX_VALUE, 0, NIL),
             "sign-past-mark"),
 
-        // A mark only falls.
+        // A terminal mark can only be lowered.
         row(
             "a second mark that is higher",
             PREVOTED.stoppedAfter(6).stoppedAfter(8),
@@ -134,7 +138,7 @@ class SignRecordTest {
             proposal(7, 0, A),
             "sign-past-mark"),
 
-        // Somebody else's message is not this key's to sign.
+        // A message from another key is refused.
         row("another key", FRESH, vote(PREVOTE, 5, 2, VALUE_A, OTHER), "sign-other-identity"),
         row(
             "another key above the mark",
@@ -145,7 +149,7 @@ class SignRecordTest {
 
   @ParameterizedTest(name = "{0}: {3}")
   @MethodSource("table")
-  void judges(String what, SignRecord record, OwnMessage wanted, String expected) {
+  void decidesEachSigningRequest(String what, SignRecord record, OwnMessage wanted, String expected) {
     SigningVerdict verdict = record.judge(wanted);
     assertThat(word(verdict)).isEqualTo(expected);
     if (verdict instanceof SigningVerdict.Repeat(Signature again)) {
@@ -175,7 +179,9 @@ class SignRecordTest {
     assertThat(twice.signed(proposal(6, 0, A)).ordinal()).isEqualTo(1);
   }
 
-  /** Above the watermark, or at it with other content. */
+  /**
+   * A signature contradicts the record if it is above the watermark, or at the watermark with different content.
+   */
   @Test
   void isContradictedByWhatItHasNotSigned() {
     assertThat(PREVOTED.contradicts(vote(PRECOMMIT, 5, 2, VALUE_A))).isTrue();

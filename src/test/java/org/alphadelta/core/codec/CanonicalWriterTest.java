@@ -65,7 +65,7 @@ class CanonicalWriterTest {
   }
 
   @Test
-  void aNegativeNumberIsOurMistake() {
+  void aNegativeNumberThrows() {
     CanonicalWriter out = new CanonicalWriter();
     assertThatThrownBy(() -> out.uint(1, -1))
         .isInstanceOf(IllegalStateException.class)

@@ -15,7 +15,9 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
 
-/** The bounds that many senders reach together, and one sender with the help of many members. */
+/**
+ * Tests the mempool limits that many senders reach together, or that one sender reaches through many members.
+ */
 class PoolCapacityTest {
   private static final Hash PROPOSAL = Sha256.plain(Bytes.EMPTY);
   private static final TransactionPool.Source MEMBER = new TransactionPool.Source("member", true);
@@ -42,7 +44,7 @@ class PoolCapacityTest {
   }
 
   @Test
-  void governanceIsBoundedHoweverManySendItAndTakesNoRoomOfTransfers() {
+  void governanceHasItsOwnTotalLimit() {
     PooledTransaction vote = one(0, new Payload.CastVote(PROPOSAL, Ballot.YES));
     for (int i = 0; i < PoolCapacity.MAX_GOVERNANCE; i++) {
       assertThat(room.check(true, new SenderQueue(), MEMBER)).isEmpty();
@@ -55,7 +57,7 @@ class PoolCapacityTest {
   }
 
   @Test
-  void aVoteThatIsInABlockTakesNoRoomOfItsSender() {
+  void anIncludedVoteFreesItsSendersQuota() {
     SenderQueue queue = new SenderQueue();
     queue.add(one(0, new Payload.CastVote(PROPOSAL, Ballot.YES)));
     queue.add(one(1, TestChains.pay(v(2), 1)));

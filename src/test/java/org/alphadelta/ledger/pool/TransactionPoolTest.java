@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A pool beside a real chain; everybody begins with 1000, the fee is 1. */
+/**
+ * Tests a mempool on top of a real chain. Every account starts with 1000 credits, and the fee is 1.
+ */
 class TransactionPoolTest {
   private static final int MOST = 100;
   private static final TransactionPool.Source MEMBER = new TransactionPool.Source("member", true);
@@ -93,7 +95,7 @@ class TransactionPoolTest {
   }
 
   @Test
-  void aTransactionFollowsWhatWaitsOfItsSender() {
+  void aTransactionFollowsItsSendersPendingTransactions() {
     assertThat(add(pay(2, 1, 1))).isEqualTo("wrong-sequence");
     assertThat(add(pay(2, 0, 600))).isEqualTo("applies");
     assertThat(add(pay(2, 0, 600))).isEqualTo("known");
@@ -105,7 +107,7 @@ class TransactionPoolTest {
   }
 
   @Test
-  void whatIsRefusedForAnotherReasonCostsNoSignature() {
+  void cheapChecksComeBeforeTheSignature() {
     add(pay(2, 0, 1));
     checked.set(0);
     SignedTransaction foreign =
@@ -121,7 +123,7 @@ class TransactionPoolTest {
   }
 
   @Test
-  void whatCameTogetherIsJudgedInItsOrderAndNotHeld() {
+  void aBatchIsCheckedInOrderWithoutBeingAdded() {
     Hash proposal = proposal();
     List<SignedTransaction> batch =
         List.of(
@@ -154,7 +156,7 @@ class TransactionPoolTest {
   }
 
   @Test
-  void aBlockWithOtherTransactionsOfASenderTakesTheRoomOfThoseThatWait() {
+  void aBlockEvictsConflictingPendingTransactions() {
     add(pay(2, 0, 100));
     add(pay(2, 1, 100));
     add(pay(2, 2, 100));
@@ -204,7 +206,7 @@ class TransactionPoolTest {
   }
 
   @Test
-  void aVoteThatCameTooLateLeavesWithWhatIsBehindIt() {
+  void anExpiredVoteIsDroppedWithItsSendersLaterTransactions() {
     Hash proposal = proposal();
     add(pay(2, 0, 1));
     add(vote(2, 1, proposal, Ballot.YES));
@@ -216,7 +218,9 @@ class TransactionPoolTest {
     assertThat(pool.candidates()).containsExactly(pay(2, 0, 1));
   }
 
-  /** Compares with the plain rule, {@link Execution#select}, after random steps. */
+  /**
+   * Compares the mempool with {@link Execution#select} after random operations.
+   */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   @Tag("slow")
@@ -238,7 +242,9 @@ class TransactionPoolTest {
     }
   }
 
-  /** Some of what waits, or what its sender signed for the same number elsewhere. */
+  /**
+   * Picks some pending transactions, or conflicting transactions with the same sender and sequence number.
+   */
   private SignedTransaction[] include(Random random) {
     List<SignedTransaction> waiting = pool.candidates();
     List<SignedTransaction> some =

@@ -22,7 +22,7 @@ class BlockSyncTest {
   private final ChainHead genesis = chains.alpha;
 
   @Test
-  void nobodyIsAskedWhoDoesNotClaimToBeAhead() {
+  void asksOnlyPeersThatClaimToBeAhead() {
     sync.joined("a");
     assertThat(due(genesis, START)).isEmpty();
     sync.claimed("a", 1);
@@ -36,7 +36,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void oneBlockBehindAgreementIsGivenAWhileFirst() {
+  void waitsForConsensusWhenOneBlockBehind() {
     joined("a", 1);
     assertThat(due(genesis, BlockSync.PATIENCE_MILLIS - 1)).isEmpty();
     assertThat(due(genesis, BlockSync.PATIENCE_MILLIS)).contains("a");
@@ -49,7 +49,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void oneIsAskedAtATime() {
+  void asksOnePeerAtATime() {
     joined("a", 9);
     joined("b", 9);
     assertThat(due(genesis, START)).contains("a");
@@ -57,7 +57,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void claimantsTakeTurns() {
+  void asksPeersRoundRobin() {
     chains.alphaTo(2);
     joined("a", 9);
     joined("b", 9);
@@ -68,7 +68,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void whoClaimsEverythingAndStallsIsNotAskedAgainWhileAnotherCanHelp() {
+  void aStallingPeerIsNotAskedAgainWhileAnotherCanHelp() {
     chains.alphaTo(3);
     joined("liar", FAR);
     joined("b", 3);
@@ -85,7 +85,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void whoComesAgainAfterStallingIsLastInTheLine() {
+  void aPeerThatReconnectsAfterStallingIsAskedLast() {
     joined("liar", FAR);
     joined("b", 9);
     assertThat(due(genesis, START)).contains("liar");
@@ -95,7 +95,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void anEmptyAnswerCostsTheClaimAndTheTurn() {
+  void anEmptyResponseResetsThePeersClaim() {
     joined("liar", FAR);
     joined("b", 9);
     assertThat(due(genesis, START)).contains("liar");
@@ -116,7 +116,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void aStallingPeerRestsTwiceAsLongEachTime() {
+  void aStallingPeerIsSuspendedWithExponentialBackoff() {
     joined("liar", FAR);
     long now = START;
     assertThat(due(genesis, now)).contains("liar");
@@ -152,7 +152,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void whatNobodyAskedForIsDropped() {
+  void unsolicitedBlocksAreDropped() {
     chains.alphaTo(2);
     joined("a", 9);
     sync.answered("a", chains.alphaBlocks, genesis, START);
@@ -165,7 +165,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void blocksAreGivenInOrderAndWhatAgreementBroughtMeanwhileIsSkipped() {
+  void returnsBlocksInOrderAndSkipsThoseDecidedMeanwhile() {
     chains.alphaTo(3);
     joined("a", 9);
     due(genesis, START);
@@ -184,7 +184,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void aRefusedBlockTakesWhatCameBehindItAlongAndNamesItsSender() {
+  void aRefusedBlockDropsLaterBlocksAndNamesItsSender() {
     chains.alphaTo(3);
     joined("liar", FAR);
     joined("b", 9);
@@ -204,7 +204,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void whoLeftIsNotWaitedFor() {
+  void aDisconnectedPeerIsNotAwaited() {
     joined("a", 9);
     joined("b", 9);
     due(genesis, START);

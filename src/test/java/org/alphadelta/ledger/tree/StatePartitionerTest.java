@@ -30,7 +30,9 @@ class StatePartitionerTest {
         .toList();
   }
 
-  /** As long as the keys of a chain. */
+  /**
+   * The keys have the same length as real state keys.
+   */
   private static Bytes key(int i) {
     return Bytes.utf8(Sha256.plain(Bytes.utf8("key " + i)).hex());
   }
@@ -69,7 +71,9 @@ class StatePartitionerTest {
         .allMatch(chunk -> chunk.canonical().length() <= StateChunk.MAX_BYTES);
   }
 
-  /** An attacker chooses keys so that their paths begin alike. */
+  /**
+   * An attacker chooses keys whose paths share a long prefix.
+   */
   @Test
   void aCrowdedPartOfTheTreeIsDividedFurther() {
     List<Leaf> crowded =
@@ -104,7 +108,9 @@ class StatePartitionerTest {
     }
   }
 
-  /** The root proves hashes, not numbers: a lie about them must not make honest peers liars. */
+  /**
+   * The root does not prove entry counts, so a false count must not get an honest peer's chunk rejected.
+   */
   @Test
   void aFalseNumberOfEntriesDoesNotRefuseTheRightChunkAndNeverHidesOne() {
     StatePart part = divide(leaves(100)).parts().getFirst();

@@ -31,7 +31,9 @@ class StateTreeTest {
     return entries;
   }
 
-  /** The root by its definition, without a tree. */
+  /**
+   * Computes the root directly from its definition, without a tree.
+   */
   private static Hash root(List<StateNode.Leaf> leaves, int depth) {
     if (leaves.size() < 2) {
       return leaves.isEmpty() ? Hash.of(new byte[Hash.LENGTH]) : leaves.get(0).hash();
@@ -87,7 +89,9 @@ class StateTreeTest {
         .isEqualTo(root);
   }
 
-  /** A store in memory that counts what it reads and writes. */
+  /**
+   * An in-memory store that counts its reads and writes.
+   */
   private static final class Nodes {
     final Map<Long, StateNode> kept = new HashMap<>();
     int reads;
@@ -139,7 +143,7 @@ class StateTreeTest {
   }
 
   @Test
-  void aChangeReadsAndWritesOneWayOnly() {
+  void aChangeReadsAndWritesOnlyOnePath() {
     Nodes nodes = new Nodes();
     SortedMap<Bytes, Bytes> all = entries(0, 4096);
     StateTree tree = nodes.keep(StateTree.EMPTY.with(all));
