@@ -13,7 +13,9 @@ import org.alphadelta.consensus.round.ScenarioTraces;
 import org.junit.jupiter.api.Test;
 
 /**
- * Replays traces from a third-party Tendermint specification against our code. It reads all traces in the folders {@code consensus}, {@code consensus-random}, {@code votekeeper} and {@code scenarios} under the {@code itf.dir} property (default: {@code itf} in {@code vectors.dir}).
+ * Replays traces from a third-party Tendermint specification against our code. It reads all traces
+ * in the folders {@code consensus}, {@code consensus-random}, {@code votekeeper} and {@code
+ * scenarios} under the {@code itf.dir} property (default: {@code itf} in {@code vectors.dir}).
  */
 class ForeignTracesTest {
   private static final Path DEFAULT =

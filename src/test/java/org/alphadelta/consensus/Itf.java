@@ -37,9 +37,7 @@ public final class Itf {
     }
   }
 
-  /**
-   * Reads a trace file. Gzip is detected from the first two bytes, not from the file name.
-   */
+  /** Reads a trace file. Gzip is detected from the first two bytes, not from the file name. */
   static JsonNode read(Path file) throws IOException {
     try (BufferedInputStream raw = new BufferedInputStream(Files.newInputStream(file))) {
       raw.mark(2);
@@ -50,7 +48,8 @@ public final class Itf {
   }
 
   /**
-   * Returns the states of a trace with the given variables. The module prefix that instantiation adds to variable names is removed.
+   * Returns the states of a trace with the given variables. The module prefix that instantiation
+   * adds to variable names is removed.
    */
   public static List<JsonNode> states(JsonNode trace, String... variables) {
     List<JsonNode> states = new ArrayList<>();
@@ -87,9 +86,7 @@ public final class Itf {
     return node.isInt() ? node.asInt() : Integer.parseInt(node.get("#bigint").asText());
   }
 
-  /**
-   * Reads an optional round. The specification uses -1 for "none".
-   */
+  /** Reads an optional round. The specification uses -1 for "none". */
   public static Optional<Integer> round(JsonNode node) {
     return Optional.of(number(node)).filter(r -> r >= 0);
   }
@@ -102,18 +99,14 @@ public final class Itf {
     return StreamSupport.stream(node.path("#set").spliterator(), false).toList();
   }
 
-  /**
-   * Reads a map, which is encoded as two-element arrays of key and value.
-   */
+  /** Reads a map, which is encoded as two-element arrays of key and value. */
   public static List<JsonNode> map(JsonNode node) {
     List<JsonNode> pairs = new ArrayList<>();
     node.path("#map").forEach(pairs::add);
     return pairs;
   }
 
-  /**
-   * Converts a value of the specification, which is a string, to our value, its hash.
-   */
+  /** Converts a value of the specification, which is a string, to our value, its hash. */
   public static Hash id(String word) {
     return Sha256.plain(Bytes.utf8(word));
   }

@@ -8,12 +8,11 @@ import org.alphadelta.chaos.twins.Trial;
 import org.alphadelta.consensus.engine.EditedProduct;
 
 /**
- * The test suites that can detect a seeded bug. Each runs against the code that it was loaded with, either the real code or an {@link EditedProduct}.
+ * The test suites that can detect a seeded bug. Each runs against the code that it was loaded with,
+ * either the real code or an {@link EditedProduct}.
  */
 public enum Net implements Callable<List<String>> {
-  /**
-   * Reports the names of all failing stories.
-   */
+  /** Reports the names of all failing stories. */
   STORYBOARDS {
     @Override
     public List<String> call() {
@@ -21,9 +20,7 @@ public enum Net implements Callable<List<String>> {
     }
   },
 
-  /**
-   * Runs a sample of the Twins schedules and reports the first that fails.
-   */
+  /** Runs a sample of the Twins schedules and reports the first that fails. */
   TWINS {
     @Override
     public List<String> call() {
@@ -35,9 +32,7 @@ public enum Net implements Callable<List<String>> {
     }
   },
 
-  /**
-   * Reports the first simulation seed that fails.
-   */
+  /** Reports the first simulation seed that fails. */
   SIMULATION {
     @Override
     public List<String> call() {
@@ -63,9 +58,7 @@ public enum Net implements Callable<List<String>> {
   private static final int SEEDS = Integer.getInteger("seeded-bugs.seeds", 24);
   private static final int HEIGHTS = Integer.getInteger("seeded-bugs.heights", 20);
 
-  /**
-   * Returns the failures that this suite finds in the edited code.
-   */
+  /** Returns the failures that this suite finds in the edited code. */
   public List<String> notices(EditedProduct product) {
     try {
       Object there = product.loadClass(Net.class.getName()).getEnumConstants()[ordinal()];

@@ -7,9 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import org.alphadelta.consensus.round.ScenarioTraces;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how the trace replay handles a kind of step that no available trace contains.
- */
+/** Tests how the trace replay handles a kind of step that no available trace contains. */
 class ScenarioTracesTest {
   private static final String STATE =
       """

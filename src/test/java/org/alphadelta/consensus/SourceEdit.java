@@ -12,14 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Replaces text that occurs exactly once in the source of a production class. Differences in line breaks are ignored.
+ * Replaces text that occurs exactly once in the source of a production class. Differences in line
+ * breaks are ignored.
  */
 public record SourceEdit(Class<?> in, String found, String instead) {
   private static final Path SOURCES = Path.of("src", "main", "java");
 
-  /**
-   * Returns the unedited source of a class.
-   */
+  /** Returns the unedited source of a class. */
   public static String source(Class<?> of) {
     try {
       return Files.readString(SOURCES.resolve(of.getName().replace('.', '/') + ".java"));
@@ -30,6 +29,7 @@ public record SourceEdit(Class<?> in, String found, String instead) {
 
   /**
    * Returns the source with this edit applied.
+   *
    * @throws IllegalStateException if the text does not occur exactly once
    */
   public String applied(String source) {

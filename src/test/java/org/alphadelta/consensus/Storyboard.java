@@ -12,9 +12,7 @@ import org.alphadelta.consensus.round.DriverStories;
 import org.alphadelta.consensus.round.LineStories;
 import org.junit.jupiter.api.Test;
 
-/**
- * A story is a short scripted consensus test whose name states the behaviour that it checks.
- */
+/** A story is a short scripted consensus test whose name states the behaviour that it checks. */
 record Storyboard(Method test) {
   private static final List<Class<?>> STORIES =
       List.of(
@@ -24,9 +22,7 @@ record Storyboard(Method test) {
           HeightStories.class,
           LineStories.class);
 
-  /**
-   * Returns all stories, ordered by class and name.
-   */
+  /** Returns all stories, ordered by class and name. */
   static List<Storyboard> all() {
     return STORIES.stream()
         .flatMap(
@@ -42,12 +38,13 @@ record Storyboard(Method test) {
     return test.getName();
   }
 
-  /**
-   * Runs the story and returns whether it fails.
-   */
+  /** Runs the story and returns whether it fails. */
   boolean fails() {
     try {
-      test.invoke(test.getDeclaringClass().getDeclaredConstructor().newInstance());
+      var constructor = test.getDeclaringClass().getDeclaredConstructor();
+      constructor.setAccessible(true);
+      test.setAccessible(true);
+      test.invoke(constructor.newInstance());
       return false;
     } catch (InvocationTargetException e) {
       return true;

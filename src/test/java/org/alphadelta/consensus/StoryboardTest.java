@@ -9,9 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks the set of stories as a whole. Each story also runs as a test of its own.
- */
+/** Checks the set of stories as a whole. Each story also runs as a test of its own. */
 class StoryboardTest {
   private static final Pattern RULE = Pattern.compile("^rule(\\d+)_");
 

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks that a trace of several validators is consistent in itself. Each recorded state must follow from the recorded outputs, and no other validator's state may change. This also covers the intermediate steps that cannot be compared with our driver.
+ * Checks that a trace of several validators is consistent in itself. Each recorded state must
+ * follow from the recorded outputs, and no other validator's state may change. This also covers the
+ * intermediate steps that cannot be compared with our driver.
  */
 public final class ToldStates {
   private final TraceTally tally;
@@ -26,7 +28,8 @@ public final class ToldStates {
   }
 
   /**
-   * These inputs start the step's height. The height is taken from the trace, and the rest of the state follows from it.
+   * These inputs start the step's height. The height is taken from the trace, and the rest of the
+   * state follows from it.
    */
   public void newHeight(String where, JsonNode step) {
     for (JsonNode each : step.path("validators")) {
@@ -55,7 +58,8 @@ public final class ToldStates {
   }
 
   /**
-   * In the precommit step, a polka for the round changes the valid value without any output (paper line 42).
+   * In the precommit step, a polka for the round changes the valid value without any output (paper
+   * line 42).
    */
   private static boolean quietPolka(JsonNode step, JsonNode before) {
     JsonNode after = step.path("cs").path(step.path("validator").asText());

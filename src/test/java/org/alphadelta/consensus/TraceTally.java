@@ -3,9 +3,7 @@ package org.alphadelta.consensus;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Collects the results of replaying third-party traces.
- */
+/** Collects the results of replaying third-party traces. */
 public final class TraceTally {
   public int traces;
   public int steps;
@@ -19,9 +17,7 @@ public final class TraceTally {
     }
   }
 
-  /**
-   * Counts a file that cannot be replayed as a mismatch, so that no trace is skipped silently.
-   */
+  /** Counts a file that cannot be replayed as a mismatch, so that no trace is skipped silently. */
   void unreadable(String name, Exception reason) {
     mismatches.add(
         name

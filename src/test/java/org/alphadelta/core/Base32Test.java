@@ -12,9 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Base32Test {
   private static final String FOLDER = "multiformats/multibase_";
 
-  /**
-   * One line of a test vector file: the name of a base, and the content encoded in that base.
-   */
+  /** One line of a test vector file: the name of a base, and the content encoded in that base. */
   private record Line(String base, String text) {
     static Line of(String line) {
       String quoted = line.substring(line.indexOf('"') + 1, line.lastIndexOf('"'));
@@ -42,7 +40,8 @@ class Base32Test {
   }
 
   /**
-   * The multibase table allows lenient decoding here. Ours is strict, so that a content id has only one text form.
+   * The multibase table allows lenient decoding here. Ours is strict, so that a content id has only
+   * one text form.
    */
   @Test
   void refusesTheMixedCaseOfTheMultibaseTable() {

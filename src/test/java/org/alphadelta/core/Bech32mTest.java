@@ -121,9 +121,7 @@ class Bech32mTest {
     text.setCharAt(at, charset.charAt((old + 1 + random.nextInt(31)) % 32));
   }
 
-  /**
-   * Extracts the segwit program, which follows one 5-bit group with the version.
-   */
+  /** Extracts the segwit program, which follows one 5-bit group with the version. */
   private static Bech32m.Decoded program(Bech32m.Decoded decoded) {
     Bytes groups = decoded.groups();
     return new Bech32m.Decoded(

@@ -16,13 +16,12 @@ class CidTest {
   private static final String DAG_PB = "bafybei";
   private static final String DAG_JSON = "baguqeera";
 
-  /**
-   * Computed by hand: "b" and the base32 of 01 55 12 20 followed by the SHA-256 of empty input.
-   */
+  /** Computed by hand: "b" and the base32 of 01 55 12 20 followed by the SHA-256 of empty input. */
   private static final String EMPTY = "bafkreihdwdcefgh4dqkjv67uzcmw7ojee6xedzdetojuzjevtenxquvyku";
 
   /**
-   * The fixtures use other codecs than ours. They share the digest with our ids and, if their codec is also one byte, all characters but the first seven.
+   * The fixtures use other codecs than ours. They share the digest with our ids and, if their codec
+   * is also one byte, all characters but the first seven.
    */
   @Test
   void agreesWithForeignContentIdsOnDigestAndText() {
@@ -98,9 +97,7 @@ class CidTest {
         .orElseThrow(() -> new AssertionError("unknown codec: " + name));
   }
 
-  /**
-   * Returns the last 32 bytes encoded in a base32 string.
-   */
+  /** Returns the last 32 bytes encoded in a base32 string. */
   private static Hash digestOf(String name) {
     String bits =
         name.substring(1)

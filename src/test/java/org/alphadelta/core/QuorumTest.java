@@ -36,9 +36,7 @@ class QuorumTest {
     assertThat(Quorum.governance(governance - 1, total)).isFalse();
   }
 
-  /**
-   * Checks the thresholds against exact fractions, for every possible committee size.
-   */
+  /** Checks the thresholds against exact fractions, for every possible committee size. */
   @Test
   void smallestQuorumsAreExactForUpToAThousandMembers() {
     BigDecimal share = new BigDecimal("0.67");

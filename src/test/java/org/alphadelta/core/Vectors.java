@@ -16,7 +16,8 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Reads third-party test vectors from the directory in the {@code vectors.dir} property, by default next to the project. A test whose vectors are missing is skipped with a reason.
+ * Reads third-party test vectors from the directory in the {@code vectors.dir} property, by default
+ * next to the project. A test whose vectors are missing is skipped with a reason.
  */
 public final class Vectors {
   private static final ObjectMapper JSON = new ObjectMapper();

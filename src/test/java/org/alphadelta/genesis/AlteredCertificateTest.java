@@ -15,12 +15,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Alters the bytes of an upgrade certificate, then decodes and verifies them as a joining node does.
+ * Alters the bytes of an upgrade certificate, then decodes and verifies them as a joining node
+ * does.
  */
 class AlteredCertificateTest {
-  /**
-   * Caches results, because an altered certificate shares most signatures with the original.
-   */
+  /** Caches results, because an altered certificate shares most signatures with the original. */
   private static final SignatureVerifier VERIFIER = new VerifiedSignatures(Ed25519.verifier());
 
   private static final GenesisPair SOURCE =
@@ -39,9 +38,7 @@ class AlteredCertificateTest {
     assertThat(proves(CERTIFICATE.canonical().toArray())).isTrue();
   }
 
-  /**
-   * Flips one bit in each byte in turn, varying the bit position.
-   */
+  /** Flips one bit in each byte in turn, varying the bit position. */
   @Test
   @Tag("slow")
   void oneFlippedBitInAnyByteFails() {

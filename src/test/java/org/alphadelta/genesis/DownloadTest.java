@@ -70,9 +70,7 @@ class DownloadTest {
     return List.copyOf(ticksPerChunk.keySet());
   }
 
-  /**
-   * Returns the number of ticks until the download is complete.
-   */
+  /** Returns the number of ticks until the download is complete. */
   private int run() {
     for (int tick = 1; tick < 10_000; tick++) {
       send(download.requests().tick(peers()));

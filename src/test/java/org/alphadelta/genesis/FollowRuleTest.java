@@ -12,7 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests joining after two upgrades. Validators 1, 2 and 3 approved the upgrade from testnet g0 to g1, and validator 4 did not. Validators 1, 2, 3 and the new 5 then approved the upgrade to mainnet.
+ * Tests joining after two upgrades. Validators 1, 2 and 3 approved the upgrade from testnet g0 to
+ * g1, and validator 4 did not. Validators 1, 2, 3 and the new 5 then approved the upgrade to
+ * mainnet.
  */
 class FollowRuleTest {
   private static final Committee NEXT = Actors.committee(List.of(1, 2, 3, 5), List.of());
@@ -27,7 +29,8 @@ class FollowRuleTest {
           TestGenesis.pins(SOURCE), List.of(FIRST.certificate(), SECOND.certificate()));
 
   /**
-   * Validator 0 means a node without a validator key. {@code signedIn} is the testnet generation in which the node has signed.
+   * Validator 0 means a node without a validator key. {@code signedIn} is the testnet generation in
+   * which the node has signed.
    */
   @ParameterizedTest(name = "{0}")
   @CsvSource(

@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that the same parameters give the bytes in {@code golden/genesis.hex} in every locale and time zone.
+ * Checks that the same parameters give the bytes in {@code golden/genesis.hex} in every locale and
+ * time zone.
  */
 @Isolated("sets locale and time zone of the process")
 class GoldenGenesisTest {
@@ -67,9 +68,7 @@ class GoldenGenesisTest {
     assertThat(lines(new Random(tag.hashCode()))).isEqualTo(golden());
   }
 
-  /**
-   * Runs a process on every suitable JDK installed on this machine.
-   */
+  /** Runs a process on every suitable JDK installed on this machine. */
   static Stream<Arguments> processes() throws IOException {
     Path parent = Path.of(System.getProperty("java.home")).toRealPath().getParent();
     try (Stream<Path> installed = Files.list(parent)) {
@@ -133,7 +132,8 @@ class GoldenGenesisTest {
   }
 
   /**
-   * Builds a pair with ten validators, a predecessor and balances of every magnitude. Keys are derived from hashes, and members and accounts are shuffled.
+   * Builds a pair with ten validators, a predecessor and balances of every magnitude. Keys are
+   * derived from hashes, and members and accounts are shuffled.
    */
   private static GenesisPair pair(Random order) {
     List<Member> members = new ArrayList<>();
@@ -191,7 +191,9 @@ class GoldenGenesisTest {
   }
 
   /**
-   * Prints the default charset and then the content for the golden file. Review it before replacing that file.
+   * Prints the default charset and then the content for the golden file. Review it before replacing
+   * that file.
+   *
    * @param seed the seed for shuffling members and accounts
    */
   public static void main(String[] seed) {

@@ -13,7 +13,8 @@ import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that lists with a canonical order are rejected in any other order, both by constructors and by decoders.
+ * Tests that lists with a canonical order are rejected in any other order, both by constructors and
+ * by decoders.
  */
 class SortedPartsTest {
   private static final GenesisParameters SOME = new Samples(1).of(GenesisParameters.class);

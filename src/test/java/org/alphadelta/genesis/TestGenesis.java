@@ -19,7 +19,8 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 
 /**
- * Creates genesis pairs, attestations and complete upgrades with their certificates, for the test validators.
+ * Creates genesis pairs, attestations and complete upgrades with their certificates, for the test
+ * validators.
  */
 final class TestGenesis {
   static final ChainParameters NUMBERS = new ChainParameters(400, 5, 8, 2, 100, 3, 1);
@@ -54,9 +55,7 @@ final class TestGenesis {
     return new SignedAttestation(attestation, signer.sign(attestation.signingBytes()));
   }
 
-  /**
-   * Returns an attestation from every governor.
-   */
+  /** Returns an attestation from every governor. */
   static List<SignedAttestation> attestations(GenesisPair pair) {
     return pair.committee().keys(Role.GOVERNOR).stream()
         .map(key -> attest(pair, Actors.pair(key)))
@@ -123,7 +122,8 @@ final class TestGenesis {
   }
 
   /**
-   * Finds each Yes voter's transaction as a node does, by the transaction id recorded in chain state.
+   * Finds each Yes voter's transaction as a node does, by the transaction id recorded in chain
+   * state.
    */
   private static List<SignedTransaction> yesVotes(TestChains chains, Hash proposal) {
     List<SignedTransaction> votes = new ArrayList<>();

@@ -76,9 +76,7 @@ class UpgradeCertificatesTest {
     assertThat(UPGRADE.certificate().stayers()).isEqualTo(committee(List.of(4), List.of()));
   }
 
-  /**
-   * Changes one byte at a time, over the whole certificate.
-   */
+  /** Changes one byte at a time, over the whole certificate. */
   @Test
   @Tag("slow")
   void everySingleByteThatIsChangedIsRefused() {
@@ -321,9 +319,7 @@ class UpgradeCertificatesTest {
         new Tampering("vote order", "Yes voter", f -> f.yes.add(0, f.yes.remove(3))));
   }
 
-  /**
-   * Signers are sorted and unique, so that one set of signers has only one encoding.
-   */
+  /** Signers are sorted and unique, so that one set of signers has only one encoding. */
   @ParameterizedTest
   @MethodSource("disorders")
   void signersInAnotherOrderOrTwiceMakeNoCertificate(Tampering disorder) {
@@ -376,9 +372,7 @@ class UpgradeCertificatesTest {
         .isInstanceOf(UpgradeVerdict.Refused.class);
   }
 
-  /**
-   * The public validators forge a certificate with every signature that they can create.
-   */
+  /** The public validators forge a certificate with every signature that they can create. */
   @Test
   void publicValidatorsAloneNeverMakeACertificate() {
     Committee c =
@@ -512,9 +506,7 @@ class UpgradeCertificatesTest {
     return out;
   }
 
-  /**
-   * A mutable copy of a certificate's parts, so that tests can change one at a time.
-   */
+  /** A mutable copy of a certificate's parts, so that tests can change one at a time. */
   private static final class Fields {
     GenesisHeader source;
     Committee committee;
@@ -550,9 +542,7 @@ class UpgradeCertificatesTest {
       commit = CommitCertificate.of(height, round, value, signatures);
     }
 
-    /**
-     * Encodes these parts as a certificate, even if the constructor would reject them.
-     */
+    /** Encodes these parts as a certificate, even if the constructor would reject them. */
     Bytes bytes() {
       CanonicalWriter out = new CanonicalWriter().message(1, source).message(2, committee);
       attestations.forEach(a -> out.message(3, a));

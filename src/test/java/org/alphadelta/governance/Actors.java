@@ -20,9 +20,7 @@ public final class Actors {
 
   private Actors() {}
 
-  /**
-   * Returns the key pair of validator {@code number}, counted from 1.
-   */
+  /** Returns the key pair of validator {@code number}, counted from 1. */
   public static KeyPair pair(int number) {
     return PAIRS.get(number - 1);
   }
@@ -36,7 +34,8 @@ public final class Actors {
   }
 
   /**
-   * Returns a committee of {@code governors} governors followed by {@code publics} public validators.
+   * Returns a committee of {@code governors} governors followed by {@code publics} public
+   * validators.
    */
   public static Committee committee(int governors, int publics) {
     List<Member> members = new ArrayList<>();

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ApprovalTest {
   /**
-   * The number of Yes votes needed from n governors is ceil(0.67 n). The table was computed by hand.
+   * The number of Yes votes needed from n governors is ceil(0.67 n). The table was computed by
+   * hand.
    */
   @ParameterizedTest
   @CsvSource({"1,1", "2,2", "3,3", "4,3", "5,4", "6,5", "7,5", "8,6", "9,7", "10,7"})
@@ -99,7 +100,8 @@ class ApprovalTest {
   }
 
   /**
-   * Tries every source committee of up to four, every target committee of up to four out of five, every set of Yes voters, and two minimums.
+   * Tries every source committee of up to four, every target committee of up to four out of five,
+   * every set of Yes voters, and two minimums.
    */
   @Test
   @Tag("slow")
@@ -127,9 +129,7 @@ class ApprovalTest {
     assertThat(approvals).isBetween(100L, cases / 2);
   }
 
-  /**
-   * Restates the approval rule independently, using fractions.
-   */
+  /** Restates the approval rule independently, using fractions. */
   private static boolean asWritten(
       ProposalTerms terms, Committee c, Committee n, Set<PublicKey> yes) {
     double governors = count(c, Role.GOVERNOR, c.keys());
@@ -154,7 +154,8 @@ class ApprovalTest {
   }
 
   /**
-   * Returns every committee of at most {@code most} of the first {@code of} validators, with every assignment of roles.
+   * Returns every committee of at most {@code most} of the first {@code of} validators, with every
+   * assignment of roles.
    */
   private static List<Committee> committees(int of, int most) {
     List<Committee> all = new ArrayList<>();

@@ -18,9 +18,7 @@ class GovernorStateTest {
   private static final Committee C = committee(4, 1);
   private static final Hash CHAIN = Polls.CHAIN.genesis();
 
-  /**
-   * The genesis computed from the parameter files at the moment the operator votes.
-   */
+  /** The genesis computed from the parameter files at the moment the operator votes. */
   private Optional<GenesisPairId> onDisk = Optional.empty();
 
   private final List<GovernorEvent> journal = new ArrayList<>();

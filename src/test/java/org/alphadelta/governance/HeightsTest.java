@@ -10,7 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests which transactions are accepted just below, at and just above each deadline. The proposal is created at height 10. Voting ends at 35, the notice at 51, the freeze height is 95 and the activation height is 100.
+ * Tests which transactions are accepted just below, at and just above each deadline. The proposal
+ * is created at height 10. Voting ends at 35, the notice at 51, the freeze height is 95 and the
+ * activation height is 100.
  */
 class HeightsTest {
   private static final String OK = "ok";

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests several open proposals with close activation heights. Members vote, change their votes and attest readiness, and proposers withdraw, each until the last possible height.
+ * Tests several open proposals with close activation heights. Members vote, change their votes and
+ * attest readiness, and proposers withdraw, each until the last possible height.
  */
 @Tag("slow")
 class OverlappingProposalsTest {
@@ -25,9 +26,7 @@ class OverlappingProposalsTest {
   private static final int LAST = 110;
   private static final Committee C = committee(4, 1);
 
-  /**
-   * The predictions made so far, which must come true.
-   */
+  /** The predictions made so far, which must come true. */
   private static final class Promises {
     private final Map<Hash, Boolean> couldPass = new HashMap<>();
     private Optional<Long> scheduled = Optional.empty();

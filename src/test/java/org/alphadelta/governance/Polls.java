@@ -14,14 +14,16 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * A fixture for the governance state of one Alpha chain. Each operation either must be accepted or returns its rejection.
+ * A fixture for the governance state of one Alpha chain. Each operation either must be accepted or
+ * returns its rejection.
  */
 final class Polls {
   static final ChainId CHAIN =
       new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.utf8("alpha genesis")));
 
   /**
-   * Voting 25, notice 16, freeze 5, horizon 1000, pause 10. A proposal created at height 10 can activate at height 100.
+   * Voting 25, notice 16, freeze 5, horizon 1000, pause 10. A proposal created at height 10 can
+   * activate at height 100.
    */
   static final ChainParameters PARAMETERS = new ChainParameters(400, 25, 16, 5, 1000, 10, 1);
 

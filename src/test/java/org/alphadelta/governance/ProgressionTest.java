@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ProgressionTest {
   /**
-   * All allowed upgrades up to generation 2, as source network, source generation, target network and target generation.
+   * All allowed upgrades up to generation 2, as source network, source generation, target network
+   * and target generation.
    */
   private static final List<String> ALLOWED =
       List.of(

@@ -23,7 +23,8 @@ class RatifierStateTest {
   }
 
   /**
-   * Returns the states after heights 10 to 110 of a history with an approved, a lapsed and a withdrawn proposal.
+   * Returns the states after heights 10 to 110 of a history with an approved, a lapsed and a
+   * withdrawn proposal.
    */
   private static List<GovernanceState> story() {
     List<GovernanceState> states = new ArrayList<>();

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests consensus rule 29 on seeded random histories: every accepted proposal can be approved, and every accepted proposal is eventually closed.
+ * Tests consensus rule 29 on seeded random histories: every accepted proposal can be approved, and
+ * every accepted proposal is eventually closed.
  */
 class StoredProposalsTest {
   private static final Committee C = committee(4, 1);
@@ -67,9 +68,7 @@ class StoredProposalsTest {
     assertThat(stored).isGreaterThan(SEEDS);
   }
 
-  /**
-   * Members send random transactions at every height, until no proposal can still be open.
-   */
+  /** Members send random transactions at every height, until no proposal can still be open. */
   private static Polls history(Random random, int seed) {
     Polls polls = new Polls(C);
     long sequence = 0;
@@ -147,9 +146,7 @@ class StoredProposalsTest {
     return v(1 + random.nextInt(6));
   }
 
-  /**
-   * Generates terms, some valid and some that could never pass, activate or start a chain.
-   */
+  /** Generates terms, some valid and some that could never pass, activate or start a chain. */
   private static ProposalTerms terms(Random random) {
     List<Integer> governors = new ArrayList<>();
     List<Integer> publics = new ArrayList<>();

@@ -86,7 +86,8 @@ class TallyTest {
   }
 
   /**
-   * Checks 400 random histories. If the tally says that a proposal cannot pass, it does not. Otherwise some continuation makes it pass.
+   * Checks 400 random histories. If the tally says that a proposal cannot pass, it does not.
+   * Otherwise some continuation makes it pass.
    */
   @Test
   @Tag("slow")

@@ -15,7 +15,8 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Builds valid proposal terms, so that tests can break one field at a time. The headers are derived from the other fields unless replaced.
+ * Builds valid proposal terms, so that tests can break one field at a time. The headers are derived
+ * from the other fields unless replaced.
  */
 public final class TermsBuilder {
   NetworkId sourceNetwork;

@@ -100,9 +100,7 @@ class BlockExecutorTest {
     assertThat(executor.known(head, certificate(judged))).isEmpty();
   }
 
-  /**
-   * Blocks beyond the cache limit are still validated, and executed again if they are decided.
-   */
+  /** Blocks beyond the cache limit are still validated, and executed again if they are decided. */
   @Test
   void sixtyFourExecutedBlocksAreRemembered() {
     List<Block> blocks = new ArrayList<>();
@@ -140,9 +138,7 @@ class BlockExecutorTest {
     return new Candidate(block.height(), block.hash(), block.canonical(), true);
   }
 
-  /**
-   * Returns a block for Alpha's next height, with this time or the earliest valid time.
-   */
+  /** Returns a block for Alpha's next height, with this time or the earliest valid time. */
   private Block built(long timeMillis) {
     return ((BuiltBlock.Built)
             BlockBuilder.build(

@@ -71,9 +71,7 @@ class ChainStateTest {
     assertThat(state.prove(new StateKey("credits.alpha", "nothing", "any"))).isEmpty();
   }
 
-  /**
-   * A malicious peer presents a leaf that is in the tree, but not on the key's path.
-   */
+  /** A malicious peer presents a leaf that is in the tree, but not on the key's path. */
   @Test
   void theAbsenceOfAValueThatExistsCannotBeProven() {
     ChainState state = upgraded().alpha.state();
@@ -132,7 +130,8 @@ class ChainStateTest {
   }
 
   /**
-   * {@code docs/state-proofs.md} offers these proofs as test vectors for verifiers in other languages.
+   * {@code docs/state-proofs.md} offers these proofs as test vectors for verifiers in other
+   * languages.
    */
   @Test
   void matchesThePublishedProofs() throws IOException {

@@ -133,7 +133,8 @@ class DeltaAnchorTest {
   }
 
   /**
-   * A departing validator never executes Alpha above the activation height, so it must reject such an anchor instead of waiting.
+   * A departing validator never executes Alpha above the activation height, so it must reject such
+   * an anchor instead of waiting.
    */
   @Test
   void aLeaverRefusesAnAnchorAboveTheActivationWithoutExecutingIt() {
@@ -190,7 +191,8 @@ class DeltaAnchorTest {
   }
 
   /**
-   * With random valid anchors, there is exactly one closing block, anchors never decrease, and Delta's committee follows Alpha's.
+   * With random valid anchors, there is exactly one closing block, anchors never decrease, and
+   * Delta's committee follows Alpha's.
    */
   @Test
   void anyChoiceOfValidAnchorsLeadsThroughExactlyOneClosingBlock() {
@@ -223,9 +225,7 @@ class DeltaAnchorTest {
         .build();
   }
 
-  /**
-   * Returns the block that a proposer builds if this is the latest Alpha block that it has.
-   */
+  /** Returns the block that a proposer builds if this is the latest Alpha block that it has. */
   private Block anchored(ChainHead head, AlphaBlock alpha) {
     Selection selection =
         Execution.select(

@@ -94,9 +94,7 @@ class ExecutionTest {
     assertThat(check(chains.alpha, sign(head.chain(), pair(1), 1, pay(v(9), 1)))).isEmpty();
   }
 
-  /**
-   * Covers all governance payloads: submitting, voting, attesting readiness and withdrawing.
-   */
+  /** Covers all governance payloads: submitting, voting, attesting readiness and withdrawing. */
   @Test
   void governanceIsFreeAndUsesUpASequenceNumber() {
     ProposalTerms terms = terms(20);

@@ -8,9 +8,7 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 
-/**
- * A mutable copy of a header's fields, so that tests can change one at a time.
- */
+/** A mutable copy of a header's fields, so that tests can change one at a time. */
 public final class Headers {
   public ChainId chain;
   public long height;

@@ -185,9 +185,7 @@ class LedgerTest {
     assertThat(store.headersRead).isLessThan(10);
   }
 
-  /**
-   * Alpha advances on its own thread while a Delta block is validated.
-   */
+  /** Alpha advances on its own thread while a Delta block is validated. */
   @Test
   void aSnapshotOfAlphaSeesNothingThatIsExecutedLater() {
     split();

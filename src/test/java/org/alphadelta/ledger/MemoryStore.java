@@ -5,9 +5,7 @@ import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 
-/**
- * An in-memory block store that also holds the state and counts header reads.
- */
+/** An in-memory block store that also holds the state and counts header reads. */
 final class MemoryStore extends SimStore {
   private Optional<ChainState> newest = Optional.empty();
   int headersRead;

@@ -33,12 +33,11 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 
 /**
- * In-memory Alpha and Delta chains of one generation. The fixture holds every key, so it builds, certifies and applies a block in one call.
+ * In-memory Alpha and Delta chains of one generation. The fixture holds every key, so it builds,
+ * certifies and applies a block in one call.
  */
 public final class TestChains {
-  /**
-   * Caches valid signatures, as a node does.
-   */
+  /** Caches valid signatures, as a node does. */
   public static final SignatureVerifier VERIFIER = new VerifiedSignatures(Ed25519.verifier());
 
   /** Voting 5, notice 8, freeze 2, horizon 100, pause 3, fee 1. */
@@ -94,9 +93,7 @@ public final class TestChains {
     view.blocks.add(new AlphaBlock(0, alpha.hash(), alpha.origin().founders(), Optional.empty()));
   }
 
-  /**
-   * Creates both chains for testnet g0. Every validator starts with {@link #START_BALANCE}.
-   */
+  /** Creates both chains for testnet g0. Every validator starts with {@link #START_BALANCE}. */
   public static List<ChainOrigin> origins(Committee committee, long deltaMin) {
     SortedMap<PublicKey, Account> accounts = new TreeMap<>();
     committee.keys().forEach(k -> accounts.put(k, new Account(START_BALANCE, 0)));
@@ -135,7 +132,8 @@ public final class TestChains {
   }
 
   /**
-   * Adds an Alpha block with these transactions, all of which must be valid. The first member proposes it.
+   * Adds an Alpha block with these transactions, all of which must be valid. The first member
+   * proposes it.
    */
   public CertifiedBlock alphaBlock(SignedTransaction... transactions) {
     CertifiedBlock block = certify(alpha, build(alpha, transactions));
@@ -198,9 +196,7 @@ public final class TestChains {
     }
   }
 
-  /**
-   * Returns a certificate signed by the smallest quorum of the head's committee.
-   */
+  /** Returns a certificate signed by the smallest quorum of the head's committee. */
   public static CertifiedBlock certify(ChainHead head, Block block) {
     int quorum = (int) Quorum.agreementNeeded(head.committee().size());
     return certify(head.chain(), block, head.committee().keys().subList(0, quorum));
@@ -225,9 +221,7 @@ public final class TestChains {
             .toList());
   }
 
-  /**
-   * Signs a transaction with the sender's next sequence number in the head's state.
-   */
+  /** Signs a transaction with the sender's next sequence number in the head's state. */
   public static SignedTransaction sign(ChainHead head, KeyPair sender, Payload payload) {
     return sign(
         head.chain(), sender, head.state().account(sender.publicKey()).nextSequence(), payload);
@@ -244,7 +238,8 @@ public final class TestChains {
   }
 
   /**
-   * Runs an upgrade. Validator 1 proposes the terms, the given validators vote Yes in the following block, and the chain advances to the activation height.
+   * Runs an upgrade. Validator 1 proposes the terms, the given validators vote Yes in the following
+   * block, and the chain advances to the activation height.
    */
   public Hash upgrade(ProposalTerms terms, List<Integer> yes) {
     SignedTransaction submit = sign(alpha, Actors.pair(1), new Payload.SubmitProposal(terms));

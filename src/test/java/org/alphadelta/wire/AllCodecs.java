@@ -26,21 +26,18 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 
 /**
- * Finds every production codec by scanning the classes, so that new codecs are tested automatically. A codec's message in the published schema is its type name in camel case.
+ * Finds every production codec by scanning the classes, so that new codecs are tested
+ * automatically. A codec's message in the published schema is its type name in camel case.
  */
 record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descriptor) {
   private static final Map<String, Descriptor> SCHEMA = schema();
 
-  /**
-   * Returns every message of the published schema, by name.
-   */
+  /** Returns every message of the published schema, by name. */
   static Map<String, Descriptor> messages() {
     return SCHEMA;
   }
 
-  /**
-   * Returns one element per codec, and one envelope per kind of frame.
-   */
+  /** Returns one element per codec, and one envelope per kind of frame. */
   static List<AllCodecs> list() {
     List<AllCodecs> found = new ArrayList<>();
     for (Class<?> holder : classes()) {
@@ -53,9 +50,7 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     return List.copyOf(found);
   }
 
-  /**
-   * Returns the name of a codec's message in the published schema.
-   */
+  /** Returns the name of a codec's message in the published schema. */
   static String message(Codec<?> codec) {
     return Arrays.stream(codec.type().split(" ", -1))
         .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
@@ -80,9 +75,7 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     }
   }
 
-  /**
-   * Returns all classes of this build, including its upgrade code.
-   */
+  /** Returns all classes of this build, including its upgrade code. */
   static List<Class<?>> classes() {
     Path root = Path.of(System.getProperty("adn.classes"));
     try (Stream<Path> files = Files.walk(root)) {
@@ -120,9 +113,7 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     return messages;
   }
 
-  /**
-   * Returns the compiled schema files, each after the files that it imports.
-   */
+  /** Returns the compiled schema files, each after the files that it imports. */
   private static Collection<FileDescriptor> files() {
     Path compiled =
         Path.of(System.getProperty("adn.classes")).resolveSibling("published-schema.binpb");
@@ -141,16 +132,12 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     }
   }
 
-  /**
-   * Returns a sample value of every record that the decoded type can be.
-   */
+  /** Returns a sample value of every record that the decoded type can be. */
   List<Canonical> samples(Samples samples) {
     return Samples.leaves(type).stream().map(leaf -> (Canonical) samples.of(leaf)).toList();
   }
 
-  /**
-   * Encodes a value with this codec.
-   */
+  /** Encodes a value with this codec. */
   Bytes encode(Object value) {
     return encode(codec, value);
   }
@@ -160,9 +147,7 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     return codec.encode((T) value);
   }
 
-  /**
-   * Decodes the bytes, or returns empty if they are rejected.
-   */
+  /** Decodes the bytes, or returns empty if they are rejected. */
   Optional<?> decode(Bytes input) {
     return codec.decode(input).toOptional();
   }

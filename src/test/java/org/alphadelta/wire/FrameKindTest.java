@@ -11,9 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests the entries of the frame table that other packages rely on.
- */
+/** Tests the entries of the frame table that other packages rely on. */
 class FrameKindTest {
   private static Set<FrameKind> of(Lane lane) {
     return Arrays.stream(FrameKind.values())

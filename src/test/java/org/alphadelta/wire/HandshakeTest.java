@@ -30,9 +30,7 @@ class HandshakeTest {
   private static final Wanted WANTED = new Wanted.Pair(PAIR);
   private static final Wanted UNKNOWN = new Wanted.Unknown(NetworkId.TESTNET, 0);
 
-  /**
-   * One side of a test connection. Tests can override any of its properties.
-   */
+  /** One side of a test connection. Tests can override any of its properties. */
   private record Node(
       String name,
       Wanted wanted,
@@ -98,9 +96,7 @@ class HandshakeTest {
     }
   }
 
-  /**
-   * The outcome of a handshake on both sides, with all messages sent.
-   */
+  /** The outcome of a handshake on both sides, with all messages sent. */
   private record Ending(HandshakeStep dialer, HandshakeStep listener, List<HandshakeMessage> said) {
     HandshakeResult dialerResult() {
       return ((HandshakeStep.Established) dialer).result();
@@ -479,9 +475,7 @@ class HandshakeTest {
             });
   }
 
-  /**
-   * Returns the listener's response to a proof that follows this hello.
-   */
+  /** Returns the listener's response to a proof that follows this hello. */
   private static HandshakeStep listening(Node node, Hello dialer, HandshakeMessage.Proof proof) {
     Handshake listener = node.side(Side.LISTENER, dialer.nodeKey());
     HandshakeStep.Continue greeted =
@@ -489,9 +483,7 @@ class HandshakeTest {
     return listener.on(greeted.state(), proof);
   }
 
-  /**
-   * Returns the listener's proof (0) or the dialer's proof (1) from a successful handshake.
-   */
+  /** Returns the listener's proof (0) or the dialer's proof (1) from a successful handshake. */
   private static HandshakeMessage.Proof proofOf(Ending ending, int index) {
     return ending.said().stream()
         .filter(HandshakeMessage.Proof.class::isInstance)
@@ -500,9 +492,7 @@ class HandshakeTest {
         .get(index);
   }
 
-  /**
-   * Exchanges encoded frames between two nodes until both have finished or neither sends more.
-   */
+  /** Exchanges encoded frames between two nodes until both have finished or neither sends more. */
   private static Ending connect(Node dialing, Node listening) {
     Handshake dialer = dialing.side(Side.DIALER, listening.nodeKey().publicKey());
     Handshake listener = listening.side(Side.LISTENER, dialing.nodeKey().publicKey());

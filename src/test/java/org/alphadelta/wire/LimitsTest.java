@@ -43,7 +43,8 @@ import org.alphadelta.ledger.sync.BlockSync;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the largest honest value of each type fits its size limit. A limit that rejects honest peers would halt the chain.
+ * Tests that the largest honest value of each type fits its size limit. A limit that rejects honest
+ * peers would halt the chain.
  */
 class LimitsTest {
   private static final Signature SIGNATURE = Signature.of(filled(Signature.LENGTH));
@@ -270,9 +271,7 @@ class LimitsTest {
         SIGNATURE);
   }
 
-  /**
-   * Returns distinct keys in ascending order.
-   */
+  /** Returns distinct keys in ascending order. */
   private static Stream<PublicKey> keys(int count) {
     return IntStream.range(0, count).mapToObj(LimitsTest::key).sorted();
   }

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that decoding any bytes gives either a rejection or a value that encodes to exactly those bytes.
+ * Tests that decoding any bytes gives either a rejection or a value that encodes to exactly those
+ * bytes.
  */
 class MalformedBytesTest {
   private static final int FEW = 300;

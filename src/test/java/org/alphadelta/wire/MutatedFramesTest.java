@@ -12,9 +12,7 @@ import org.alphadelta.core.codec.Decoded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Sends randomly mutated frames through the frame reader and the decoders.
- */
+/** Sends randomly mutated frames through the frame reader and the decoders. */
 @Tag("slow")
 class MutatedFramesTest {
   private static final int FRAMES = 1_000_000;

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that the published .proto files match the codecs, and that a parser generated from them reads and writes the same bytes.
+ * Tests that the published .proto files match the codecs, and that a parser generated from them
+ * reads and writes the same bytes.
  */
 class PublishedSchemaTest {
   private static final int ROUNDS = 40;
@@ -135,7 +136,8 @@ class PublishedSchemaTest {
   }
 
   /**
-   * The generated parser must accept everything that our decoder accepts, and write the same bytes back.
+   * The generated parser must accept everything that our decoder accepts, and write the same bytes
+   * back.
    */
   @ParameterizedTest
   @MethodSource("codecs")
@@ -193,7 +195,8 @@ class PublishedSchemaTest {
   }
 
   /**
-   * Java initializes a sealed interface with default methods before its subtypes, so its codec must not refer to their codec constants.
+   * Java initializes a sealed interface with default methods before its subtypes, so its codec must
+   * not refer to their codec constants.
    */
   @Test
   void aFamilyWithDefaultMethodsTakesNoCodecOfItsMembers() {

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests that every wire value survives encoding and decoding unchanged.
- */
+/** Tests that every wire value survives encoding and decoding unchanged. */
 class RoundTripTest {
   private static final int ROUNDS = 60;
 

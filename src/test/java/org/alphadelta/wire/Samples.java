@@ -19,7 +19,8 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.Manifest;
 
 /**
- * Generates seeded sample values of any record, enum or sealed type by reflection, so that new subtypes are sampled automatically.
+ * Generates seeded sample values of any record, enum or sealed type by reflection, so that new
+ * subtypes are sampled automatically.
  */
 public final class Samples {
   private static final int ATTEMPTS = 1000;
@@ -32,9 +33,7 @@ public final class Samples {
     this(seed, Map.of());
   }
 
-  /**
-   * Creates a sampler. {@code others} has the generators for types that are not records.
-   */
+  /** Creates a sampler. {@code others} has the generators for types that are not records. */
   public Samples(long seed, Map<Class<?>, Function<Samples, ?>> others) {
     this.random = new Random(seed);
     this.others = others;
@@ -44,9 +43,7 @@ public final class Samples {
     return type.cast(value(type, ""));
   }
 
-  /**
-   * Returns every record of a sealed type, in declaration order.
-   */
+  /** Returns every record of a sealed type, in declaration order. */
   public static List<Class<?>> leaves(Class<?> family) {
     List<Class<?>> leaves = new ArrayList<>();
     if (!family.isSealed()) {

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Parses protobuf bytes into a tree of fields, so that tests can write them back with a single defect. It is independent of the production decoder.
+ * Parses protobuf bytes into a tree of fields, so that tests can write them back with a single
+ * defect. It is independent of the production decoder.
  */
 final class WireTree {
   /** One field: a number, bytes, or a nested tree. */
@@ -46,7 +47,8 @@ final class WireTree {
   }
 
   /**
-   * Returns the non-canonical encodings of these bytes that a lenient parser would still read as the same value.
+   * Returns the non-canonical encodings of these bytes that a lenient parser would still read as
+   * the same value.
    */
   static Map<String, byte[]> spoiled(Descriptor type, byte[] source) {
     Map<String, byte[]> spoiled = new LinkedHashMap<>();
@@ -198,9 +200,7 @@ final class WireTree {
     return 1 + fields.stream().filter(Leaf::isMessage).mapToInt(f -> count(f.children)).sum();
   }
 
-  /**
-   * Returns the n-th nested message in byte order, counted from 1.
-   */
+  /** Returns the n-th nested message in byte order, counted from 1. */
   private static Leaf nth(List<Leaf> fields, int n) {
     int left = n;
     for (Leaf leaf : fields) {

@@ -27,7 +27,8 @@ import org.alphadelta.core.chain.Committee;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that every collection a peer can grow is bounded (consensus rule 13). The stories cover future-round votes, double votes and next-height messages; this class covers the rest.
+ * Tests that every collection a peer can grow is bounded (consensus rule 13). The stories cover
+ * future-round votes, double votes and next-height messages; this class covers the rest.
  */
 class BoundsTest {
   private static final int MANY = 1_000;
@@ -177,9 +178,7 @@ class BoundsTest {
     assertThat(evidence).isEqualTo(HeightState.MAX_ACCUSATIONS);
   }
 
-  /**
-   * Creates the state of a height with four validators.
-   */
+  /** Creates the state of a height with four validators. */
   static HeightState height() {
     Committee committee = Stage.committee(4);
     Driver.Setup setup = new Driver.Setup(1, committee, Proposers.ROTATING, Optional.empty());

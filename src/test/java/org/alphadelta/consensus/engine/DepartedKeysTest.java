@@ -20,7 +20,8 @@ import org.alphadelta.core.Signature;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests evidence against departed keys. There are four validators, and validator 1 left the chain after block 5.
+ * Tests evidence against departed keys. There are four validators, and validator 1 left the chain
+ * after block 5.
  */
 class DepartedKeysTest {
   private static final int DEPARTED = 1;

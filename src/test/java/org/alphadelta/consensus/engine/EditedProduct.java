@@ -24,7 +24,8 @@ import javax.tools.ToolProvider;
 import org.alphadelta.consensus.SourceEdit;
 
 /**
- * An in-memory copy of the production code with source edits applied. It reloads all our classes, including tests and tools, so that they use the edited classes.
+ * An in-memory copy of the production code with source edits applied. It reloads all our classes,
+ * including tests and tools, so that they use the edited classes.
  */
 public final class EditedProduct extends ClassLoader {
   private static final String OURS = "org.alphadelta.";
@@ -42,7 +43,9 @@ public final class EditedProduct extends ClassLoader {
 
   /**
    * Applies the edits and compiles the result.
-   * @throws IllegalStateException if an edit does not match its source, or the result does not compile
+   *
+   * @throws IllegalStateException if an edit does not match its source, or the result does not
+   *     compile
    */
   public static EditedProduct of(List<SourceEdit> edits) {
     Map<Class<?>, String> sources = new LinkedHashMap<>();
@@ -100,7 +103,8 @@ public final class EditedProduct extends ClassLoader {
   }
 
   /**
-   * The class path holds only the real production classes, because no edited class refers to a library.
+   * The class path holds only the real production classes, because no edited class refers to a
+   * library.
    */
   private static String classPath() {
     try {
@@ -138,9 +142,7 @@ public final class EditedProduct extends ClassLoader {
     }
   }
 
-  /**
-   * Collects the compiler's output in memory.
-   */
+  /** Collects the compiler's output in memory. */
   private static final class Memory extends ForwardingJavaFileManager<JavaFileManager> {
     private final Map<String, Code> written = new TreeMap<>();
 

@@ -34,7 +34,8 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 
 /**
- * The fixture for engine stories. It runs one engine on a fake log and signing state, which record the order of calls and can simulate power loss and disk failure. Signatures are cheap hashes.
+ * The fixture for engine stories. It runs one engine on a fake log and signing state, which record
+ * the order of calls and can simulate power loss and disk failure. Signatures are cheap hashes.
  */
 public final class EngineStage {
   public static final ChainId CHAIN =
@@ -63,7 +64,9 @@ public final class EngineStage {
 
   /**
    * Creates the fixture.
-   * @param self this validator's index; an index out of range creates an observer with a non-member key
+   *
+   * @param self this validator's index; an index out of range creates an observer with a non-member
+   *     key
    */
   public EngineStage(int validators, int self) {
     List<Member> members = new ArrayList<>();
@@ -116,17 +119,13 @@ public final class EngineStage {
     return this;
   }
 
-  /**
-   * Makes all later messages refer to this height.
-   */
+  /** Makes all later messages refer to this height. */
   public EngineStage start(long next) {
     height = next;
     return on(new EngineInput.StartHeight(next, committee));
   }
 
-  /**
-   * Starts height 1 and lets enough members respond to the height query that signing can start.
-   */
+  /** Starts height 1 and lets enough members respond to the height query that signing can start. */
   public EngineStage ready() {
     List<Effect> all = new ArrayList<>(start(1).effects);
     for (int i = 0; i < 3; i++) {
@@ -164,16 +163,12 @@ public final class EngineStage {
     return this;
   }
 
-  /**
-   * Creates a proposal of a new value.
-   */
+  /** Creates a proposal of a new value. */
   public SignedProposal proposal(int round, Hash value, int proposer) {
     return proposal(round, value, Optional.empty(), proposer);
   }
 
-  /**
-   * Creates a re-proposal of an earlier value.
-   */
+  /** Creates a re-proposal of an earlier value. */
   SignedProposal proposedAgain(int round, Hash value, int validRound, int proposer) {
     return proposal(round, value, Optional.of(validRound), proposer);
   }
@@ -206,9 +201,7 @@ public final class EngineStage {
     return effects;
   }
 
-  /**
-   * Returns the consensus messages that were broadcast in the last step.
-   */
+  /** Returns the consensus messages that were broadcast in the last step. */
   public List<ConsensusMessage> broadcasts() {
     return effects.stream()
         .filter(e -> e instanceof Effect.Broadcast)
@@ -248,25 +241,19 @@ public final class EngineStage {
     return this;
   }
 
-  /**
-   * Makes every later call to the log and the signing state fail.
-   */
+  /** Makes every later call to the log and the signing state fail. */
   public EngineStage failingDisk() {
     failing = true;
     return this;
   }
 
-  /**
-   * Simulates a power loss, which drops all unsynced data.
-   */
+  /** Simulates a power loss, which drops all unsynced data. */
   public EngineStage powerLoss() {
     buffered.clear();
     return restart();
   }
 
-  /**
-   * Simulates a power loss right after the last signature became durable.
-   */
+  /** Simulates a power loss right after the last signature became durable. */
   public EngineStage powerLossAfterSignature() {
     return logCutTo(durableAtSignature).powerLoss();
   }
@@ -279,9 +266,7 @@ public final class EngineStage {
     return this;
   }
 
-  /**
-   * Truncates the log to this many entries.
-   */
+  /** Truncates the log to this many entries. */
   public EngineStage logCutTo(int entries) {
     durable.subList(entries, durable.size()).clear();
     return this;

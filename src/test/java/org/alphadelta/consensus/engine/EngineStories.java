@@ -29,9 +29,7 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.codec.Decoded;
 import org.junit.jupiter.api.Test;
 
-/**
- * Stories about the engine's handling of peer messages and its responses.
- */
+/** Stories about the engine's handling of peer messages and its responses. */
 public class EngineStories {
   private static final Optional<Hash> VALUE_A = Optional.of(A);
   private static final Optional<Hash> NIL = Optional.empty();
@@ -96,9 +94,7 @@ public class EngineStories {
     assertThat(logged(stage)).isEqualTo(before + 1);
   }
 
-  /**
-   * Relaying another member's old votes does not use up that member's quota.
-   */
+  /** Relaying another member's old votes does not use up that member's quota. */
   @Test
   void rule13_aPeerCannotUseUpAnotherPeersQuota() {
     EngineStage stage = new EngineStage(4, 3).ready();
@@ -157,9 +153,7 @@ public class EngineStories {
     assertThat(stage.effects()).filteredOn(e -> e instanceof Effect.EvidenceFound).hasSize(1);
   }
 
-  /**
-   * One member sends more future-round messages than its quota allows.
-   */
+  /** One member sends more future-round messages than its quota allows. */
   private static void floods(EngineStage stage, int validator) {
     for (int i = 0; i < 10 * PeerLimits.MAX_FUTURE_MESSAGES; i++) {
       stage.hearsVotes(VoteType.PREVOTE, 10_000 + i, NIL, validator);
@@ -243,7 +237,8 @@ public class EngineStories {
   }
 
   /**
-   * The votes of validators 0 and 1 are already verified. Each certificate differs from them in one detail.
+   * The votes of validators 0 and 1 are already verified. Each certificate differs from them in one
+   * detail.
    */
   @Test
   void rule17_aHeldVoteVouchesForNoOtherKeyBytesOrSignature() {
@@ -274,9 +269,7 @@ public class EngineStories {
     assertThat(refusals(stage)).as("%s", forged).containsExactly("certificate-bad-signature");
   }
 
-  /**
-   * A known polka need not be verified again, but the proposal's own signature must be.
-   */
+  /** A known polka need not be verified again, but the proposal's own signature must be. */
   @Test
   void rule17_aKnownPolkaVouchesForNoOtherProposal() {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PRECOMMIT, 0);
@@ -382,9 +375,7 @@ public class EngineStories {
         .anyMatch(e -> e instanceof Effect.Schedule s && s.timeout().kind() == TimeoutKind.REPAIR);
   }
 
-  /**
-   * The ledger keeps only a few postponed candidates, so it may have dropped this one.
-   */
+  /** The ledger keeps only a few postponed candidates, so it may have dropped this one. */
   @Test
   void rule10_aCandidateWithoutVerdictIsJudgedAgainInEveryRoundThatNeedsIt() {
     EngineStage stage = new EngineStage(4, 3).ready();
@@ -398,7 +389,8 @@ public class EngineStories {
   }
 
   /**
-   * A block whose time is ahead of the local clock is postponed, but other validators may already be locked on it.
+   * A block whose time is ahead of the local clock is postponed, but other validators may already
+   * be locked on it.
    */
   @Test
   void rule26_aValueThatAQuorumVotedForIsJudgedAgainWhateverTheClockSays() {

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests the legal and illegal transitions between the phases of a height.
- */
+/** Tests the legal and illegal transitions between the phases of a height. */
 class HeightStateTest {
   @Test
   void aHeightBeginsByReadingItsLog() {

@@ -4,9 +4,7 @@ import java.util.List;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Hash;
 
-/**
- * Extracts the messages and effects of an engine's last step, for assertions in stories.
- */
+/** Extracts the messages and effects of an engine's last step, for assertions in stories. */
 public final class Said {
   private Said() {}
 

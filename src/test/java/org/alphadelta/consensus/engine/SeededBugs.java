@@ -253,16 +253,12 @@ public enum SeededBugs {
     return mistake;
   }
 
-  /**
-   * Returns the production code with this bug compiled in.
-   */
+  /** Returns the production code with this bug compiled in. */
   public EditedProduct product() {
     return EditedProduct.of(edits);
   }
 
-  /**
-   * Returns whether a story tests the rule that this bug breaks.
-   */
+  /** Returns whether a story tests the rule that this bug breaks. */
   public boolean breaksRuleOf(String story) {
     return Stream.of(rule.split(", "))
         .map(r -> r.startsWith("L") ? r : r.startsWith("(") ? "addition" : "rule" + r + "_")

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Checks that every seeded bug still applies to the current sources and is detected.
- */
+/** Checks that every seeded bug still applies to the current sources and is detected. */
 @Tag("slow")
 class SourceEditTest {
   @ParameterizedTest

@@ -15,7 +15,9 @@ import org.alphadelta.consensus.round.VoteCount;
 import org.alphadelta.consensus.round.VoteKeeper;
 
 /**
- * Compares the specification's vote bookkeeper with our vote keeper after every vote: rounds, counts, voters and equivocations. It tracks the data that ours does not keep, namely conflicting votes and emitted thresholds.
+ * Compares the specification's vote bookkeeper with our vote keeper after every vote: rounds,
+ * counts, voters and equivocations. It tracks the data that ours does not keep, namely conflicting
+ * votes and emitted thresholds.
  */
 final class BookkeeperComparison {
   private final TraceTally tally;

@@ -22,7 +22,8 @@ import org.alphadelta.core.Hash;
 import org.junit.jupiter.api.Test;
 
 /**
- * Stories about the engine's durability: what is synced when, what is resent after a restart, and when the engine stops (consensus rules 19 to 25).
+ * Stories about the engine's durability: what is synced when, what is resent after a restart, and
+ * when the engine stops (consensus rules 19 to 25).
  */
 public class CrashStories {
   private static final Optional<Hash> VALUE_A = Optional.of(A);
@@ -39,7 +40,8 @@ public class CrashStories {
   }
 
   /**
-   * Without the polka, its proposal in round 1 would have no effect, and with one silent member the chain would stall. The earlier response has already synced its prevote.
+   * Without the polka, its proposal in round 1 would have no effect, and with one silent member the
+   * chain would stall. The earlier response has already synced its prevote.
    */
   @Test
   void rule19_aLockComesBackWithItsPolkaWhereverThePowerFails() {
@@ -54,9 +56,7 @@ public class CrashStories {
     assertThat(proposals(stage)).allMatch(p -> p.polka().isPresent());
   }
 
-  /**
-   * The re-proposal may have no effect, for example if nobody has its polka any more.
-   */
+  /** The re-proposal may have no effect, for example if nobody has its polka any more. */
   @Test
   void rule5_theProposerOfAnOldValueHasATimerToo() {
     EngineStage stage = new EngineStage(4, 1).ready().hearsProposal(0, BODY_A);
@@ -142,9 +142,7 @@ public class CrashStories {
     assertThat(stage.current().view().orElseThrow().step()).isEqualTo(Step.PRECOMMIT);
   }
 
-  /**
-   * The inputs for a precommit were synced, but the precommit was never signed.
-   */
+  /** The inputs for a precommit were synced, but the precommit was never signed. */
   @Test
   void rule22_votesDueFromTheReplayAreSentAfterTheExchange() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
@@ -269,7 +267,8 @@ public class CrashStories {
   }
 
   /**
-   * A validator that passed a height without signing must still query its peers at the height where it first signs.
+   * A validator that passed a height without signing must still query its peers at the height where
+   * it first signs.
    */
   @Test
   void rule25_theExchangeIsOfTheHeightThatIsSigned() {

@@ -21,9 +21,7 @@ import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.core.Hash;
 import org.junit.jupiter.api.Test;
 
-/**
- * Stories about how the engine ends a height and starts the next.
- */
+/** Stories about how the engine ends a height and starts the next. */
 public class HeightStories {
   private static final Optional<Hash> VALUE_A = Optional.of(A);
   private static final Optional<Hash> VALUE_B = Optional.of(B);
@@ -89,9 +87,7 @@ public class HeightStories {
     assertThat(stage.effects()).isEmpty();
   }
 
-  /**
-   * Sets up validator 3 of four. A has been proposed, and this validator finds it invalid.
-   */
+  /** Sets up validator 3 of four. A has been proposed, and this validator finds it invalid. */
   private static EngineStage refusedA() {
     EngineStage stage = new EngineStage(4, 3).ready();
     stage.hears(
@@ -102,9 +98,7 @@ public class HeightStories {
     return stage;
   }
 
-  /**
-   * Sets up validator 3 of four, which has locked A and decided it in round 0.
-   */
+  /** Sets up validator 3 of four, which has locked A and decided it in round 0. */
   private static EngineStage decidedA() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2);
@@ -136,9 +130,7 @@ public class HeightStories {
     assertThat(stage.votesSaid()).isEmpty();
   }
 
-  /**
-   * More than a third are Byzantine, so there is a second quorum. The first decision stands.
-   */
+  /** More than a third are Byzantine, so there is a second quorum. The first decision stands. */
   @Test
   void L51_anotherQuorumChangesNoDecision() {
     EngineStage stage = decidedA();
@@ -163,9 +155,7 @@ public class HeightStories {
     assertThat(timers(stage)).contains(new Timeout(2, 0, TimeoutKind.PROPOSE));
   }
 
-  /**
-   * If the old lock survived, the validator would prevote nil for B.
-   */
+  /** If the old lock survived, the validator would prevote nil for B. */
   @Test
   void L53_theNextHeightBeginsUnlocked() {
     EngineStage stage = decidedA().start(2).hearsProposal(0, BODY_B);
@@ -173,9 +163,7 @@ public class HeightStories {
         .containsExactly(new Vote(VoteType.PREVOTE, 2, 0, VALUE_B, stage.keys.get(3)));
   }
 
-  /**
-   * If the old valid value survived, the proposer would not request a new block.
-   */
+  /** If the old valid value survived, the proposer would not request a new block. */
   @Test
   void L53_theNextHeightBeginsWithoutValidValue() {
     EngineStage stage = new EngineStage(4, 0).ready();
@@ -273,9 +261,7 @@ public class HeightStories {
         .toList();
   }
 
-  /**
-   * Returns the prevotes of the first three validators at height 1.
-   */
+  /** Returns the prevotes of the first three validators at height 1. */
   private static List<VoteSignature> signatures(
       EngineStage stage, int round, Optional<Hash> value) {
     return IntStream.range(0, 3)

@@ -10,12 +10,12 @@ import org.alphadelta.consensus.round.VoteKeeper;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Reconstructs the votes that a validator received before it started a height. The trace only counts these deliveries, so this class searches for votes that explain the specification's first input. It tries all sent votes first, then groups by round and type.
+ * Reconstructs the votes that a validator received before it started a height. The trace only
+ * counts these deliveries, so this class searches for votes that explain the specification's first
+ * input. It tries all sent votes first, then groups by round and type.
  */
 public record Inbox(Committee committee, List<SignedVote> possible, int deliveries) {
-  /**
-   * The maximum number of groups, because the search tries every subset.
-   */
+  /** The maximum number of groups, because the search tries every subset. */
   private static final int MAX_GROUPS = 12;
 
   public List<SignedVote> before(JsonNode first) {
@@ -51,7 +51,8 @@ public record Inbox(Committee committee, List<SignedVote> possible, int deliveri
   }
 
   /**
-   * The specification starts with a decision if it has a precommit quorum. Otherwise it starts in the last round with any quorum, or in round 0.
+   * The specification starts with a decision if it has a precommit quorum. Otherwise it starts in
+   * the last round with any quorum, or in round 0.
    */
   private boolean explains(List<SignedVote> votes, JsonNode first) {
     VoteKeeper keeper = VoteKeeper.of(committee);

@@ -69,7 +69,10 @@ public final class KeeperTraces {
   }
 
   /**
-   * Recognizes the known differences. The specification repeats a skip and reports it before a precommit quorum; ours reports it once and afterwards (consensus rule 4). It also reports a threshold for a vote that does not count, and ours does not (consensus rule 2). Neither reports such a threshold again later.
+   * Recognizes the known differences. The specification repeats a skip and reports it before a
+   * precommit quorum; ours reports it once and afterwards (consensus rule 4). It also reports a
+   * threshold for a vote that does not count, and ours does not (consensus rule 2). Neither reports
+   * such a threshold again later.
    */
   private static final class Differences {
     private final SortedSet<String> ours = new TreeSet<>();

@@ -19,7 +19,8 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * One validator in a replayed trace: our driver, and the outputs of both drivers since the last comparison.
+ * One validator in a replayed trace: our driver, and the outputs of both drivers since the last
+ * comparison.
  */
 public final class Replica {
   public final String address;
@@ -46,9 +47,7 @@ public final class Replica {
     this.driver = driver;
   }
 
-  /**
-   * Starts a new height with a new driver.
-   */
+  /** Starts a new height with a new driver. */
   public void begin(Driver next) {
     close();
     driver = next;
@@ -62,7 +61,8 @@ public final class Replica {
   }
 
   /**
-   * A trace may end while the specification's driver has internal inputs left. Ours must have produced all its outputs so far.
+   * A trace may end while the specification's driver has internal inputs left. Ours must have
+   * produced all its outputs so far.
    */
   public void end() {
     if (!unfinished) {
@@ -130,7 +130,9 @@ public final class Replica {
   }
 
   /**
-   * The specification accepts a commit certificate even if it contains an equivocator's second vote. Our node does that in block sync, not in the driver, so this method applies paper line 49 directly.
+   * The specification accepts a commit certificate even if it contains an equivocator's second
+   * vote. Our node does that in block sync, not in the driver, so this method applies paper line 49
+   * directly.
    */
   private void sync() {
     for (Vote vote : committed) {
@@ -152,7 +154,8 @@ public final class Replica {
   }
 
   /**
-   * Undoes the adoption of a late polka, which only our driver does (addition (b) to the paper). It is always the last action of a step.
+   * Undoes the adoption of a late polka, which only our driver does (addition (b) to the paper). It
+   * is always the last action of a step.
    */
   private static Driver withoutLatePolka(RoundState before, Driver d) {
     RoundState after = d.round();
@@ -206,7 +209,8 @@ public final class Replica {
   }
 
   /**
-   * Compares both drivers. If the specification's driver was interrupted, the next comparison covers this step too.
+   * Compares both drivers. If the specification's driver was interrupted, the next comparison
+   * covers this step too.
    */
   public void close() {
     if (state.isEmpty() || unfinished) {

@@ -22,7 +22,9 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 
 /**
- * The fixture for driver stories. Validators are numbered from 0 in committee order, the height is 1, and validator r mod n proposes round r. Outputs are compared as text, ignoring requests for missing bodies.
+ * The fixture for driver stories. Validators are numbered from 0 in committee order, the height is
+ * 1, and validator r mod n proposes round r. Outputs are compared as text, ignoring requests for
+ * missing bodies.
  */
 public final class Stage {
   public static final Hash A = Sha256.plain(Bytes.utf8("a"));
@@ -51,9 +53,7 @@ public final class Stage {
                 Optional.of(keys.get(self))));
   }
 
-  /**
-   * Sets up validator 3 of four, in round 0.
-   */
+  /** Sets up validator 3 of four, in round 0. */
   public static Stage ofFour() {
     return new Stage(4, 3).on(new DriverInput.Act(true));
   }
@@ -77,16 +77,12 @@ public final class Stage {
     return on(new DriverInput.Validated(value, valid ? new Validity.Valid() : INVALID));
   }
 
-  /**
-   * Proposes a new value from this round's proposer.
-   */
+  /** Proposes a new value from this round's proposer. */
   public Stage proposal(int round, Hash value) {
     return proposal(round, value, Optional.empty());
   }
 
-  /**
-   * Proposes an earlier value again from this round's proposer.
-   */
+  /** Proposes an earlier value again from this round's proposer. */
   public Stage proposedAgain(int round, Hash value, int validRound) {
     return proposal(round, value, Optional.of(validRound));
   }
@@ -107,9 +103,7 @@ public final class Stage {
     return votes(VoteType.PRECOMMIT, round, value, validators);
   }
 
-  /**
-   * Delivers these votes and collects all their outputs.
-   */
+  /** Delivers these votes and collects all their outputs. */
   private Stage votes(VoteType type, int round, Optional<Hash> value, int... validators) {
     List<String> all = new ArrayList<>();
     for (int i : validators) {
@@ -159,9 +153,7 @@ public final class Stage {
     return this;
   }
 
-  /**
-   * Enters this round and waits for its proposal.
-   */
+  /** Enters this round and waits for its proposal. */
   public Stage enters(int round) {
     return says("arm PROPOSE round " + round).is(round, Step.PROPOSE);
   }
@@ -197,9 +189,7 @@ public final class Stage {
     return this;
   }
 
-  /**
-   * This node precommits and locks A in round 0. All other validators time out into round 1.
-   */
+  /** This node precommits and locks A in round 0. All other validators time out into round 1. */
   public Stage lockedOnA() {
     return judged(B, true)
         .proposed()
@@ -214,9 +204,7 @@ public final class Stage {
     return judged(A, true).proposal(0, A);
   }
 
-  /**
-   * The other validators precommit nil in this round, and the precommit timer expires.
-   */
+  /** The other validators precommit nil in this round, and the precommit timer expires. */
   public Stage failed(int round) {
     return precommits(round, NIL, 0, 1, 2).elapses(TimeoutKind.PRECOMMIT, round);
   }

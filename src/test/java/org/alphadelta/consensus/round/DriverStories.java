@@ -21,7 +21,8 @@ import org.alphadelta.consensus.message.VoteType;
 import org.junit.jupiter.api.Test;
 
 /**
- * Stories for each line of Algorithm 1, and for the rules of vote counting, locking and round skipping.
+ * Stories for each line of Algorithm 1, and for the rules of vote counting, locking and round
+ * skipping.
  */
 public class DriverStories {
   @Test
@@ -122,9 +123,7 @@ public class DriverStories {
     Stage.ofFour().lockedOnA().proposedAgain(1, A, 0).says("prevote A round 1");
   }
 
-  /**
-   * The validator is locked on B in round 1. A is proposed again with its polka from round 0.
-   */
+  /** The validator is locked on B in round 1. A is proposed again with its polka from round 0. */
   @Test
   void L29L32_anEarlierPolkaDoesNotUnlock() {
     Stage.ofFour()
@@ -511,7 +510,8 @@ public class DriverStories {
   }
 
   /**
-   * Validator 0 equivocates: it prevotes nil to this node and A to validator 1, which locks A. This node counts the nil, so it learns of the polka only from validator 1's certificate.
+   * Validator 0 equivocates: it prevotes nil to this node and A to validator 1, which locks A. This
+   * node counts the nil, so it learns of the polka only from validator 1's certificate.
    */
   @Test
   void additionB_aHiddenLockIsDissolved() {

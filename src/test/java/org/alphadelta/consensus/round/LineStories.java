@@ -17,7 +17,8 @@ import org.alphadelta.core.chain.Committee;
 import org.junit.jupiter.api.Test;
 
 /**
- * Stories for the remaining parts of Algorithm 1: how a height and a round start, that each step is left only once, and rules that span several lines.
+ * Stories for the remaining parts of Algorithm 1: how a height and a round start, that each step is
+ * left only once, and rules that span several lines.
  */
 public class LineStories {
   @Test

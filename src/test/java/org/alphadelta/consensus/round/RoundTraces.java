@@ -12,9 +12,7 @@ import org.alphadelta.consensus.message.Step;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 
-/**
- * Replays traces of the specification's round state machine against {@link RoundState}.
- */
+/** Replays traces of the specification's round state machine against {@link RoundState}. */
 public final class RoundTraces {
   private static final Hash NIL = Itf.id("nil");
 
@@ -61,9 +59,7 @@ public final class RoundTraces {
     }
   }
 
-  /**
-   * Recognizes inputs that occur in the traces but that our driver can never produce.
-   */
+  /** Recognizes inputs that occur in the traces but that our driver can never produce. */
   private boolean excused(RoundState state, RoundInput input) {
     if (state.step() == Step.DECIDED) {
       return true;
@@ -81,7 +77,8 @@ public final class RoundTraces {
   private record Theirs(List<String> said, RoundState state) {}
 
   /**
-   * Recognizes the only accepted differences on such inputs. The specification restarts a timer where ours does nothing, prevotes nil in any step, and continues after a decision.
+   * Recognizes the only accepted differences on such inputs. The specification restarts a timer
+   * where ours does nothing, prevotes nil in any step, and continues after a decision.
    */
   private static Theirs theirs(RoundState s, RoundInput input, String self) {
     if (input instanceof RoundInput.InvalidProposalAndPolkaPrevious) {
@@ -120,7 +117,8 @@ public final class RoundTraces {
   }
 
   /**
-   * Applies an input as the specification does. An impossible input changes nothing, and a lock from round -1 does not block a new value.
+   * Applies an input as the specification does. An impossible input changes nothing, and a lock
+   * from round -1 does not block a new value.
    */
   private static RoundState.Transition applied(RoundState state, RoundInput input) {
     Optional<RoundValue> none = state.locked().filter(l -> l.round() < ours(0));
@@ -140,9 +138,7 @@ public final class RoundTraces {
         s.height(), s.round(), s.step(), locked, s.valid(), s.prevoteArmed(), s.precommitArmed());
   }
 
-  /**
-   * The specification can act in round -1, so our rounds are numbered one higher.
-   */
+  /** The specification can act in round -1, so our rounds are numbered one higher. */
   private static int ours(JsonNode theirRound) {
     return ours(Itf.number(theirRound));
   }
@@ -232,9 +228,7 @@ public final class RoundTraces {
     };
   }
 
-  /**
-   * A valid round of -1 means none, and never counts as an earlier round.
-   */
+  /** A valid round of -1 means none, and never counts as an earlier round. */
   private static int earlier(JsonNode theirRound) {
     return Itf.number(theirRound) < 0 ? Integer.MAX_VALUE : ours(theirRound);
   }
@@ -251,9 +245,7 @@ public final class RoundTraces {
         : new RoundInput.Elapsed(new Timeout(height, ours(round), kind));
   }
 
-  /**
-   * Formats the specification's output as text, including height and sender where present.
-   */
+  /** Formats the specification's output as text, including height and sender where present. */
   static List<String> output(JsonNode union) {
     JsonNode v = Itf.value(union);
     return switch (Itf.tag(union)) {
@@ -289,7 +281,8 @@ public final class RoundTraces {
   }
 
   /**
-   * Formats our outputs in the same way, converting heights and rounds to the specification's numbering.
+   * Formats our outputs in the same way, converting heights and rounds to the specification's
+   * numbering.
    */
   private static List<String> words(List<RoundOutput> outputs, long height, String self) {
     List<String> words = new ArrayList<>();

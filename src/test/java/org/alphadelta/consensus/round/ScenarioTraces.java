@@ -19,7 +19,9 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 
 /**
- * Replays traces of several validators. The specification's driver handles an external input in several internal steps, and ours in one. Outputs and state are therefore compared just before each validator's next external input.
+ * Replays traces of several validators. The specification's driver handles an external input in
+ * several internal steps, and ours in one. Outputs and state are therefore compared just before
+ * each validator's next external input.
  */
 public final class ScenarioTraces {
   private final TraceTally tally;
@@ -30,9 +32,7 @@ public final class ScenarioTraces {
   private Proposers proposers = Proposers.ROTATING;
   private String name = "";
 
-  /**
-   * A vote that an honest validator sent.
-   */
+  /** A vote that an honest validator sent. */
   record Sent(SignedVote vote, JsonNode spec) {}
 
   public ScenarioTraces(TraceTally tally) {
@@ -192,7 +192,8 @@ public final class ScenarioTraces {
   }
 
   /**
-   * Votes that were sent but never delivered individually may have been in the inbox before the height started.
+   * Votes that were sent but never delivered individually may have been in the inbox before the
+   * height started.
    */
   private void preload(Replica v, JsonNode first) {
     List<SignedVote> possible =

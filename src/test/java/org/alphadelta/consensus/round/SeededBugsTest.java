@@ -24,8 +24,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Introduces known bugs one at a time and expects the Twins runs and the simulation to detect them. {@link SourceEditTest} does the same for the stories.
- * <p>The full table in {@code docs/seeded-bugs.md} takes minutes. {@code -Dseeded-bugs.out=FILE} writes it, and {@code -Dseeded-bugs.only=A,B} selects bugs.
+ * Introduces known bugs one at a time and expects the Twins runs and the simulation to detect them.
+ * {@link SourceEditTest} does the same for the stories.
+ *
+ * <p>The full table in {@code docs/seeded-bugs.md} takes minutes. {@code -Dseeded-bugs.out=FILE}
+ * writes it, and {@code -Dseeded-bugs.only=A,B} selects bugs.
  */
 @Tag("slow")
 class SeededBugsTest {
@@ -71,18 +74,14 @@ class SeededBugsTest {
     }
   }
 
-  /**
-   * The first Twins schedules must detect these bugs.
-   */
+  /** The first Twins schedules must detect these bugs. */
   @ParameterizedTest
   @EnumSource(names = {"LOCK_FORGOTTEN", "NO_POLKA_CARRIED", "NO_EXCHANGE", "NO_REPAIR"})
   void twinsNotice(SeededBugs bug) {
     assertThat(Net.TWINS.notices(bug.product())).isNotEmpty();
   }
 
-  /**
-   * The first simulation seeds must detect these bugs.
-   */
+  /** The first simulation seeds must detect these bugs. */
   @ParameterizedTest
   @EnumSource(
       names = {

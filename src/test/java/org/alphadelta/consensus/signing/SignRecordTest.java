@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Table tests of what a key may sign, given what it has already signed (consensus rules 21, 24 and 28).
+ * Table tests of what a key may sign, given what it has already signed (consensus rules 21, 24 and
+ * 28).
  */
 class SignRecordTest {
   private static final PublicKey KEY = KeeperTraces.key("signer");
@@ -41,9 +42,7 @@ class SignRecordTest {
 
   private static final SignRecord FRESH = SignRecord.fresh(EngineStage.CHAIN, KEY);
 
-  /**
-   * A signing state after a prevote for A in round 2 of height 5.
-   */
+  /** A signing state after a prevote for A in round 2 of height 5. */
   private static final SignRecord PREVOTED = FRESH.signed(vote(PREVOTE, 5, 2, VALUE_A));
 
   static Stream<Arguments> table() {
@@ -149,7 +148,8 @@ class SignRecordTest {
 
   @ParameterizedTest(name = "{0}: {3}")
   @MethodSource("table")
-  void decidesEachSigningRequest(String what, SignRecord record, OwnMessage wanted, String expected) {
+  void decidesEachSigningRequest(
+      String what, SignRecord record, OwnMessage wanted, String expected) {
     SigningVerdict verdict = record.judge(wanted);
     assertThat(word(verdict)).isEqualTo(expected);
     if (verdict instanceof SigningVerdict.Repeat(Signature again)) {
@@ -180,7 +180,8 @@ class SignRecordTest {
   }
 
   /**
-   * A signature contradicts the record if it is above the watermark, or at the watermark with different content.
+   * A signature contradicts the record if it is above the watermark, or at the watermark with
+   * different content.
    */
   @Test
   void isContradictedByWhatItHasNotSigned() {

@@ -16,7 +16,8 @@ import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the mempool limits that many senders reach together, or that one sender reaches through many members.
+ * Tests the mempool limits that many senders reach together, or that one sender reaches through
+ * many members.
  */
 class PoolCapacityTest {
   private static final Hash PROPOSAL = Sha256.plain(Bytes.EMPTY);

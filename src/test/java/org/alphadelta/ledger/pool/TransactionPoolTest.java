@@ -218,9 +218,7 @@ class TransactionPoolTest {
     assertThat(pool.candidates()).containsExactly(pay(2, 0, 1));
   }
 
-  /**
-   * Compares the mempool with {@link Execution#select} after random operations.
-   */
+  /** Compares the mempool with {@link Execution#select} after random operations. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   @Tag("slow")
@@ -243,7 +241,8 @@ class TransactionPoolTest {
   }
 
   /**
-   * Picks some pending transactions, or conflicting transactions with the same sender and sequence number.
+   * Picks some pending transactions, or conflicting transactions with the same sender and sequence
+   * number.
    */
   private SignedTransaction[] include(Random random) {
     List<SignedTransaction> waiting = pool.candidates();

@@ -30,9 +30,7 @@ class StatePartitionerTest {
         .toList();
   }
 
-  /**
-   * The keys have the same length as real state keys.
-   */
+  /** The keys have the same length as real state keys. */
   private static Bytes key(int i) {
     return Bytes.utf8(Sha256.plain(Bytes.utf8("key " + i)).hex());
   }
@@ -71,9 +69,7 @@ class StatePartitionerTest {
         .allMatch(chunk -> chunk.canonical().length() <= StateChunk.MAX_BYTES);
   }
 
-  /**
-   * An attacker chooses keys whose paths share a long prefix.
-   */
+  /** An attacker chooses keys whose paths share a long prefix. */
   @Test
   void aCrowdedPartOfTheTreeIsDividedFurther() {
     List<Leaf> crowded =
@@ -109,7 +105,8 @@ class StatePartitionerTest {
   }
 
   /**
-   * The root does not prove entry counts, so a false count must not get an honest peer's chunk rejected.
+   * The root does not prove entry counts, so a false count must not get an honest peer's chunk
+   * rejected.
    */
   @Test
   void aFalseNumberOfEntriesDoesNotRefuseTheRightChunkAndNeverHidesOne() {

@@ -31,9 +31,7 @@ class StateTreeTest {
     return entries;
   }
 
-  /**
-   * Computes the root directly from its definition, without a tree.
-   */
+  /** Computes the root directly from its definition, without a tree. */
   private static Hash root(List<StateNode.Leaf> leaves, int depth) {
     if (leaves.size() < 2) {
       return leaves.isEmpty() ? Hash.of(new byte[Hash.LENGTH]) : leaves.get(0).hash();
@@ -89,9 +87,7 @@ class StateTreeTest {
         .isEqualTo(root);
   }
 
-  /**
-   * An in-memory store that counts its reads and writes.
-   */
+  /** An in-memory store that counts its reads and writes. */
   private static final class Nodes {
     final Map<Long, StateNode> kept = new HashMap<>();
     int reads;

@@ -227,7 +227,7 @@ class SignerOnAFailingDiskTest {
         String where = fault + " at operation " + at + ", seed " + seed;
         if (life.isPresent()) {
           assertThat(life.get().stopped).as(where).isPresent();
-          assertThat(life.get().stopped.get()).as(where).contains("failed");
+          assertThat(life.get().stopped.get()).as(where).contains("cannot read or write");
           life.get().staysSilent();
         }
         FaultyDisk next = seed < 0 ? disk.afterKill() : disk.afterPowerLoss(new Random(seed));
