@@ -27,17 +27,7 @@ class LivenessOracleTest {
           SimulatedGenesis.quiet(ALL, 0),
           head -> false,
           new SimWorld.Instruments(new VerificationCache(true), Engines.REAL, EventLog.NONE));
-  private final HonestNode node =
-      new HonestNode(
-          world,
-          new Listener() {
-            @Override
-            public void decided(HonestNode node, SimWorld world, CommitCertificate certificate) {}
-
-            @Override
-            public void refused() {}
-          },
-          0);
+  private final HonestNode node = new HonestNode(world, (decider, chain, certificate) -> {}, 0);
 
   @Test
   void acceptsADecisionWithinTheBound() {

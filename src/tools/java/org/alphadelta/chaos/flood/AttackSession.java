@@ -39,9 +39,7 @@ final class AttackSession {
 
   private final LiveMember victim;
   private final GenesisPairId pair;
-  private final InetAddress from;
-  private final KeyPair nodeKey;
-  private final Optional<Signer> validator;
+  private final Attacker attacker;
   private final CountDownLatch over;
   private final AtomicLong handled;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
@@ -57,9 +55,7 @@ final class AttackSession {
       AtomicLong handled) {
     this.victim = victim;
     this.pair = pair;
-    this.from = attacker.from();
-    this.nodeKey = attacker.nodeKey();
-    this.validator = attacker.validator();
+    this.attacker = attacker;
     this.over = over;
     this.handled = handled;
   }
@@ -100,7 +96,7 @@ final class AttackSession {
       disconnect();
       throw new IOException("the burst has ended");
     }
-    socket.bind(new InetSocketAddress(from, 0));
+    socket.bind(new InetSocketAddress(attacker.from(), 0));
     return socket;
   }
 
@@ -114,7 +110,8 @@ final class AttackSession {
 
   /** Connects to the victim's peer port and completes the handshake. */
   WireClient handshake() throws IOException {
-    return WireClient.dial(socket(), victim.p2pPort(), pair, nodeKey, validator);
+    return WireClient.dial(
+        socket(), victim.p2pPort(), pair, attacker.nodeKey(), attacker.validator());
   }
 
   /**

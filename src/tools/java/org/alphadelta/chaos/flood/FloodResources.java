@@ -2,10 +2,10 @@ package org.alphadelta.chaos.flood;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -103,7 +103,7 @@ final class FloodResources {
       case GENESIS_REQUESTS -> FloodFrames.requests(chunks(), FrameKind.GENESIS_CHUNK, 0);
       case PARAMETERS_REQUESTS ->
           FloodFrames.requests(
-              repeated(new GenesisMessage.ParametersRequest(parameters)),
+              requests(i -> new GenesisMessage.ParametersRequest(parameters)),
               FrameKind.PARAMETERS_RESPONSE,
               0);
       case BAD_TRANSACTIONS -> FloodFrames.unsolicited(transactions.badSignatures());
@@ -130,25 +130,20 @@ final class FloodResources {
     };
   }
 
-  private static List<PeerMessage> repeated(PeerMessage message) {
-    return Collections.nCopies(REQUESTS, message);
+  private static List<PeerMessage> requests(IntFunction<PeerMessage> request) {
+    return IntStream.range(0, REQUESTS).mapToObj(request).toList();
   }
 
   private static List<PeerMessage> blocks() {
-    List<PeerMessage> all = new ArrayList<>();
-    for (int i = 0; i < REQUESTS; i++) {
-      ChainKind kind = ChainKind.values()[i % 2];
-      all.add(new PeerMessage.BlocksRequest(kind, 1 + i / 2, MOST_BLOCKS));
-    }
-    return all;
+    return requests(i -> new PeerMessage.BlocksRequest(chain(i), 1 + i / 2, MOST_BLOCKS));
   }
 
   private List<PeerMessage> chunks() {
-    List<PeerMessage> all = new ArrayList<>();
-    for (int i = 0; i < REQUESTS; i++) {
-      all.add(new GenesisMessage.GenesisChunkRequest(pair(), ChainKind.values()[i % 2], 0));
-    }
-    return all;
+    return requests(i -> new GenesisMessage.GenesisChunkRequest(pair(), chain(i), 0));
+  }
+
+  private static ChainKind chain(int request) {
+    return ChainKind.values()[request % 2];
   }
 
   /** Returns one sample frame for most message kinds that an untrusted peer may send. */

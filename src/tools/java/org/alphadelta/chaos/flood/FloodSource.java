@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedVote;
@@ -85,14 +86,10 @@ final class FloodSource {
     return made;
   }
 
-  private interface Maker {
-    void make(ByteArrayOutputStream out);
-  }
-
-  private byte[] batch(Maker maker) {
+  private byte[] batch(Consumer<ByteArrayOutputStream> maker) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (int i = 0; i < BATCH; i++) {
-      maker.make(out);
+      maker.accept(out);
       made++;
     }
     return out.toByteArray();
@@ -160,9 +157,7 @@ final class FloodSource {
   }
 
   private Optional<Hash> anyValue() {
-    byte[] hash = new byte[Hash.LENGTH];
-    random.nextBytes(hash);
-    return Optional.of(Hash.of(hash));
+    return Optional.of(FloodStatements.anyHash(random));
   }
 
   private Vote vote(long height, int round, Optional<Hash> value) {

@@ -86,7 +86,7 @@ final class FloodStatements {
     List<SignedAttestation> all = new ArrayList<>();
     for (KeyPair untrusted : untrustedPeers.subList(0, PER_FRAME)) {
       PublicKey author = random.nextBoolean() ? governor : untrusted.publicKey();
-      Manifest manifest = new Manifest(1 + random.nextInt(1000), List.of(anyHash()));
+      Manifest manifest = new Manifest(1 + random.nextInt(1000), List.of(anyHash(random)));
       Attestation attestation = new Attestation(pair, manifest, manifest, author);
       all.add(new SignedAttestation(attestation, untrusted.sign(attestation.signingBytes())));
     }
@@ -109,7 +109,7 @@ final class FloodStatements {
             new BlockProposal(
                 working.applyAsLong(kind) + above,
                 random.nextInt(3),
-                anyHash(),
+                anyHash(random),
                 Optional.empty(),
                 author.publicKey());
         byte[] body = new byte[BODY_BYTES];
@@ -129,7 +129,7 @@ final class FloodStatements {
     return all;
   }
 
-  private Hash anyHash() {
+  static Hash anyHash(Random random) {
     byte[] hash = new byte[Hash.LENGTH];
     random.nextBytes(hash);
     return Hash.of(hash);

@@ -139,11 +139,11 @@ final class ByzantineNode implements SimPeer {
   }
 
   private void answer(int to, PeerMessage.BlocksRequest request) {
-    PeerMessage honest = BlockResponse.blocks(ledger.store(), world.kind, request);
-    if (misbehavior != Misbehavior.BAD_SYNC) {
+    PeerMessage.BlocksResponse honest = ledger.respond(request);
+    if (misbehavior == Misbehavior.BAD_SYNC) {
+      respondDishonestly(to, honest.decode().orThrow());
+    } else {
       send(to, honest);
-    } else if (honest instanceof PeerMessage.BlocksResponse response) {
-      respondDishonestly(to, response.decode().orThrow());
     }
   }
 

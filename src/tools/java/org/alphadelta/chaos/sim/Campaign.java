@@ -7,8 +7,12 @@ import java.util.List;
  *
  * <p>Every hundredth seed runs a second time without the verification cache and must produce the
  * same trace.
+ *
+ * @param split whether each seed simulates an upgrade. The seed then determines the number of
+ *     heights.
+ * @param events the event log. It is only useful with one seed, because seeds run in parallel.
  */
-final class Campaign {
+record Campaign(Seeds seeds, int heights, Engines engines, boolean split, EventLog events) {
   private static final int UNCACHED_EVERY = 100;
 
   /**
@@ -38,36 +42,13 @@ final class Campaign {
    */
   record Seeds(long first, int count, boolean clustered) {}
 
-  private final long firstSeed;
-  private final int seeds;
-  private final int heights;
-  private final Engines engines;
-  private final boolean split;
-  private final boolean clustered;
-  private final EventLog events;
-
   Campaign(long firstSeed, int seeds, int heights, Engines engines) {
     this(new Seeds(firstSeed, seeds, false), heights, engines, false, EventLog.NONE);
   }
 
-  /**
-   * @param split whether each seed simulates an upgrade. The seed then determines the number of
-   *     heights.
-   * @param events the event log. It is only useful with one seed, because seeds run in parallel.
-   */
-  Campaign(Seeds seeds, int heights, Engines engines, boolean split, EventLog events) {
-    this.split = split;
-    this.clustered = seeds.clustered();
-    this.events = events;
-    this.firstSeed = seeds.first();
-    this.seeds = seeds.count();
-    this.heights = heights;
-    this.engines = engines;
-  }
-
   Result run() {
     long start = System.nanoTime();
-    List<Simulation.Outcome> outcomes = Parallel.map(seeds, i -> run(firstSeed + i));
+    List<Simulation.Outcome> outcomes = Parallel.map(seeds.count(), i -> run(seeds.first() + i));
     return sum(outcomes, (System.nanoTime() - start) / 1e9);
   }
 
@@ -85,18 +66,18 @@ final class Campaign {
   }
 
   private Simulation.Outcome run(long seed, boolean caching, EventLog log) {
+    SimulationPlan plan =
+        SimulationPlan.of(seed, split ? 1 : heights).onMachines(seeds.clustered());
     return split
-        ? SplitSimulation.run(
-            SplitPlan.of(SimulationPlan.of(seed, 1).onMachines(clustered)), caching, engines, log)
-        : Simulation.run(
-            SimulationPlan.of(seed, heights).onMachines(clustered), caching, engines, log);
+        ? SplitSimulation.run(SplitPlan.of(plan), caching, engines, log)
+        : Simulation.run(plan, caching, engines, log);
   }
 
   private Result sum(List<Simulation.Outcome> outcomes, double seconds) {
     Trace all = new Trace();
     outcomes.forEach(o -> all.add(o.traceHash()));
     return new Result(
-        seeds,
+        seeds.count(),
         outcomes.stream().mapToLong(Simulation.Outcome::heights).sum(),
         outcomes.stream().mapToLong(Simulation.Outcome::heights).max().orElse(0),
         outcomes.stream().mapToLong(Simulation.Outcome::events).sum(),

@@ -23,22 +23,12 @@ import org.alphadelta.ledger.Block;
  * Signs any message for a Byzantine validator, with no double-signing protection. It also forges
  * messages in the names of other validators.
  */
-final class ForgingSigner {
+record ForgingSigner(SimWorld world, Signer signer, Random random) {
   /**
    * The index of a key that belongs to no committee. The largest simulated committee has 13
    * members.
    */
   private static final int NON_MEMBER = 15;
-
-  private final SimWorld world;
-  private final Signer signer;
-  private final Random random;
-
-  ForgingSigner(SimWorld world, Signer signer, Random random) {
-    this.world = world;
-    this.signer = signer;
-    this.random = random;
-  }
 
   ConsensusMessage.VoteMessage vote(VoteType type, long height, int round, Optional<Hash> value) {
     return under(new Vote(type, height, round, value, signer.publicKey()));

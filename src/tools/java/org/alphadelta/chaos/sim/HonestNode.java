@@ -141,10 +141,6 @@ final class HonestNode {
     simulation.decided(this, chain.world(), block.certificate());
   }
 
-  void refused() {
-    simulation.refused();
-  }
-
   /**
    * Stops the process and restarts it from an old disk backup. The node may then refuse to
    * continue. A clustered validator instead loses its seat holder, and its database is rolled back.

@@ -86,7 +86,7 @@ final class HonestSync {
         ask();
       }
     } else if (message instanceof PeerMessage.BlocksRequest request) {
-      world.send(index, from, BlockResponse.blocks(ledger.store(), world.kind, request));
+      world.send(index, from, ledger.respond(request));
     } else if (message instanceof PeerMessage.BlocksResponse response) {
       sync.answered(from, response.decode().orThrow(), head(), world.time.now());
       takeOffered();

@@ -101,12 +101,11 @@ final class HonestVoter {
         world.note(index, () -> "has evidence against n" + world.index(e.evidence().offender()));
         world.observer.onEvidence(index, e.evidence());
       }
-      case Effect.PeerRefused e -> {
-        world.note(
-            index,
-            () -> "rejects a message from " + e.peer().name() + ": " + e.reason().sentence());
-        node.refused();
-      }
+      case Effect.PeerRefused e ->
+          world.note(
+              index,
+              () -> "rejects a message from " + e.peer().name() + ": " + e.reason().sentence());
+
       case Effect.SigningRefused e ->
           world.note(index, () -> "refuses to sign: " + e.reason().sentence());
       case Effect.SafetyStop e -> chain.stop(e.reason());

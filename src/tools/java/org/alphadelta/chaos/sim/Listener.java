@@ -6,7 +6,4 @@ import org.alphadelta.consensus.message.CommitCertificate;
 interface Listener {
   /** Called when a node has stored a block of the given chain. */
   void decided(HonestNode node, SimWorld world, CommitCertificate certificate);
-
-  /** Called when a node has rejected a peer's message. */
-  void refused();
 }

@@ -12,10 +12,8 @@ import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 
@@ -43,9 +41,9 @@ final class ObservedVotes {
 
   void add(SignedVote signed) {
     Vote vote = signed.vote();
-    Round round = rounds.computeIfAbsent(vote.round(), r -> new Round());
+    Round round = round(vote.round());
     if (round.known.contains(vote)
-        || !genuine(vote.validator(), vote.signingBytes(chain), signed.signature())) {
+        || !verifier.verify(vote.validator(), vote.signingBytes(chain), signed.signature())) {
       return;
     }
     round.known.add(vote);
@@ -61,37 +59,33 @@ final class ObservedVotes {
 
   void add(SignedProposal signed) {
     BlockProposal proposal = signed.proposal();
-    Round round = rounds.computeIfAbsent(proposal.round(), r -> new Round());
+    Round round = round(proposal.round());
     if (!round.proposals.contains(proposal)
-        && genuine(proposal.proposer(), proposal.signingBytes(chain), signed.signature())) {
+        && verifier.verify(proposal.proposer(), proposal.signingBytes(chain), signed.signature())) {
       round.proposals.add(proposal);
     }
   }
 
-  private boolean genuine(PublicKey key, Bytes bytes, Signature signature) {
-    return verifier.verify(key, bytes, signature);
+  List<BlockProposal> proposals(int round) {
+    return round(round).proposals;
   }
 
-  List<BlockProposal> proposals(int round) {
-    return rounds.containsKey(round) ? rounds.get(round).proposals : List.of();
+  private Round round(int number) {
+    return rounds.computeIfAbsent(number, any -> new Round());
   }
 
   /** Returns the validators that prevoted this value in this round. */
   SortedSet<PublicKey> prevoters(int round, Hash value) {
-    return rounds.containsKey(round)
-        ? rounds.get(round).prevotes.getOrDefault(value, Collections.emptySortedSet())
-        : Collections.emptySortedSet();
+    return round(round).prevotes.getOrDefault(value, Collections.emptySortedSet());
   }
 
   /** Returns the validators that precommitted a value or nil in this round. */
   SortedSet<PublicKey> precommitters(int round) {
-    return rounds.containsKey(round)
-        ? rounds.get(round).precommitters
-        : Collections.emptySortedSet();
+    return round(round).precommitters;
   }
 
   /** Returns the validators that prevoted or precommitted in this round. */
   SortedSet<PublicKey> voters(int round) {
-    return rounds.containsKey(round) ? rounds.get(round).voters : Collections.emptySortedSet();
+    return round(round).voters;
   }
 }

@@ -23,11 +23,7 @@ final class SelectiveSender {
    */
   void split(ConsensusMessage one, ConsensusMessage two) {
     side = random.nextInt(8) == 0 ? random.nextLong() : side;
-    for (int to = 0; to < world.plan.validators(); to++) {
-      if (to != index) {
-        world.send(index, to, (side >> to & 1) == 0 ? one : two);
-      }
-    }
+    world.others(index).forEach(to -> world.send(index, to, (side >> to & 1) == 0 ? one : two));
   }
 
   /** Picks a new subset for {@link #split}. */
@@ -41,13 +37,9 @@ final class SelectiveSender {
    */
   void toOneVictim(ConsensusMessage one, ConsensusMessage other) {
     int victim = random.nextInt(world.plan.validators());
-    for (int to = 0; to < world.plan.validators(); to++) {
-      if (to != index) {
-        ConsensusMessage said = to == victim || world.byzantine(to) ? one : other;
-        int receiver = to;
-        long delay = to == victim ? lastMoment() : 1;
-        world.time.after(delay, () -> world.send(index, receiver, said));
-      }
+    for (int to : world.others(index).toArray()) {
+      ConsensusMessage message = to == victim || world.byzantine(to) ? one : other;
+      world.time.after(to == victim ? lastMoment() : 1, () -> world.send(index, to, message));
     }
   }
 

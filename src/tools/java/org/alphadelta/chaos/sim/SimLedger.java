@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.sim;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.wire.PeerMessage;
 
 /**
  * One simulated node's ledger for one chain. It applies the real block rules to the blocks that the
@@ -58,6 +60,11 @@ final class SimLedger {
     return store;
   }
 
+  PeerMessage.BlocksResponse respond(PeerMessage.BlocksRequest request) {
+    return new PeerMessage.BlocksResponse(
+        world.kind, store.answer(request.from(), request.count()));
+  }
+
   BlockExecutor.Verdict judge(BlockExecutor.Candidate candidate) {
     return executor.judge(candidate, head, now());
   }
@@ -90,8 +97,7 @@ final class SimLedger {
   }
 
   private Optional<Block> buildOn(AlphaView view, PublicKey self) {
-    return built(
-        new BlockExecutor(view, world.cache).build(head, self, java.util.List.of(), now()));
+    return built(new BlockExecutor(view, world.cache).build(head, self, List.of(), now()));
   }
 
   private static Optional<Block> built(BuiltBlock result) {
@@ -108,14 +114,14 @@ final class SimLedger {
             head.nextHeight(),
             head.timeMillis() + 1,
             head.hash(),
-            Block.transactionRoot(java.util.List.of()),
+            Block.transactionRoot(List.of()),
             head.state().root(),
             old.hash(),
             old.hash(),
             self,
             Optional.empty(),
             head.anchor()),
-        java.util.List.of());
+        List.of());
   }
 
   LedgerStep step(CertifiedBlock block) {

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.alphadelta.consensus.engine.EngineConfig;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.Proposers;
@@ -32,7 +33,10 @@ import org.alphadelta.wire.PeerMessage;
  */
 final class SimWorld {
   static final Timeouts TIMEOUTS = new Timeouts(300, 150, 150, 700, 150);
-  private static final List<KeyPair> KEYS = keys();
+  private static final List<KeyPair> KEYS =
+      IntStream.range(0, 16)
+          .mapToObj(i -> KeyPair.ofSeed(Sha256.tagged("sim/key", Bytes.utf8("" + i)).bytes()))
+          .toList();
 
   final SimulationPlan plan;
   final VirtualTime time;
@@ -135,21 +139,13 @@ final class SimWorld {
     return KEYS.get(index);
   }
 
-  static Member member(int index) {
-    return member(index, Role.GOVERNOR);
-  }
-
   static Member member(int index, Role role) {
     return new Member(KEYS.get(index).publicKey(), role);
   }
 
   /** Returns a committee of the first {@code size} keys. */
   static Committee committee(int size) {
-    List<Member> members = new ArrayList<>();
-    for (int i = 0; i < size; i++) {
-      members.add(member(i));
-    }
-    return Committee.of(members);
+    return Committee.of(IntStream.range(0, size).mapToObj(i -> member(i, Role.GOVERNOR)).toList());
   }
 
   java.util.SortedSet<PublicKey> honest() {
@@ -183,6 +179,11 @@ final class SimWorld {
     return -1;
   }
 
+  /** Returns the indices of all nodes except this one, in ascending order. */
+  IntStream others(int node) {
+    return IntStream.range(0, plan.validators()).filter(other -> other != node);
+  }
+
   EngineConfig config() {
     return new EngineConfig(chain, TIMEOUTS, Proposers.ROTATING);
   }
@@ -190,11 +191,7 @@ final class SimWorld {
   void broadcast(int from, ConsensusMessage message) {
     Optional<Packet.Consensus> packet = packet(from, message);
     packet.ifPresent(p -> note(from, () -> "broadcasts " + text.packet(p)));
-    for (int to = 0; to < plan.validators(); to++) {
-      if (to != from && packet.isPresent()) {
-        post(from, to, packet.get());
-      }
-    }
+    packet.ifPresent(p -> others(from).forEach(to -> post(from, to, p)));
   }
 
   void send(int from, int to, ConsensusMessage message) {
@@ -231,31 +228,21 @@ final class SimWorld {
 
   void broadcast(int from, PeerMessage message) {
     Optional<Packet.Sync> packet = Packet.of(message);
-    for (int to = 0; to < plan.validators(); to++) {
-      if (to != from && packet.isPresent()) {
-        post(from, to, packet.get());
-      }
-    }
+    packet.ifPresent(p -> others(from).forEach(to -> post(from, to, p)));
   }
 
   /** Reconnects a node to all its peers, as happens after a start. */
   void link(int node) {
-    for (int other = 0; other < plan.validators(); other++) {
-      if (other != node) {
-        peers.get(other).linked(node);
-        peers.get(node).linked(other);
-      }
+    for (int other : others(node).toArray()) {
+      peers.get(other).linked(node);
+      peers.get(node).linked(other);
     }
   }
 
   /** Reconnects all nodes to each other. */
   void relink() {
     for (int node = 0; node < plan.validators(); node++) {
-      for (int other = 0; other < plan.validators(); other++) {
-        if (other != node) {
-          peers.get(node).linked(other);
-        }
-      }
+      others(node).forEach(peers.get(node)::linked);
     }
   }
 
@@ -284,13 +271,5 @@ final class SimWorld {
     if (!sent) {
       note(from, () -> "loses a message to n" + to + ": " + text.packet(packet));
     }
-  }
-
-  private static List<KeyPair> keys() {
-    List<KeyPair> keys = new ArrayList<>();
-    for (int i = 0; i < 16; i++) {
-      keys.add(KeyPair.ofSeed(Sha256.tagged("sim/key", Bytes.utf8("" + i)).bytes()));
-    }
-    return List.copyOf(keys);
   }
 }

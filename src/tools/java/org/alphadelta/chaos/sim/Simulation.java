@@ -50,7 +50,6 @@ public final class Simulation implements Listener {
       int doubleSignatures,
       long heights,
       long events,
-      int refused,
       int splits,
       int restored,
       int stopped,
@@ -66,7 +65,6 @@ public final class Simulation implements Listener {
           doubleSignatures,
           heights,
           events,
-          refused,
           splits,
           restored,
           stopped,
@@ -95,7 +93,6 @@ public final class Simulation implements Listener {
   private long deadline;
   private boolean recovering;
   private boolean restored;
-  private int refused;
 
   private Simulation(
       SimulationPlan plan, VerificationCache cache, Engines engines, EventLog events) {
@@ -175,7 +172,6 @@ public final class Simulation implements Listener {
         world.observer.doubleSignatures(),
         lowest(),
         events,
-        refused,
         0,
         (int) honest.stream().filter(HonestNode::wasRestored).count(),
         (int) honest.stream().filter(HonestNode::gone).count(),
@@ -283,10 +279,5 @@ public final class Simulation implements Listener {
     if (lowest() >= recoveryHeight) {
       recovering = false;
     }
-  }
-
-  @Override
-  public void refused() {
-    refused++;
   }
 }

@@ -25,7 +25,6 @@ final class SplitSimulation implements Listener {
   private final SplitOperators operators;
   private final List<LivenessOracle> livenessOracles = new ArrayList<>();
   private final FaultSchedule faults;
-  private int refused;
 
   private SplitSimulation(
       SplitPlan plan, VerificationCache cache, Engines engines, EventLog events) {
@@ -92,7 +91,6 @@ final class SplitSimulation implements Listener {
         worlds.all().stream().mapToInt(w -> w.observer.doubleSignatures()).sum(),
         worlds.all().stream().mapToLong(w -> w.oracle.head().height()).sum(),
         events,
-        refused,
         oracle.approved() ? 1 : 0,
         (int) operators.honest().stream().filter(HonestNode::wasRestored).count(),
         (int) operators.honest().stream().filter(HonestNode::gone).count(),
@@ -161,10 +159,5 @@ final class SplitSimulation implements Listener {
     if (world != worlds.alpha && certificate.height() == 1 || last) {
       faults.milestone();
     }
-  }
-
-  @Override
-  public void refused() {
-    refused++;
   }
 }

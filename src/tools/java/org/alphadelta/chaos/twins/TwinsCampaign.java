@@ -6,7 +6,7 @@ import org.alphadelta.chaos.sim.Engines;
 import org.alphadelta.chaos.sim.Parallel;
 
 /** Runs every {@code step}th Twins schedule of a range, in parallel on all cores. */
-final class TwinsCampaign {
+record TwinsCampaign(int first, int end, int step, Engines engines) {
   private static final int MAX_REPORTED = 20;
 
   record Bad(int schedule, List<String> violations) {}
@@ -14,18 +14,6 @@ final class TwinsCampaign {
   record Result(int schedules, int violations, int undecided, double seconds, List<Bad> bad) {}
 
   private record Part(int schedules, int violations, int undecided, List<Bad> bad) {}
-
-  private final int first;
-  private final int end;
-  private final int step;
-  private final Engines engines;
-
-  TwinsCampaign(int first, int end, int step, Engines engines) {
-    this.first = first;
-    this.end = end;
-    this.step = step;
-    this.engines = engines;
-  }
 
   Result run() {
     long start = System.nanoTime();
