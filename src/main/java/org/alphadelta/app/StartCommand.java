@@ -47,12 +47,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "start",
     description = "Run a node until it is stopped.",
-    footer = {
-      "Examples:",
-      "  adn start --home node1",
-      "  adn start --archive --home node1/archive",
-      ""
-    })
+    footer = {"  adn start --home node1", "  adn start --archive --home node1/archive"})
 final class StartCommand extends AdnCommand {
   private final CliContext context;
   private final Disk disk;

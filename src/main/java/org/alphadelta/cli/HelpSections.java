@@ -30,7 +30,8 @@ public final class HelpSections {
     // Do not wrap the examples, because a wrapped command cannot be copied into a shell.
     sections.put(
         UsageMessageSpec.SECTION_KEY_FOOTER,
-        help -> String.join("\n", help.commandSpec().usageMessage().footer()) + "\n");
+        help ->
+            "Examples:\n" + String.join("\n", help.commandSpec().usageMessage().footer()) + "\n\n");
     sections.replaceAll((key, section) -> help -> render(section, help));
     command.setHelpSectionMap(sections);
   }

@@ -48,8 +48,8 @@ public final class HomeFiles {
     if (!home.exists()) {
       throw OperatorError.usage(
           home.root()
-              + " is not a node's home: it has no config/adn.conf. Check the path, or "
-              + "create a home with 'adn init'.");
+              + " is not a node's home: it has no config/adn.conf. Check the path, or create a "
+              + "home with 'adn init'.");
     }
     return home;
   }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "clean",
     description = "Delete the directories of runs that have ended.",
-    footer = {"Examples:", "  adn testnet clean --yes", ""})
+    footer = "  adn testnet clean --yes")
 final class CleanCommand extends AdnCommand {
   private static final Pattern RUN = Pattern.compile("[0-9]{8}-[0-9]{6}(-[0-9]{1,3})?");
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "init",
     description = "Make keys, homes and genesis of a network, and start nothing.",
-    footer = {"Examples:", "  adn testnet init", "  adn testnet init --block-interval-ms 1000", ""})
+    footer = {"  adn testnet init", "  adn testnet init --block-interval-ms 1000"})
 final class InitNetworkCommand extends AdnCommand {
   private final CliContext context;
   private final Function<CliContext, CommandLine> commands;

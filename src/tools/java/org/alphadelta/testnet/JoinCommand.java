@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "join",
     description = "Add an observer to a network that 'run --keep' left running.",
-    footer = {"Examples:", "  adn testnet join", "  adn testnet join --name v8", ""})
+    footer = {"  adn testnet join", "  adn testnet join --name v8"})
 final class JoinCommand extends AdnCommand {
   private static final String STEP = "join";
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,19}");

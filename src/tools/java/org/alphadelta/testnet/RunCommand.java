@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
     description =
         "Run the whole mission in processes of their own, and check all of it from outside.",
     footer = {
-      "Examples:",
       "  adn testnet run",
       "  adn testnet run --until votes --keep",
       "  adn testnet run --from devnet",
@@ -33,8 +32,7 @@ import picocli.CommandLine.Option;
       "  adn testnet run --validators 11 --stay 4 --one-short",
       "  adn testnet run --late",
       "  adn testnet run --cluster",
-      "  adn testnet run --seed 7 -o json",
-      ""
+      "  adn testnet run --seed 7 -o json"
     })
 final class RunCommand extends AdnCommand {
   private final CliContext context;

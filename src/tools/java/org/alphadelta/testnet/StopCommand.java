@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "stop",
     description = "End the processes of the latest run.",
-    footer = {"Examples:", "  adn testnet stop", ""})
+    footer = "  adn testnet stop")
 final class StopCommand extends AdnCommand {
   @Mixin private final RunsOption where = new RunsOption();
 

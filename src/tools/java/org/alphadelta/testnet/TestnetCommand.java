@@ -10,13 +10,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "testnet",
     description = "Run the whole mission on this machine.",
-    footer = {
-      "Examples:",
-      "  adn testnet run",
-      "  adn testnet run --keep",
-      "  adn testnet stop",
-      ""
-    })
+    footer = {"  adn testnet run", "  adn testnet run --keep", "  adn testnet stop"})
 public final class TestnetCommand extends CommandGroup {
   /** Directory of all runs, below the current one. */
   static final String DIRECTORY = "adn-testnet";

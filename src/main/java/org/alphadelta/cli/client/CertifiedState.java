@@ -78,8 +78,7 @@ public final class CertifiedState {
               + height
               + " has committee "
               + later.committee()
-              + ", which is neither the genesis committee nor the committee named by an "
-              + "upgrade.");
+              + ", which is neither the genesis committee nor the committee named by an upgrade.");
     }
     return remaining;
   }

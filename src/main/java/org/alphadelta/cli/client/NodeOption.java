@@ -30,13 +30,13 @@ public final class NodeOption {
   private Optional<Path> home = Optional.empty();
 
   public Optional<Path> home() {
-    requireOne(node, home);
+    requireOne();
     return home;
   }
 
   /** Returns a client for the public port of the selected node. */
   public NodeHttpClient publicPort(CliContext context) throws ConfigException, IOException {
-    requireOne(node, home);
+    requireOne();
     if (node.isPresent()) {
       return NodeHttpClient.at(node.get());
     }
@@ -72,14 +72,14 @@ public final class NodeOption {
    * --node}.
    */
   public NodeHttpClient adminOrPublic() throws IOException {
-    requireOne(node, home);
+    requireOne();
     return home.isPresent()
         ? AdminFile.node(HomeFiles.existing(home.get()))
         : NodeHttpClient.at(node.orElseThrow());
   }
 
   /** Fails with exit code 2 unless exactly one of {@code --node} and {@code --home} is given. */
-  public static void requireOne(Optional<?> node, Optional<?> home) {
+  private void requireOne() {
     if (node.isPresent() == home.isPresent()) {
       throw OperatorError.usage("Give exactly one of --node and --home.");
     }

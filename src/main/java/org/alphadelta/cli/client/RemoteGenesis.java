@@ -59,8 +59,8 @@ public final class RemoteGenesis {
       requireAttested(node, pair, pinned);
     } else {
       shell.say(
-          "note: the genesis from this node is not verified. Add --pins FILE to "
-              + "require attestations from the governors that you trust.");
+          "note: the genesis from this node is not verified. Add --pins FILE to require "
+              + "attestations from the governors that you trust.");
     }
     return pair;
   }

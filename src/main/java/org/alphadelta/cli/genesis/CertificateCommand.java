@@ -39,11 +39,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "certificate",
     description = "Show and verify upgrade certificates offline.",
-    footer = {
-      "Examples:",
-      "  adn certificate verify node1/signing/certificates/*.certificate --pins pins.json",
-      ""
-    })
+    footer = "  adn certificate verify node1/signing/certificates/*.certificate --pins pins.json")
 public final class CertificateCommand extends CommandGroup {
   private CertificateCommand() {}
 
@@ -56,7 +52,7 @@ public final class CertificateCommand extends CommandGroup {
   @Command(
       name = "show",
       description = "Show the content of an upgrade certificate without verifying it.",
-      footer = {"Examples:", "  adn certificate show upgrade.certificate", ""})
+      footer = "  adn certificate show upgrade.certificate")
   static final class ShowCertificate extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Upgrade certificate file.")
     private Path file = Path.of("");
@@ -101,14 +97,9 @@ public final class CertificateCommand extends CommandGroup {
   @Command(
       name = "verify",
       description =
-          "Verify upgrade certificates, trusting only the governors in a pin file. "
-              + "Exits with 3 if a certificate is invalid, or 10 if two contradict each "
-              + "other.",
-      footer = {
-        "Examples:",
-        "  adn certificate verify upgrade.certificate --pins genesis0/pins.json",
-        ""
-      })
+          "Verify upgrade certificates, trusting only the governors in a pin file. Exits "
+              + "with 3 if a certificate is invalid, or 10 if two contradict each other.",
+      footer = "  adn certificate verify upgrade.certificate --pins genesis0/pins.json")
   static final class VerifyCertificate extends AdnCommand {
     @Parameters(
         arity = "1..*",

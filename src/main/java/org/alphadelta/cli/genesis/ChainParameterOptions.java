@@ -9,8 +9,8 @@ final class ChainParameterOptions {
       names = "--block-interval-ms",
       paramLabel = "MS",
       description =
-          "Time to wait before proposing an empty block (default: ${DEFAULT-VALUE}). "
-              + "Delta waits at least one second.")
+          "Time to wait before proposing an empty block (default: ${DEFAULT-VALUE}). Delta "
+              + "waits at least one second.")
   private long blockInterval = 2_000;
 
   @Option(
@@ -23,17 +23,16 @@ final class ChainParameterOptions {
       names = "--notice",
       paramLabel = "BLOCKS",
       description =
-          "Minimum number of blocks between the end of voting and activation "
-              + "(default: ${DEFAULT-VALUE}). Must be at least --freeze plus the committee "
-              + "size.")
+          "Minimum number of blocks between the end of voting and activation (default: "
+              + "${DEFAULT-VALUE}). Must be at least --freeze plus the committee size.")
   private long notice = 21_600;
 
   @Option(
       names = "--freeze",
       paramLabel = "BLOCKS",
       description =
-          "Validators must report that they are ready this many blocks before "
-              + "activation (default: ${DEFAULT-VALUE}).")
+          "Validators must report that they are ready this many blocks before activation "
+              + "(default: ${DEFAULT-VALUE}).")
   private long freeze = 3_600;
 
   @Option(
@@ -62,8 +61,8 @@ final class ChainParameterOptions {
       names = "--delta-min-alpha-blocks",
       paramLabel = "BLOCKS",
       description =
-          "Number of blocks that Alpha must finalize before Delta's first block "
-              + "(default: ${DEFAULT-VALUE}).")
+          "Number of blocks that Alpha must finalize before Delta's first block (default: "
+              + "${DEFAULT-VALUE}).")
   private long deltaMinAlphaBlocks = 10;
 
   ChainParameters parameters() {

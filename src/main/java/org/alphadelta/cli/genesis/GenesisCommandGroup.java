@@ -9,9 +9,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "genesis",
     description =
-        "Create, import, verify and compare genesis pairs (the genesis blocks of "
-            + "Alpha and Delta).",
-    footer = {"Examples:", "  adn genesis hash genesis.pair", ""})
+        "Create, import, verify and compare genesis pairs (the genesis blocks of Alpha and "
+            + "Delta).",
+    footer = "  adn genesis hash genesis.pair")
 public final class GenesisCommandGroup extends CommandGroup {
   private GenesisCommandGroup() {}
 

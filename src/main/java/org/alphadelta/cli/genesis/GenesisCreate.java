@@ -43,14 +43,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "create",
     description =
-        "Create the parameter files, genesis pair and pin file for a new network or "
-            + "an upgrade.",
-    footer = {
-      "Examples:",
-      "  adn genesis create --network testnet --generation 0 --out genesis0 --governor"
-          + " axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje",
-      ""
-    })
+        "Create the parameter files, genesis pair and pin file for a new network or an "
+            + "upgrade.",
+    footer =
+        "  adn genesis create --network testnet --generation 0 --out genesis0 --governor "
+            + "axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje")
 final class GenesisCreate extends AdnCommand {
   @Mixin private final NetworkOption network = new NetworkOption();
 
@@ -59,7 +56,7 @@ final class GenesisCreate extends AdnCommand {
       required = true,
       paramLabel = "N",
       description =
-          "Generation of the chains: 0 for a new network, and one more with each new " + "genesis.")
+          "Generation of the chains: 0 for a new network, and one more with each new genesis.")
   private int generation;
 
   @Option(
@@ -89,9 +86,8 @@ final class GenesisCreate extends AdnCommand {
       names = "--accounts",
       paramLabel = "FILE",
       description =
-          "File of initial balances, with one ADDRESS=CREDITS per line. The accounts "
-              + "are written to DIR/state, and the genesis holds only their Merkle root and "
-              + "count.")
+          "File of initial balances, with one ADDRESS=CREDITS per line. The accounts are "
+              + "written to DIR/state, and the genesis holds only their Merkle root and count.")
   private Optional<Path> accountsFile = Optional.empty();
 
   @Option(
@@ -245,8 +241,8 @@ final class GenesisCreate extends AdnCommand {
           option
               + ": "
               + address
-              + " does not contain a valid Ed25519 key. Use the address that 'adn keys "
-              + "list' shows.");
+              + " does not contain a valid Ed25519 key. Use the address that 'adn keys list' "
+              + "shows.");
     }
     return address.key();
   }

@@ -5,10 +5,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
@@ -40,7 +41,7 @@ import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.FileSignState;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -54,31 +55,25 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description =
-        "Import a genesis pair into the home of a stopped node. If the node is a "
-            + "governor, also sign its attestation.",
-    footer = {"Examples:", "  adn genesis import genesis0/genesis.pair --home node1", ""})
-final class GenesisImport extends AdnCommand {
-  private final CliContext context;
+        "Import a genesis pair into the home of a stopped node. If the node is a governor, "
+            + "also sign its attestation.",
+    footer = "  adn genesis import genesis0/genesis.pair --home node1")
+final class GenesisImport extends ContextCommand {
+
   private final Disk disk = new FileDisk();
 
   @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
   private Path file = Path.of("");
 
-  @Option(
-      names = "--home",
-      required = true,
-      paramLabel = "DIR",
-      description = "Home directory of the stopped node.")
-  private Path home = Path.of("");
+  @Mixin private final HomeOption home = new HomeOption();
 
   GenesisImport(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    Home existing = HomeFiles.existing(home);
+    Home existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context);
     HomeFiles.requireBuildRuns(config.network(), context.build());
     Pins pins = HomeFiles.pins(config);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
@@ -71,8 +72,8 @@ public final class GenesisViews {
             () ->
                 OperatorError.no(
                     home.root()
-                        + " has no genesis yet. Run 'adn genesis import', or start the node so that "
-                        + "it fetches the genesis from its peers."));
+                        + " has no genesis yet. Run 'adn genesis import', or start the node so "
+                        + "that it fetches the genesis from its peers."));
   }
 
   /**
@@ -104,7 +105,7 @@ public final class GenesisViews {
   @Command(
       name = "hash",
       description = "Print the hashes of a genesis pair.",
-      footer = {"Examples:", "  adn genesis hash genesis0/genesis.pair", ""})
+      footer = "  adn genesis hash genesis0/genesis.pair")
   static final class HashOf extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
     private Path file = Path.of("");
@@ -124,7 +125,7 @@ public final class GenesisViews {
   @Command(
       name = "show",
       description = "Show all fields of a genesis pair.",
-      footer = {"Examples:", "  adn genesis show genesis0/genesis.pair -o json", ""})
+      footer = "  adn genesis show genesis0/genesis.pair -o json")
   static final class Show extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
     private Path file = Path.of("");
@@ -145,7 +146,7 @@ public final class GenesisViews {
   @Command(
       name = "diff",
       description = "Compare two genesis pairs. Exits with 3 if they differ.",
-      footer = {"Examples:", "  adn genesis diff mine/genesis.pair theirs/genesis.pair", ""})
+      footer = "  adn genesis diff mine/genesis.pair theirs/genesis.pair")
   static final class Diff extends AdnCommand {
     @Parameters(index = "0", paramLabel = "A", description = "First genesis pair file.")
     private Path one = Path.of("");
@@ -176,9 +177,9 @@ public final class GenesisViews {
   @Command(
       name = "verify",
       description =
-          "Verify that a genesis pair is consistent and matches a pin file. Exits "
-              + "with 3 if it does not, or 4 if its account files are missing.",
-      footer = {"Examples:", "  adn genesis verify genesis0/genesis.pair --pins pins.json", ""})
+          "Verify that a genesis pair is consistent and matches a pin file. Exits with 3 "
+              + "if it does not, or 4 if its account files are missing.",
+      footer = "  adn genesis verify genesis0/genesis.pair --pins pins.json")
   static final class Verify extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
     private Path file = Path.of("");
@@ -221,11 +222,10 @@ public final class GenesisViews {
   @Command(
       name = "export",
       description =
-          "Write the genesis pair of a home to a file. Accounts that are stored "
-              + "outside the genesis are written to a 'state' directory next to it.",
-      footer = {"Examples:", "  adn genesis export genesis.pair --home node1", ""})
-  static final class Export extends AdnCommand {
-    private final CliContext context;
+          "Write the genesis pair of a home to a file. Accounts that are stored outside "
+              + "the genesis are written to a 'state' directory next to it.",
+      footer = "  adn genesis export genesis.pair --home node1")
+  static final class Export extends ContextCommand {
 
     @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
     private Path file = Path.of("");
@@ -233,8 +233,7 @@ public final class GenesisViews {
     @Mixin private final HomeOption home = new HomeOption();
 
     Export(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override
@@ -259,13 +258,9 @@ public final class GenesisViews {
   @Command(
       name = "fetch",
       description =
-          "Download the genesis pair from a running node. With --pins, accept it only "
-              + "if enough of the pinned governors have attested it.",
-      footer = {
-        "Examples:",
-        "  adn genesis fetch genesis.pair --node http://127.0.0.1:4180 --pins pins.json",
-        ""
-      })
+          "Download the genesis pair from a running node. With --pins, accept it only if "
+              + "enough of the pinned governors have attested it.",
+      footer = "  adn genesis fetch genesis.pair --node http://127.0.0.1:4180 --pins pins.json")
   static final class Fetch extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
     private Path file = Path.of("");

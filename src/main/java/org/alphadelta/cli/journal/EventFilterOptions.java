@@ -34,7 +34,7 @@ final class EventFilterOptions {
       names = "--proposal",
       paramLabel = "ID",
       description =
-          "Show only events of this proposal and its upgrade. A prefix of the id is " + "enough.")
+          "Show only events of this proposal and its upgrade. A prefix of the id is enough.")
   private Optional<String> proposal = Optional.empty();
 
   @Option(

@@ -22,24 +22,20 @@ import picocli.CommandLine.Command;
     name = "checkpoint",
     description =
         "Print a checkpoint of every stream, signed with the node key (format: "
-            + "c2sp.org/tlog-checkpoint). Store it on another machine to prove later that "
-            + "the journal was not rewritten.",
+            + "c2sp.org/tlog-checkpoint). Store it on another machine to prove later that the "
+            + "journal was not rewritten.",
     footer = {
-      "Examples:",
       "  adn journal checkpoint --home node1",
-      "  adn journal verify --home node1 --checkpoint node1.checkpoint",
-      ""
+      "  adn journal verify --home node1 --checkpoint node1.checkpoint"
     })
 final class JournalCheckpoint extends JournalVerb {
-  private final CliContext context;
 
   JournalCheckpoint(CliContext context) {
     super(context);
-    this.context = context;
   }
 
   @Override
-  protected int show(Journal journal) throws IOException {
+  protected int show(Journal journal) throws IOException, ConfigException, KeyFileException {
     Home home =
         home()
             .orElseThrow(
@@ -49,7 +45,7 @@ final class JournalCheckpoint extends JournalVerb {
     if (journal.isDamaged()) {
       return ExitCode.NO; // never sign a checkpoint of a damaged journal
     }
-    KeyPair key = key(home);
+    KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context));
     List<String> lines = new ArrayList<>();
     record Signed(String origin, long size, Hash root, String note) {}
     record Report(PublicKey nodeKey, List<Signed> checkpoints) {}
@@ -62,15 +58,5 @@ final class JournalCheckpoint extends JournalVerb {
     }
     print(lines, new Report(key.publicKey(), checkpoints));
     return ExitCode.DONE;
-  }
-
-  private KeyPair key(Home home) {
-    try {
-      return HomeFiles.nodeKey(HomeFiles.config(home, context));
-    } catch (ConfigException e) {
-      throw new OperatorError(ExitCode.USAGE, e.lines());
-    } catch (KeyFileException e) {
-      throw new OperatorError(ExitCode.USAGE, String.valueOf(e.getMessage()));
-    }
   }
 }

@@ -10,10 +10,8 @@ import picocli.CommandLine.Command;
     name = "journal",
     description = "Inspect, verify and repair a node's event journal.",
     footer = {
-      "Examples:",
       "  adn journal show --home node1 --since 2026-01-31T03:00Z",
-      "  adn journal verify --home node1",
-      ""
+      "  adn journal verify --home node1"
     })
 public final class JournalCommand extends CommandGroup {
   private JournalCommand() {}

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.verify.DecidedFacts;
@@ -18,20 +18,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "diff",
     description =
-        "Compare the decisions recorded in two journals, ignoring event times and "
-            + "order. Exits with 3 if the journals contradict each other or one is "
-            + "damaged, or 4 if they have nothing in common.",
+        "Compare the decisions recorded in two journals, ignoring event times and order. "
+            + "Exits with 3 if the journals contradict each other or one is damaged, or 4 if "
+            + "they have nothing in common.",
     footer = {
-      "Examples:",
       "  adn journal diff node1 node2",
-      "  adn journal diff node1.jsonl http://10.0.0.2:4180",
-      ""
+      "  adn journal diff node1.jsonl http://10.0.0.2:4180"
     })
-final class JournalDiff extends AdnCommand {
+final class JournalDiff extends ContextCommand {
   private static final String LOCATION =
       "A home directory, a file from 'adn journal export', or a node's URL.";
-
-  private final CliContext context;
 
   @Parameters(index = "0", paramLabel = "A", description = LOCATION)
   private String one = "";
@@ -40,8 +36,7 @@ final class JournalDiff extends AdnCommand {
   private String other = "";
 
   JournalDiff(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override

@@ -32,10 +32,8 @@ import picocli.CommandLine.Parameters;
     name = "event",
     description = "Show one event in full, or find the events at a byte offset in a journal file.",
     footer = {
-      "Examples:",
       "  adn journal event governor 7 --home node1",
-      "  adn journal event --at-byte 000003.log:1234 --home node1",
-      ""
+      "  adn journal event --at-byte 000003.log:1234 --home node1"
     })
 final class JournalEvent extends JournalVerb {
   @Parameters(
@@ -48,8 +46,8 @@ final class JournalEvent extends JournalVerb {
       names = "--at-byte",
       paramLabel = "FILE:BYTE",
       description =
-          "File and byte offset in a stopped node's journal, as reported by 'adn "
-              + "journal verify'.")
+          "File and byte offset in a stopped node's journal, as reported by 'adn journal "
+              + "verify'.")
   private Optional<String> location = Optional.empty();
 
   JournalEvent(CliContext context) {

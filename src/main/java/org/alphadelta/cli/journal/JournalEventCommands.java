@@ -61,11 +61,9 @@ final class JournalEventCommands {
       name = "show",
       description = "List the events of one stream or of all streams, oldest first.",
       footer = {
-        "Examples:",
         "  adn journal show governor --home node1",
         "  adn journal show --home node1 --since 2026-01-31T03:00Z --until 2026-01-31T03:30Z",
-        "  adn journal show --home node1 --type vote-cast -o json",
-        ""
+        "  adn journal show --home node1 --type vote-cast -o json"
       })
   static final class Show extends Listing {
     @Parameters(
@@ -125,12 +123,10 @@ final class JournalEventCommands {
   @Command(
       name = "grep",
       description =
-          "List the events whose text or JSON contains a string. Exits with 3 if none " + "does.",
+          "List the events whose text or JSON contains a string. Exits with 3 if none does.",
       footer = {
-        "Examples:",
         "  adn journal grep blocked --home node1",
-        "  adn journal grep rejected --home node1 --stream ratifier",
-        ""
+        "  adn journal grep rejected --home node1 --stream ratifier"
       })
   static final class Grep extends Listing {
     @Parameters(paramLabel = "TEXT", description = "String to search for, ignoring case.")
@@ -164,13 +160,11 @@ final class JournalEventCommands {
   @Command(
       name = "tail",
       description =
-          "Show the newest events. With -f, keep showing new events, even across "
-              + "restarts of the node.",
+          "Show the newest events. With -f, keep showing new events, even across restarts "
+              + "of the node.",
       footer = {
-        "Examples:",
         "  adn journal tail -n 20 --home node1",
-        "  adn journal tail -f --home node1 --type vote-recorded",
-        ""
+        "  adn journal tail -f --home node1 --type vote-recorded"
       })
   static final class Tail extends Listing {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);

@@ -29,15 +29,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description =
-        "Explain an upgrade, a proposal, how the node joined, a height, or why the "
-            + "node stopped. Each sentence cites the journal events behind it.",
+        "Explain an upgrade, a proposal, how the node joined, a height, or why the node "
+            + "stopped. Each sentence cites the journal events behind it.",
     footer = {
-      "Examples:",
       "  adn journal explain upgrade --home node1",
       "  adn journal explain join --home node1",
       "  adn journal explain height 1200 --home node1",
-      "  adn journal explain stop --home node1",
-      ""
+      "  adn journal explain stop --home node1"
     })
 final class JournalExplain extends JournalVerb {
   /** The topics that can be explained. */
@@ -65,9 +63,9 @@ final class JournalExplain extends JournalVerb {
       arity = "0..2",
       paramLabel = "ID",
       description =
-          "For upgrade and proposal, the proposal id or a prefix of it. For join, "
-              + "Alpha's genesis hash or a prefix of it. For stop, an event id such as "
-              + "'node 7'. These default to the newest. For height, the height (required).")
+          "For upgrade and proposal, the proposal id or a prefix of it. For join, Alpha's "
+              + "genesis hash or a prefix of it. For stop, an event id such as 'node 7'. These "
+              + "default to the newest. For height, the height (required).")
   private List<String> words = new ArrayList<>();
 
   JournalExplain(CliContext context) {

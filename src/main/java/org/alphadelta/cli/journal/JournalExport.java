@@ -17,12 +17,7 @@ import picocli.CommandLine.Command;
     description =
         "Print all records as lines of canonical JSON, for archiving or for other "
             + "programs. The other journal commands read such a file with --file.",
-    footer = {
-      "Examples:",
-      "  adn journal export --home node1",
-      "  adn journal verify --file node1.jsonl",
-      ""
-    })
+    footer = {"  adn journal export --home node1", "  adn journal verify --file node1.jsonl"})
 final class JournalExport extends JournalVerb {
   JournalExport(CliContext context) {
     super(context);

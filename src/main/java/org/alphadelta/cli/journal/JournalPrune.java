@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
@@ -32,18 +32,14 @@ import picocli.CommandLine.Option;
 @Command(
     name = "prune",
     description =
-        "Delete the votes, readiness reports and tallies of proposals that ended "
-            + "without approval. Only records covered by a checkpoint are deleted, and "
-            + "the node never deletes records by itself. Export the journal first if you "
-            + "want to keep a copy.",
+        "Delete the votes, readiness reports and tallies of proposals that ended without "
+            + "approval. Only records covered by a checkpoint are deleted, and the node never "
+            + "deletes records by itself. Export the journal first if you want to keep a copy.",
     footer = {
-      "Examples:",
       "  adn journal checkpoint --home node1",
-      "  adn journal prune --home node1 --checkpoint node1.checkpoint --yes",
-      ""
+      "  adn journal prune --home node1 --checkpoint node1.checkpoint --yes"
     })
-final class JournalPrune extends AdnCommand {
-  private final CliContext context;
+final class JournalPrune extends ContextCommand {
 
   @Mixin private final HomeOption home = new HomeOption();
 
@@ -58,8 +54,7 @@ final class JournalPrune extends AdnCommand {
   private boolean yes;
 
   JournalPrune(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override

@@ -21,8 +21,8 @@ final class JournalReader {
       names = "--home",
       paramLabel = "DIR",
       description =
-          "Home directory of a node. If the node is running, it is queried through "
-              + "its admin port.")
+          "Home directory of a node. If the node is running, it is queried through its "
+              + "admin port.")
   private Optional<Path> home = Optional.empty();
 
   @Option(

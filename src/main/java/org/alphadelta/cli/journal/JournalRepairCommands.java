@@ -44,22 +44,17 @@ final class JournalRepairCommands {
   @Command(
       name = "anchor",
       description =
-          "Show or reset the journal's anchor. The anchor, in signing/, holds the "
-              + "newest hash link of each stream, so that the node can detect lost records.",
-      footer = {
-        "Examples:",
-        "  adn journal anchor --home node1",
-        "  adn journal anchor --accept --home node1",
-        ""
-      })
+          "Show or reset the journal's anchor. The anchor, in signing/, holds the newest "
+              + "hash link of each stream, so that the node can detect lost records.",
+      footer = {"  adn journal anchor --home node1", "  adn journal anchor --accept --home node1"})
   static final class Anchor extends AdnCommand {
     @Mixin private final HomeOption home = new HomeOption();
 
     @Option(
         names = "--accept",
         description =
-            "Reset the anchor to match the current journal. Use this only if the home "
-                + "has no anchor yet, or if you know that the journal is correct.")
+            "Reset the anchor to match the current journal. Use this only if the home has "
+                + "no anchor yet, or if you know that the journal is correct.")
     private boolean accept;
 
     Anchor(Shell shell) {
@@ -95,18 +90,18 @@ final class JournalRepairCommands {
                   new OperatorError(
                       ExitCode.CANNOT_TELL,
                       layout.journalAnchor()
-                          + " does not exist. If you know that the journal is correct, create the "
-                          + "anchor with 'adn journal anchor --accept'."));
+                          + " does not exist. If you know that the journal is correct, create "
+                          + "the anchor with 'adn journal anchor --accept'."));
     }
   }
 
   @Command(
       name = "retire",
       description =
-          "Move a damaged journal to the quarantine directory. At its next start, the "
-              + "node creates a new journal that refers to the last readable records of the "
-              + "old journal.",
-      footer = {"Examples:", "  adn journal retire --home node1 --yes", ""})
+          "Move a damaged journal to the quarantine directory. At its next start, the node "
+              + "creates a new journal that refers to the last readable records of the old "
+              + "journal.",
+      footer = "  adn journal retire --home node1 --yes")
   static final class Retire extends AdnCommand {
     @Mixin private final HomeOption home = new HomeOption();
 

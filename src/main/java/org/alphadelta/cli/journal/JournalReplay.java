@@ -34,22 +34,19 @@ import picocli.CommandLine.Option;
 @Command(
     name = "replay",
     description =
-        "Rebuild the state of the node's actors at a given event or time. To "
-            + "compare, a running node serves the hashes of its current state at "
-            + "/v1/journal/state.",
+        "Rebuild the state of the node's actors at a given event or time. To compare, a "
+            + "running node serves the hashes of its current state at /v1/journal/state.",
     footer = {
-      "Examples:",
       "  adn journal replay --home node1 --stream governor",
-      "  adn journal replay --home node1 --to 2026-01-31T03:12:00Z -o json",
-      ""
+      "  adn journal replay --home node1 --to 2026-01-31T03:12:00Z -o json"
     })
 final class JournalReplay extends JournalVerb {
   @Option(
       names = "--to",
       paramLabel = "EVENT|TIME",
       description =
-          "Stop after this event, such as 'governor 7', or at this time (default: "
-              + "replay all events).")
+          "Stop after this event, such as 'governor 7', or at this time (default: replay "
+              + "all events).")
   private Optional<String> to = Optional.empty();
 
   @Option(

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "stats",
     description = "Show each stream's size, time range and number of events per type.",
-    footer = {"Examples:", "  adn journal stats --home node1", ""})
+    footer = "  adn journal stats --home node1")
 final class JournalStats extends JournalSummaryVerb {
   JournalStats(CliContext context) {
     super(context, "no events");

@@ -12,10 +12,8 @@ import picocli.CommandLine.Command;
     name = "streams",
     description = "List the streams of the journal.",
     footer = {
-      "Examples:",
       "  adn journal streams --home node1",
-      "  adn journal streams --node http://127.0.0.1:4180",
-      ""
+      "  adn journal streams --node http://127.0.0.1:4180"
     })
 final class JournalStreams extends JournalSummaryVerb {
   JournalStreams(CliContext context) {

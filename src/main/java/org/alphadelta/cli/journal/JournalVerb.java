@@ -3,8 +3,8 @@ package org.alphadelta.cli.journal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.explain.Story;
@@ -16,20 +16,18 @@ import picocli.CommandLine.Mixin;
  *
  * <p>After the command has run, any damage to the journal is reported and the exit code becomes 3.
  */
-abstract class JournalVerb extends AdnCommand {
+abstract class JournalVerb extends ContextCommand {
   @Mixin private final JournalReader reader = new JournalReader();
 
-  private final CliContext context;
   private EventCodecs codecs;
 
   JournalVerb(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
     this.codecs = context.codecs();
   }
 
   /** Prints the command's result, and returns the exit code to use if the journal is undamaged. */
-  protected abstract int show(Journal journal) throws IOException;
+  protected abstract int show(Journal journal) throws Exception;
 
   /**
    * Returns this build's event codecs, set up to print validator addresses for the journal's
@@ -49,7 +47,7 @@ abstract class JournalVerb extends AdnCommand {
   }
 
   @Override
-  protected final int run() throws IOException {
+  protected final int run() throws Exception {
     Journal journal = journal();
     codecs = Story.named(codecs, journal.source());
     List<String> deletions = journal.deletions(codecs);

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.config.ConfigException;
@@ -36,17 +36,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "verify",
     description =
-        "Verify the journal's sequence numbers, hash links, signatures, encoding "
-            + "and consistency. Exits with 3 if it is damaged, or 4 if part of it cannot "
-            + "be checked.",
+        "Verify the journal's sequence numbers, hash links, signatures, encoding and "
+            + "consistency. Exits with 3 if it is damaged, or 4 if part of it cannot be checked.",
     footer = {
-      "Examples:",
       "  adn journal verify --home node1",
-      "  adn journal verify --node http://127.0.0.1:4180 -o json",
-      ""
+      "  adn journal verify --node http://127.0.0.1:4180 -o json"
     })
-final class JournalVerify extends AdnCommand {
-  private final CliContext context;
+final class JournalVerify extends ContextCommand {
 
   @Mixin private final JournalReader reader = new JournalReader();
 
@@ -62,8 +58,8 @@ final class JournalVerify extends AdnCommand {
       names = "--node-key",
       paramLabel = "KEY",
       description =
-          "Public key that signed the checkpoint, as 64 hexadecimal digits (default: "
-              + "the home's node key).")
+          "Public key that signed the checkpoint, as 64 hexadecimal digits (default: the "
+              + "home's node key).")
   private Optional<String> nodeKey = Optional.empty();
 
   /** The kind and location of a finding in JSON output. Unknown parts are empty strings. */
@@ -80,8 +76,7 @@ final class JournalVerify extends AdnCommand {
   }
 
   JournalVerify(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override

@@ -34,7 +34,7 @@ final class ProgressRecords extends ObservedRecords {
       return "";
     }
     int done = Math.toIntExact(BAR * count / all);
-    return "[" + "#".repeat(done) + " ".repeat(BAR - done) + "] " + 100 * count / all + " %, ";
+    return "[#".repeat(done) + " ".repeat(BAR - done) + "] " + 100 * count / all + " %, ";
   }
 
   @Override

@@ -3,9 +3,9 @@ package org.alphadelta.cli.node;
 import java.util.List;
 import java.util.Map;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.config.ConfigException;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "config",
     description = "Show and check the configuration.",
-    footer = {"Examples:", "  adn config validate --home node1", ""})
+    footer = "  adn config validate --home node1")
 public final class ConfigCommand extends CommandGroup {
   private ConfigCommand() {}
 
@@ -37,9 +37,8 @@ public final class ConfigCommand extends CommandGroup {
   @Command(
       name = "show",
       description = "Print the effective value of every configuration key.",
-      footer = {"Examples:", "  adn config show --home node1 --origin", ""})
-  static final class Show extends AdnCommand {
-    private final CliContext context;
+      footer = "  adn config show --home node1 --origin")
+  static final class Show extends ContextCommand {
 
     @Mixin private final HomeOption home = new HomeOption();
 
@@ -47,8 +46,7 @@ public final class ConfigCommand extends CommandGroup {
     private boolean origin;
 
     Show(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override
@@ -67,17 +65,15 @@ public final class ConfigCommand extends CommandGroup {
   @Command(
       name = "validate",
       description =
-          "Check the configuration and the pin file. Lists every error and exits with "
-              + "2 if there is any.",
-      footer = {"Examples:", "  adn config validate --home node1", ""})
-  static final class Validate extends AdnCommand {
-    private final CliContext context;
+          "Check the configuration and the pin file. Lists every error and exits with 2 if "
+              + "there is any.",
+      footer = "  adn config validate --home node1")
+  static final class Validate extends ContextCommand {
 
     @Mixin private final HomeOption home = new HomeOption();
 
     Validate(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override

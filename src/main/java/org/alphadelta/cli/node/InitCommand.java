@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.api.json.ChainApi.KeyJson;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.NetworkOption;
 import org.alphadelta.config.ClusterKeys;
@@ -46,15 +46,11 @@ import picocli.CommandLine.Option;
     name = "init",
     description = "Create a node's home directory, with new keys and a configuration file.",
     footer = {
-      "Examples:",
       "  adn init --home node1 --network testnet --pins pins.json --peer 10.0.0.1:4130",
-      "  adn init --home watcher --network testnet --observer --set"
-          + " adn.mempool.max-transactions=100",
-      ""
+      "  adn init --home watcher --network testnet --observer --set "
+          + "adn.mempool.max-transactions=100"
     })
-public final class InitCommand extends AdnCommand {
-
-  private final CliContext context;
+public final class InitCommand extends ContextCommand {
 
   @Option(
       names = "--home",
@@ -139,8 +135,7 @@ public final class InitCommand extends AdnCommand {
   private Map<String, String> others = new LinkedHashMap<>();
 
   public InitCommand(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override

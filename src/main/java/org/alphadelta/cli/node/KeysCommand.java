@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.Shell;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "keys",
     description = "Generate and show keys.",
-    footer = {"Examples:", "  adn keys list --home node1", ""})
+    footer = "  adn keys list --home node1")
 public final class KeysCommand extends CommandGroup {
   private KeysCommand() {}
 
@@ -81,11 +82,7 @@ public final class KeysCommand extends CommandGroup {
   @Command(
       name = "generate",
       description = "Generate a key and write it to an encrypted file.",
-      footer = {
-        "Examples:",
-        "  adn keys generate validator.key --passphrase-file passphrase --network testnet",
-        ""
-      })
+      footer = "  adn keys generate validator.key --passphrase-file passphrase --network testnet")
   static final class Generate extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
     private Path file = Path.of("");
@@ -115,11 +112,7 @@ public final class KeysCommand extends CommandGroup {
   @Command(
       name = "show",
       description = "Show the public key and addresses of a key file.",
-      footer = {
-        "Examples:",
-        "  adn keys show node1/keys/validator.key --passphrase-file node1/keys/passphrase",
-        ""
-      })
+      footer = "  adn keys show node1/keys/validator.key --passphrase-file node1/keys/passphrase")
   static final class Show extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Encrypted key file.")
     private Path file = Path.of("");
@@ -148,15 +141,13 @@ public final class KeysCommand extends CommandGroup {
   @Command(
       name = "list",
       description = "List the keys of a home.",
-      footer = {"Examples:", "  adn keys list --home node1 -o json", ""})
-  static final class ListOfHome extends AdnCommand {
-    private final CliContext context;
+      footer = "  adn keys list --home node1 -o json")
+  static final class ListOfHome extends ContextCommand {
 
     @Mixin private final HomeOption home = new HomeOption();
 
     ListOfHome(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override

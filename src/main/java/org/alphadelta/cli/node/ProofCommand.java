@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "proof",
     description = "Verify Merkle proofs of a chain's state offline.",
-    footer = {"Examples:", "  adn proof verify answers.json --genesis genesis.pair", ""})
+    footer = "  adn proof verify answers.json --genesis genesis.pair")
 public final class ProofCommand extends CommandGroup {
   private static final int MAX_BYTES = 16 << 20;
 
@@ -60,12 +60,11 @@ public final class ProofCommand extends CommandGroup {
   @Command(
       name = "verify",
       description =
-          "Verify the value or absence of a state key at a certified block. FILE "
-              + "contains two JSON responses from any node: the key, requested with "
-              + "?proof=true, and the block at the proof's height. If an upgrade has "
-              + "changed the committee, add the last block of the genesis committee and the "
-              + "current committee.",
-      footer = {"Examples:", "  adn proof verify answers.json --genesis genesis.pair", ""})
+          "Verify the value or absence of a state key at a certified block. FILE contains "
+              + "two JSON responses from any node: the key, requested with ?proof=true, and the "
+              + "block at the proof's height. If an upgrade has changed the committee, add the "
+              + "last block of the genesis committee and the current committee.",
+      footer = "  adn proof verify answers.json --genesis genesis.pair")
   static final class Verify extends AdnCommand {
     @Parameters(
         paramLabel = "FILE",
@@ -151,8 +150,8 @@ public final class ProofCommand extends CommandGroup {
                 + claimed.height()
                 + " is certified by committee "
                 + claimed.committee().brief()
-                + ", which is not the genesis committee. Add that committee and the last "
-                + "block of the genesis committee to the file.");
+                + ", which is not the genesis committee. Add that committee and the last block "
+                + "of the genesis committee to the file.");
       }
       Header last = certified(blocks.getFirst(), chain, pair.committee());
       return certified(blocks.getLast(), chain, remaining(last, claimed, responses));

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
@@ -40,8 +41,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "signer",
     description =
-        "Show what a validator has signed, or raise its watermark to prevent double " + "signing.",
-    footer = {"Examples:", "  adn signer status --home node1", ""})
+        "Show what a validator has signed, or raise its watermark to prevent double signing.",
+    footer = "  adn signer status --home node1")
 public final class SignerCommand extends CommandGroup {
   private SignerCommand() {}
 
@@ -66,23 +67,15 @@ public final class SignerCommand extends CommandGroup {
   @Command(
       name = "status",
       description =
-          "Show the last signature, the final signing height (mark) and the "
-              + "attestations for every key and chain. Safe to use while the node is "
-              + "running.",
-      footer = {
-        "Examples:",
-        "  adn signer status --home node1",
-        "  adn signer status --home node1 -o json",
-        ""
-      })
-  static final class Status extends AdnCommand {
-    private final CliContext context;
+          "Show the last signature, the final signing height (mark) and the attestations "
+              + "for every key and chain. Safe to use while the node is running.",
+      footer = {"  adn signer status --home node1", "  adn signer status --home node1 -o json"})
+  static final class Status extends ContextCommand {
 
     @Mixin private final HomeOption home = new HomeOption();
 
     Status(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override
@@ -100,20 +93,17 @@ public final class SignerCommand extends CommandGroup {
       description =
           "Show or raise the watermark: the height, round and step up to which a key "
               + "refuses to sign.",
-      footer = {"Examples:", "  adn signer watermark show --home node1", ""})
+      footer = "  adn signer watermark show --home node1")
   static final class Watermark extends CommandGroup {}
 
   @Command(
       name = "show",
       description = "Show the watermark of every key and chain, or of one chain.",
       footer = {
-        "Examples:",
         "  adn signer watermark show --home node1",
-        "  adn signer watermark show --home node1 --chain delta -o json",
-        ""
+        "  adn signer watermark show --home node1 --chain delta -o json"
       })
-  static final class Show extends AdnCommand {
-    private final CliContext context;
+  static final class Show extends ContextCommand {
 
     @Mixin private final HomeOption home = new HomeOption();
 
@@ -130,8 +120,7 @@ public final class SignerCommand extends CommandGroup {
     private Optional<Hash> genesis = Optional.empty();
 
     Show(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override
@@ -168,13 +157,11 @@ public final class SignerCommand extends CommandGroup {
   @Command(
       name = "raise",
       description =
-          "Raise the watermark of a chain. This cannot be undone. The node must be " + "stopped.",
+          "Raise the watermark of a chain. This cannot be undone. The node must be stopped.",
       footer = {
-        "Examples:",
         "  adn signer watermark raise --home node1 --chain alpha --height 120000 --yes",
-        "  adn signer watermark raise --home node1 --chain delta --height 9000 --round 2 --step"
-            + " prevote --yes",
-        ""
+        "  adn signer watermark raise --home node1 --chain delta --height 9000 --round 2 "
+            + "--step prevote --yes"
       })
   static final class Raise extends AdnCommand {
     @Mixin private final HomeOption home = new HomeOption();

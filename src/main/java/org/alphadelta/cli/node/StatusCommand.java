@@ -2,17 +2,18 @@ package org.alphadelta.cli.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.WatchOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
@@ -33,32 +34,21 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = "Show the status of a node: its chains, peers, upgrades and warnings.",
-    footer = {
-      "Examples:",
-      "  adn status --home node1",
-      "  adn status --node http://127.0.0.1:4180 --watch",
-      ""
-    })
-public final class StatusCommand extends AdnCommand {
-  private final CliContext context;
+    footer = {"  adn status --home node1", "  adn status --node http://127.0.0.1:4180 --watch"})
+public final class StatusCommand extends ContextCommand {
 
   @Mixin private final NodeOption nodeOption = new NodeOption();
 
   @Option(
       names = "--watch",
       description =
-          "Print the status whenever it changes, until interrupted or until the node " + "stops.")
+          "Print the status whenever it changes, until interrupted or until the node stops.")
   private boolean watch;
 
-  @Option(
-      names = "--interval",
-      paramLabel = "SECONDS",
-      description = "Time between polls under --watch (default: 1).")
-  private int interval = 1;
+  @Mixin private final WatchOption poll = new WatchOption();
 
   public StatusCommand(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -68,20 +58,17 @@ public final class StatusCommand extends AdnCommand {
     }
     NodeHttpClient node = nodeOption.adminOrPublic();
     String path = nodeOption.home().isPresent() ? "/v1/admin/status" : "/v1/node/status";
-    StatusJson status = node.get(path, StatusJson.class);
-    print(StatusText.of(status), status);
-    while (watch) {
-      Thread.sleep(Duration.ofSeconds(Math.max(1, interval)));
-      StatusJson next = node.get(path, StatusJson.class);
-      // Compare the text, because the JSON contains ages that change with every poll.
-      if (!StatusText.of(next).equals(StatusText.of(status))) {
-        if (format() == OutputFormat.TEXT) {
-          shell().out().println();
-        }
-        print(StatusText.of(next), next);
-      }
-      status = next;
-    }
+    AtomicBoolean first = new AtomicBoolean(true);
+    poll.until(
+        status -> !watch,
+        () -> node.get(path, StatusJson.class),
+        StatusText::of,
+        (lines, status) -> {
+          if (!first.getAndSet(false) && format() == OutputFormat.TEXT) {
+            shell().out().println();
+          }
+          print(lines, status);
+        });
     return ExitCode.DONE;
   }
 

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.IncludedJson;
 import org.alphadelta.api.json.RequestApi.TransferRequestJson;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.SigningNodeOption;
 import org.alphadelta.config.ConfigException;
@@ -28,12 +28,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "tx",
     description = "Send transactions.",
-    footer = {
-      "Examples:",
-      "  adn tx transfer --home node1 --chain alpha --to"
-          + " axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje --amount 5",
-      ""
-    })
+    footer =
+        "  adn tx transfer --home node1 --chain alpha --to "
+            + "axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje --amount 5")
 public final class TxCommand extends CommandGroup {
   private TxCommand() {}
 
@@ -44,17 +41,12 @@ public final class TxCommand extends CommandGroup {
   @Command(
       name = "transfer",
       description = "Transfer credits from this validator's account.",
-      footer = {
-        "Examples:",
-        "  adn tx transfer --home node1 --chain alpha --to"
-            + " axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje --amount 5"
-            + " --wait",
-        ""
-      })
-  static final class Transfer extends AdnCommand {
+      footer =
+          "  adn tx transfer --home node1 --chain alpha --to "
+              + "axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje --amount 5 "
+              + "--wait")
+  static final class Transfer extends ContextCommand {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-
-    private final CliContext context;
 
     @Mixin private final SigningNodeOption signer = new SigningNodeOption();
 
@@ -89,8 +81,7 @@ public final class TxCommand extends CommandGroup {
     private int timeout = 60;
 
     Transfer(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override

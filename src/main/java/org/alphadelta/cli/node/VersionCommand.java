@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "version",
     description = "Show the version and kind of this build.",
-    footer = {"Examples:", "  adn version", "  adn version --verbose -o json", ""})
+    footer = {"  adn version", "  adn version --verbose -o json"})
 public final class VersionCommand extends AdnCommand {
   private final BuildInfo build;
 

@@ -71,9 +71,9 @@ final class ProposalAdminCommands {
   @Command(
       name = "submit",
       description =
-          "Submit a proposal. Uploads its parameter files to the node, and sends its "
-              + "terms to the chain.",
-      footer = {"Examples:", "  adn proposal submit upgrade.terms --home node1 --params next", ""})
+          "Submit a proposal. Uploads its parameter files to the node, and sends its terms "
+              + "to the chain.",
+      footer = "  adn proposal submit upgrade.terms --home node1 --params next")
   static final class Submit extends AdminRequest {
     @Parameters(paramLabel = "FILE", description = "Terms file written by 'adn proposal draft'.")
     private Path file = Path.of("");
@@ -137,12 +137,10 @@ final class ProposalAdminCommands {
   @Command(
       name = "vote",
       description = "Vote on a proposal. A Yes vote cannot be changed.",
-      footer = {
-        "Examples:",
-        "  adn proposal vote 5f0c000000000000000000000000000000000000000000000000000000000000 yes"
-            + " --home node1 --yes",
-        ""
-      })
+      footer =
+          "  adn proposal vote "
+              + "5f0c000000000000000000000000000000000000000000000000000000000000 yes --home "
+              + "node1 --yes")
   static final class Vote extends AdminRequest {
     @Parameters(index = "0", paramLabel = "ID", description = "Proposal id, 64 hexadecimal digits.")
     private Hash id = Hash.of(new byte[Hash.LENGTH]);
@@ -174,12 +172,10 @@ final class ProposalAdminCommands {
   @Command(
       name = "withdraw",
       description = "Withdraw this validator's own proposal before voting ends.",
-      footer = {
-        "Examples:",
-        "  adn proposal withdraw 5f0c000000000000000000000000000000000000000000000000000000000000"
-            + " --home node1 --yes",
-        ""
-      })
+      footer =
+          "  adn proposal withdraw "
+              + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1 "
+              + "--yes")
   static final class Withdraw extends AdminRequest {
     @Parameters(paramLabel = "ID", description = "Proposal id, 64 hexadecimal digits.")
     private Hash id = Hash.of(new byte[Hash.LENGTH]);

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "proposal",
     description = "Propose, verify and vote on network upgrades.",
-    footer = {"Examples:", "  adn proposal list --home node1", ""})
+    footer = "  adn proposal list --home node1")
 public final class ProposalCommand extends CommandGroup {
   private ProposalCommand() {}
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
@@ -73,14 +73,11 @@ final class ProposalFileCommands {
       name = "draft",
       description = "Create a proposal's terms from the parameter files of the target chains.",
       footer = {
-        "Examples:",
         "  adn proposal draft upgrade.terms --params next --home node1 --activation-height 500",
-        "  adn proposal draft upgrade.terms --params next --source genesis0/genesis.pair"
-            + " --activation-height 500 --min-governors 3",
-        ""
+        "  adn proposal draft upgrade.terms --params next --source genesis0/genesis.pair "
+            + "--activation-height 500 --min-governors 3"
       })
-  static final class Draft extends AdnCommand {
-    private final CliContext context;
+  static final class Draft extends ContextCommand {
 
     @Parameters(
         paramLabel = "FILE",
@@ -105,7 +102,7 @@ final class ProposalFileCommands {
         names = "--min-governors",
         paramLabel = "N",
         description =
-            "Minimum number of governors that must commit to the target chains " + "(default: 1).")
+            "Minimum number of governors that must commit to the target chains (default: 1).")
     private int minGovernors = 1;
 
     @Option(
@@ -126,8 +123,7 @@ final class ProposalFileCommands {
     @Mixin private final SourceChain source = new SourceChain();
 
     Draft(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override
@@ -191,11 +187,10 @@ final class ProposalFileCommands {
   @Command(
       name = "check",
       description =
-          "Check a proposal's terms against the rules of the source chain. Exits with "
-              + "3 if they break a rule.",
-      footer = {"Examples:", "  adn proposal check upgrade.terms --home node1", ""})
-  static final class Check extends AdnCommand {
-    private final CliContext context;
+          "Check a proposal's terms against the rules of the source chain. Exits with 3 if "
+              + "they break a rule.",
+      footer = "  adn proposal check upgrade.terms --home node1")
+  static final class Check extends ContextCommand {
 
     @Parameters(paramLabel = "FILE", description = "Terms file written by 'adn proposal draft'.")
     private Path file = Path.of("");
@@ -203,8 +198,7 @@ final class ProposalFileCommands {
     @Mixin private final SourceChain source = new SourceChain();
 
     Check(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override
@@ -215,8 +209,8 @@ final class ProposalFileCommands {
       if (from.height().isEmpty()) {
         shell()
             .say(
-                "note: the activation height was not checked. Use --node or --home to check "
-                    + "it against the chain's current height.");
+                "note: the activation height was not checked. Use --node or --home to "
+                    + "check it against the chain's current height.");
       }
       TermsJson shown = TermsJson.of(terms);
       ObjectNode json = json(shown);

@@ -7,8 +7,8 @@ import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.WatchOption;
@@ -26,8 +26,7 @@ final class ProposalQueryCommands {
 
   /** Base class of the commands that query one proposal. */
   @Command
-  abstract static class AboutOne extends AdnCommand {
-    private final CliContext context;
+  abstract static class AboutOne extends ContextCommand {
 
     @Mixin private final NodeOption nodeOption = new NodeOption();
 
@@ -35,8 +34,7 @@ final class ProposalQueryCommands {
     private Hash id = Hash.of(new byte[Hash.LENGTH]);
 
     AboutOne(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     final NodeHttpClient node() throws IOException, ConfigException {
@@ -52,19 +50,15 @@ final class ProposalQueryCommands {
       name = "list",
       description = "List the proposals of a chain.",
       footer = {
-        "Examples:",
         "  adn proposal list --home node1",
-        "  adn proposal list --node http://127.0.0.1:4180 -o json",
-        ""
+        "  adn proposal list --node http://127.0.0.1:4180 -o json"
       })
-  static final class ListAll extends AdnCommand {
-    private final CliContext context;
+  static final class ListAll extends ContextCommand {
 
     @Mixin private final NodeOption nodeOption = new NodeOption();
 
     ListAll(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override
@@ -79,12 +73,9 @@ final class ProposalQueryCommands {
   @Command(
       name = "show",
       description = "Show one proposal.",
-      footer = {
-        "Examples:",
-        "  adn proposal show 5f0c000000000000000000000000000000000000000000000000000000000000"
-            + " --home node1",
-        ""
-      })
+      footer =
+          "  adn proposal show "
+              + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")
   static final class Show extends AboutOne {
     Show(CliContext context) {
       super(context);
@@ -101,12 +92,9 @@ final class ProposalQueryCommands {
   @Command(
       name = "votes",
       description = "Show each validator's vote and whether it is ready for the upgrade.",
-      footer = {
-        "Examples:",
-        "  adn proposal votes 5f0c000000000000000000000000000000000000000000000000000000000000"
-            + " --home node1",
-        ""
-      })
+      footer =
+          "  adn proposal votes "
+              + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")
   static final class Votes extends AboutOne {
     Votes(CliContext context) {
       super(context);
@@ -123,14 +111,11 @@ final class ProposalQueryCommands {
   @Command(
       name = "tally",
       description =
-          "Show the vote count, the approval rules, and how many faulty validators "
-              + "each chain would tolerate after the upgrade.",
-      footer = {
-        "Examples:",
-        "  adn proposal tally 5f0c000000000000000000000000000000000000000000000000000000000000"
-            + " --home node1",
-        ""
-      })
+          "Show the vote count, the approval rules, and how many faulty validators each "
+              + "chain would tolerate after the upgrade.",
+      footer =
+          "  adn proposal tally "
+              + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")
   static final class TallyNow extends AboutOne {
     TallyNow(CliContext context) {
       super(context);
@@ -147,12 +132,9 @@ final class ProposalQueryCommands {
   @Command(
       name = "watch",
       description = "Print the tally whenever it changes, until the proposal is decided.",
-      footer = {
-        "Examples:",
-        "  adn proposal watch 5f0c000000000000000000000000000000000000000000000000000000000000"
-            + " --home node1",
-        ""
-      })
+      footer =
+          "  adn proposal watch "
+              + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")
   static final class Watch extends AboutOne {
     @Mixin private final WatchOption watch = new WatchOption();
 

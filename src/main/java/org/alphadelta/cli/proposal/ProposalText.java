@@ -96,8 +96,8 @@ final class ProposalText {
 
   private static String split(ToleranceJson t) {
     return format(
-        "faults after the split: the target chain tolerates %s (%s members), "
-            + "the source chain tolerates %s (%s members)",
+        "faults after the split: the target chain tolerates %s (%s members), the source "
+            + "chain tolerates %s (%s members)",
         t.target(), t.newMembers(), t.staying(), t.stayingMembers());
   }
 

@@ -1,13 +1,12 @@
 package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.CertifiedState;
@@ -30,6 +29,7 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Mappings;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,27 +43,21 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify",
     description =
-        "Rebuild both genesis blocks locally and compare them with the proposal. "
-            + "Exits with 3 if they differ, or 4 if a parameter file is missing.",
+        "Rebuild both genesis blocks locally and compare them with the proposal. Exits "
+            + "with 3 if they differ, or 4 if a parameter file is missing.",
     footer = {
-      "Examples:",
-      "  adn proposal verify 5f0c000000000000000000000000000000000000000000000000000000000000"
-          + " --home node1",
-      "  adn proposal verify 5f0c000000000000000000000000000000000000000000000000000000000000"
-          + " --node http://127.0.0.1:4180 --pins pins.json --params next",
-      ""
+      "  adn proposal verify "
+          + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1",
+      "  adn proposal verify "
+          + "5f0c000000000000000000000000000000000000000000000000000000000000 --node "
+          + "http://127.0.0.1:4180 --pins pins.json --params next"
     })
-final class ProposalVerify extends AdnCommand {
-  private final CliContext context;
+final class ProposalVerify extends ContextCommand {
 
   @Parameters(paramLabel = "ID", description = "Proposal id, 64 hexadecimal digits.")
   private Hash id = Hash.of(new byte[Hash.LENGTH]);
 
-  @Option(names = "--node", paramLabel = "URL", description = "URL of a node's public port.")
-  private Optional<URI> node = Optional.empty();
-
-  @Option(names = "--home", paramLabel = "DIR", description = "Home directory of a running node.")
-  private Optional<Path> home = Optional.empty();
+  @Mixin private final NodeOption node = new NodeOption();
 
   @Option(
       names = "--params",
@@ -77,25 +71,20 @@ final class ProposalVerify extends AdnCommand {
       names = "--pins",
       paramLabel = "FILE",
       description =
-          "Pin file whose governors must have attested the genesis of --node. With "
-              + "--home, the home's own genesis is used.")
+          "Pin file whose governors must have attested the genesis of --node. With --home, "
+              + "the home's own genesis is used.")
   private Optional<Path> pins = Optional.empty();
 
   ProposalVerify(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override
   protected int run() throws IOException, ConfigException {
-    NodeOption.requireOne(node, home);
-    NodeHttpClient client =
-        node.isPresent()
-            ? NodeHttpClient.at(node.get())
-            : NodeOption.publicPort(home.orElseThrow(), context);
+    NodeHttpClient client = node.publicPort(context);
     Path directory =
         params
-            .or(() -> home.map(h -> HomeFiles.layout(HomeFiles.existing(h)).parameters()))
+            .or(() -> node.home().map(h -> HomeFiles.layout(HomeFiles.existing(h)).parameters()))
             .orElseThrow(
                 () ->
                     OperatorError.usage(
@@ -122,6 +111,7 @@ final class ProposalVerify extends AdnCommand {
    * Returns the genesis pair of the source chain, whose committee must have certified the proposal.
    */
   private GenesisPair source(NodeHttpClient client) throws IOException, ConfigException {
+    Optional<Path> home = node.home();
     return home.isPresent()
         ? GenesisViews.held(HomeFiles.existing(home.get()), context)
         : RemoteGenesis.pair(client, pins, shell());

@@ -8,16 +8,14 @@ import picocli.CommandLine.Command;
     name = "adn",
     description = {
       "A validator node for the Alpha and Delta chains.",
-      "Three more commands are in adn-tools.jar. 'adn testnet' runs a local "
-          + "network through an upgrade.",
-      "'adn chaos' tests a network against Byzantine peers and faults. 'adn "
-          + "bench' measures performance."
+      "Three more commands are in adn-tools.jar. 'adn testnet' runs a local network "
+          + "through an upgrade.",
+      "'adn chaos' tests a network against Byzantine peers and faults. 'adn bench' "
+          + "measures performance."
     },
     footer = {
-      "Examples:",
       "  adn init --home node1 --network testnet --pins pins.json --peer 10.0.0.1:4130",
       "  adn start --home node1",
-      "  adn status --home node1",
-      ""
+      "  adn status --home node1"
     })
 final class RootCommand extends CommandGroup {}

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "cluster",
     description = "Run one validator on several machines that share a PostgreSQL database.",
-    footer = {"Examples:", "  adn cluster status --home node1", ""})
+    footer = "  adn cluster status --home node1")
 public final class ClusterCommand extends CommandGroup {
   private ClusterCommand() {}
 

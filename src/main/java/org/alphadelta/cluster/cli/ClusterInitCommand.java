@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.ClusterKey;
@@ -44,17 +44,14 @@ import picocli.CommandLine.Option;
 @Command(
     name = "init",
     description =
-        "Configure a home as one machine of a clustered validator. Run it once on "
-            + "each machine, with the node stopped. On the first machine, it also moves "
-            + "the signing state and journal into the database.",
+        "Configure a home as one machine of a clustered validator. Run it once on each "
+            + "machine, with the node stopped. On the first machine, it also moves the signing "
+            + "state and journal into the database.",
     footer = {
-      "Examples:",
       "  adn cluster init --home node1 --machine m1 --database db.example:5432 --authority ca.pem",
-      "  adn cluster init --home node1 --machine m1 --database 127.0.0.1:5432 --no-tls",
-      ""
+      "  adn cluster init --home node1 --machine m1 --database 127.0.0.1:5432 --no-tls"
     })
-final class ClusterInitCommand extends AdnCommand {
-  private final CliContext context;
+final class ClusterInitCommand extends ContextCommand {
 
   @Mixin private final HomeOption home = new HomeOption();
 
@@ -70,7 +67,7 @@ final class ClusterInitCommand extends AdnCommand {
       required = true,
       paramLabel = "HOST:PORT",
       description =
-          "PostgreSQL server. Can be repeated, and the server that accepts writes is " + "used.")
+          "PostgreSQL server. Can be repeated, and the server that accepts writes is used.")
   private List<String> servers = new ArrayList<>();
 
   @Option(
@@ -108,8 +105,8 @@ final class ClusterInitCommand extends AdnCommand {
       names = "--listen",
       paramLabel = "HOST:PORT",
       description =
-          "Address at which the other machines reach this machine (adn.cluster.host "
-              + "and adn.cluster.port).")
+          "Address at which the other machines reach this machine (adn.cluster.host and "
+              + "adn.cluster.port).")
   private Optional<String> listen = Optional.empty();
 
   @Option(
@@ -122,13 +119,12 @@ final class ClusterInitCommand extends AdnCommand {
       names = "--seed",
       paramLabel = "HOST:PORT",
       description =
-          "Address of a machine to contact when joining the cluster "
-              + "(adn.cluster.seeds). Can be repeated.")
+          "Address of a machine to contact when joining the cluster (adn.cluster.seeds). "
+              + "Can be repeated.")
   private List<String> seeds = new ArrayList<>();
 
   ClusterInitCommand(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override

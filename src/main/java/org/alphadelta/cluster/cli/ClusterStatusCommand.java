@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
     description =
         "Show which machine signs and which machines are running. Exits with 3 if a "
             + "machine is down or far behind, or 5 if the database is unreachable.",
-    footer = {"Examples:", "  adn cluster status --home node1", ""})
+    footer = "  adn cluster status --home node1")
 final class ClusterStatusCommand extends DatabaseCommand {
   ClusterStatusCommand(CliContext context) {
     super(context);

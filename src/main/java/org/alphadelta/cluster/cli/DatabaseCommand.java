@@ -1,8 +1,8 @@
 package org.alphadelta.cluster.cli;
 
 import java.sql.SQLException;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.Database;
@@ -11,14 +11,12 @@ import org.alphadelta.config.NodeConfig;
 import picocli.CommandLine.Mixin;
 
 /** Base class of the commands that use the database configured in a home. */
-abstract class DatabaseCommand extends AdnCommand {
-  private final CliContext context;
+abstract class DatabaseCommand extends ContextCommand {
 
   @Mixin private final HomeOption home = new HomeOption();
 
   DatabaseCommand(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override

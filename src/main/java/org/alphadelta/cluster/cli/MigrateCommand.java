@@ -1,8 +1,8 @@
 package org.alphadelta.cluster.cli;
 
 import java.io.IOException;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.ClusterKey;
@@ -26,29 +26,22 @@ import picocli.CommandLine.Option;
 @Command(
     name = "migrate",
     description =
-        "Move a validator's signing state and journal from its home into the "
-            + "database, or back. Run it once, with the node stopped.",
-    footer = {
-      "Examples:",
-      "  adn cluster migrate --home node1",
-      "  adn cluster migrate --back --home node1",
-      ""
-    })
-final class MigrateCommand extends AdnCommand {
-  private final CliContext context;
+        "Move a validator's signing state and journal from its home into the database, or "
+            + "back. Run it once, with the node stopped.",
+    footer = {"  adn cluster migrate --home node1", "  adn cluster migrate --back --home node1"})
+final class MigrateCommand extends ContextCommand {
 
   @Mixin private final HomeOption home = new HomeOption();
 
   @Option(
       names = "--back",
       description =
-          "Move the data back into this home, which becomes the validator's only "
-              + "machine. The other machines can no longer sign.")
+          "Move the data back into this home, which becomes the validator's only machine. "
+              + "The other machines can no longer sign.")
   private boolean back;
 
   MigrateCommand(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override

@@ -23,9 +23,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "move",
     description =
-        "Move the seat (the right to sign) to another machine. The current signer "
-            + "hands it over between two blocks and becomes a follower.",
-    footer = {"Examples:", "  adn cluster seat move m2 --home node1", ""})
+        "Move the seat (the right to sign) to another machine. The current signer hands it "
+            + "over between two blocks and becomes a follower.",
+    footer = "  adn cluster seat move m2 --home node1")
 final class MoveCommand extends DatabaseCommand {
   /** The time that the holder has to release the seat before it is taken away. */
   private static final Duration HANDOFF_TIMEOUT = Duration.ofSeconds(6);

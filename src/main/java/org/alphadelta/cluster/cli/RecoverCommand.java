@@ -25,13 +25,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "recover",
     description =
-        "After a database restore or rollback, show the signatures that each "
-            + "machine has and the database lacks. Exits with 3 while signing is paused.",
+        "After a database restore or rollback, show the signatures that each machine has "
+            + "and the database lacks. Exits with 3 while signing is paused.",
     footer = {
-      "Examples:",
       "  adn cluster recover --home node1",
-      "  adn cluster recover --complete --home node1",
-      ""
+      "  adn cluster recover --complete --home node1"
     })
 final class RecoverCommand extends DatabaseCommand {
   @Option(

@@ -16,9 +16,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "release",
     description =
-        "Revoke the seat (the right to sign) from the current signer. The first "
-            + "machine to claim it signs next.",
-    footer = {"Examples:", "  adn cluster seat release --home node1", ""})
+        "Revoke the seat (the right to sign) from the current signer. The first machine to "
+            + "claim it signs next.",
+    footer = "  adn cluster seat release --home node1")
 final class ReleaseCommand extends DatabaseCommand {
   private static final String ANY = "";
 

@@ -21,14 +21,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "schema",
     description =
-        "Create the tables of a validator's database, or migrate them to this "
-            + "version. Run it as the database owner, with all nodes stopped.",
-    footer = {
-      "Examples:",
-      "  adn cluster schema --database db.example:5432 --password-file owner.txt --authority"
-          + " ca.pem",
-      ""
-    })
+        "Create the tables of a validator's database, or migrate them to this version. Run "
+            + "it as the database owner, with all nodes stopped.",
+    footer =
+        "  adn cluster schema --database db.example:5432 --password-file owner.txt "
+            + "--authority ca.pem")
 final class SchemaCommand extends AdnCommand {
   @Option(
       names = "--database",
@@ -80,7 +77,7 @@ final class SchemaCommand extends AdnCommand {
   protected int run() {
     if (!plain && !Files.isRegularFile(authority)) {
       throw OperatorError.usage(
-          "Give --authority with an existing CA certificate in PEM format, or use " + "--no-tls.");
+          "Give --authority with an existing CA certificate in PEM format, or use --no-tls.");
     }
     if (!Files.isReadable(password)) {
       throw OperatorError.usage(

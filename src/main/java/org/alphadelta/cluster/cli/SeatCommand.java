@@ -11,9 +11,8 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "seat",
-    description =
-        "Show, move or release the seat (the exclusive right to sign for the " + "validator).",
-    footer = {"Examples:", "  adn cluster seat move m2 --home node1", ""})
+    description = "Show, move or release the seat (the exclusive right to sign for the validator).",
+    footer = "  adn cluster seat move m2 --home node1")
 final class SeatCommand extends CommandGroup {
   private SeatCommand() {}
 
@@ -27,9 +26,7 @@ final class SeatCommand extends CommandGroup {
   /** Returns {@code adn cluster seat show}, an alias of {@code adn cluster status}. */
   private static CommandLine show(CliContext context) {
     CommandLine show = new CommandLine(new ClusterStatusCommand(context)).setCommandName("show");
-    show.getCommandSpec()
-        .usageMessage()
-        .footer("Examples:", "  adn cluster seat show --home node1", "");
+    show.getCommandSpec().usageMessage().footer("  adn cluster seat show --home node1");
     return show;
   }
 }

@@ -1,7 +1,6 @@
 package org.alphadelta.swap.cli;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
@@ -13,28 +12,18 @@ import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.store.disk.HomeLock;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** A picocli mixin that selects the journal to read, by {@code --node} or by {@code --home}. */
 final class JournalSourceOption {
-  @Option(
-      names = "--node",
-      paramLabel = "URL",
-      description = "URL of a node's public port, such as http://127.0.0.1:4180.")
-  private Optional<URI> node = Optional.empty();
-
-  @Option(
-      names = "--home",
-      paramLabel = "DIR",
-      description = "Home directory of a running or stopped node on this machine.")
-  private Optional<Path> home = Optional.empty();
+  @Mixin private final NodeOption node = new NodeOption();
 
   /** Returns the journal of the selected node or home. */
   SwapJournal journal(CliContext context) throws IOException, ConfigException {
-    NodeOption.requireOne(node, home);
-    return node.isPresent()
-        ? new SwapJournal.OfNode(NodeHttpClient.at(node.get()))
-        : journal(HomeFiles.existing(home.orElseThrow()), context);
+    Optional<Path> home = node.home();
+    return home.isPresent()
+        ? journal(HomeFiles.existing(home.get()), context)
+        : new SwapJournal.OfNode(node.publicPort(context));
   }
 
   /**

@@ -1,7 +1,6 @@
 package org.alphadelta.swap.cli;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,9 +12,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.Launcher;
@@ -38,7 +38,7 @@ import org.alphadelta.swap.Preflight;
 import org.alphadelta.swap.Preflight.Answer;
 import org.alphadelta.swap.Preflight.Check;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -48,41 +48,32 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "preflight",
     description =
-        "Check that this machine can carry out a proposed upgrade. Exits with 30 if "
-            + "a check fails, or 31 if a check cannot run yet.",
+        "Check that this machine can carry out a proposed upgrade. Exits with 30 if a "
+            + "check fails, or 31 if a check cannot run yet.",
     footer = {
-      "Examples:",
       "  adn upgrade preflight --home node1",
-      "  adn upgrade preflight 5f0c000000000000000000000000000000000000000000000000000000000000"
-          + " --home node1",
-      ""
+      "  adn upgrade preflight "
+          + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1"
     })
-final class PreflightCommand extends AdnCommand {
-  private final CliContext context;
+final class PreflightCommand extends ContextCommand {
 
   @Parameters(
       arity = "0..1",
       paramLabel = "ID",
       description =
-          "Proposal id, 64 hexadecimal digits (default: the newest open proposal in "
-              + "this node's journal).")
+          "Proposal id, 64 hexadecimal digits (default: the newest open proposal in this "
+              + "node's journal).")
   private Optional<Hash> id = Optional.empty();
 
-  @Option(
-      names = "--home",
-      required = true,
-      paramLabel = "DIR",
-      description = "Home directory of the running or stopped node.")
-  private Path home = Path.of("");
+  @Mixin private final HomeOption home = new HomeOption();
 
   PreflightCommand(CliContext context) {
-    super(context.shell());
-    this.context = context;
+    super(context);
   }
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    Home existing = HomeFiles.existing(home);
+    Home existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context);
     NodeEnvironment environment =
         new NodeEnvironment(
@@ -127,7 +118,8 @@ final class PreflightCommand extends AdnCommand {
             .orElseThrow(
                 () ->
                     OperatorError.no(
-                        home + " has no chain yet. Start the node on the source chain first."));
+                        home.path()
+                            + " has no chain yet. Start the node on the source chain first."));
     Hash computed =
         proposal
             .terms()

@@ -1,31 +1,25 @@
 package org.alphadelta.swap.cli;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** {@code adn upgrade retry}: asks the node to retry a blocked upgrade immediately. */
 @Command(
     name = "retry",
     description =
-        "Retry a blocked upgrade now. The node also retries automatically, with a "
-            + "backoff of up to one minute.",
-    footer = {"Examples:", "  adn upgrade retry --home node1", ""})
+        "Retry a blocked upgrade now. The node also retries automatically, with a backoff "
+            + "of up to one minute.",
+    footer = "  adn upgrade retry --home node1")
 final class RetryCommand extends AdnCommand {
-  @Option(
-      names = "--home",
-      required = true,
-      paramLabel = "DIR",
-      description = "Home directory of the running node.")
-  private Path home = Path.of("");
+  @Mixin private final HomeOption home = new HomeOption();
 
   RetryCommand(CliContext context) {
     super(context.shell());
@@ -33,8 +27,7 @@ final class RetryCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    Hash proposal =
-        AdminFile.node(HomeFiles.existing(home)).submit("/v1/admin/upgrades/retry", Map.of());
+    Hash proposal = AdminFile.node(home.existing()).submit("/v1/admin/upgrades/retry", Map.of());
     print(
         "Retrying the upgrade of proposal "
             + proposal

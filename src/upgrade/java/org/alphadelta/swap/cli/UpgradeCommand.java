@@ -11,15 +11,15 @@ import picocli.CommandLine.Command;
 @Command(
     name = "upgrade",
     description = "Prepare for, follow and review this node's upgrades.",
-    footer = {"Examples:", "  adn upgrade status --home node1", ""})
+    footer = "  adn upgrade status --home node1")
 public final class UpgradeCommand extends CommandGroup {
   public static final Setting<Integer> FREE_SPACE =
       Setting.of(
           "adn.upgrade.free-space-mib",
           "512",
           ValueFormat.integer(1, 1_000_000),
-          "Free disk space, in MiB, that 'adn upgrade preflight' requires in the home "
-              + "for the new chains.");
+          "Free disk space, in MiB, that 'adn upgrade preflight' requires in the home for "
+              + "the new chains.");
 
   private UpgradeCommand() {}
 

@@ -12,8 +12,8 @@ import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.api.json.NodeApi.UpgradesJson;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.WatchOption;
 import org.alphadelta.config.ConfigException;
@@ -40,19 +40,15 @@ final class UpgradeQueryCommands {
       name = "status",
       description = "Show the progress of the newest upgrade.",
       footer = {
-        "Examples:",
         "  adn upgrade status --home node1",
-        "  adn upgrade status --node http://127.0.0.1:4180 -o json",
-        ""
+        "  adn upgrade status --node http://127.0.0.1:4180 -o json"
       })
-  static final class Show extends AdnCommand {
-    private final CliContext context;
+  static final class Show extends ContextCommand {
 
     @Mixin private final JournalSourceOption where = new JournalSourceOption();
 
     Show(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override
@@ -66,17 +62,15 @@ final class UpgradeQueryCommands {
   @Command(
       name = "watch",
       description = "Print each step of the newest upgrade until it is done.",
-      footer = {"Examples:", "  adn upgrade watch --home node1", ""})
-  static final class Watch extends AdnCommand {
-    private final CliContext context;
+      footer = "  adn upgrade watch --home node1")
+  static final class Watch extends ContextCommand {
 
     @Mixin private final JournalSourceOption where = new JournalSourceOption();
 
     @Mixin private final WatchOption watch = new WatchOption();
 
     Watch(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override
@@ -105,15 +99,13 @@ final class UpgradeQueryCommands {
   @Command(
       name = "history",
       description = "List every step of this node's upgrades from its journal.",
-      footer = {"Examples:", "  adn upgrade history --home node1", ""})
-  static final class History extends AdnCommand {
-    private final CliContext context;
+      footer = "  adn upgrade history --home node1")
+  static final class History extends ContextCommand {
 
     @Mixin private final JournalSourceOption where = new JournalSourceOption();
 
     History(CliContext context) {
-      super(context.shell());
-      this.context = context;
+      super(context);
     }
 
     @Override
