@@ -33,7 +33,7 @@ public final class GenesisState {
   public static final GenesisState EMPTY =
       new GenesisState(new TreeMap<>(), new TreeMap<>(), DoubleAttestations.NONE);
 
-  private final SortedMap<Slot, GenesisEvent> believed;
+  private final SortedMap<Slot, GenesisEvent> accepted;
   private final SortedMap<Slot, SignedAttestation> attested;
   private final DoubleAttestations contradictions;
 
@@ -52,22 +52,22 @@ public final class GenesisState {
   }
 
   private GenesisState(
-      SortedMap<Slot, GenesisEvent> believed,
+      SortedMap<Slot, GenesisEvent> accepted,
       SortedMap<Slot, SignedAttestation> attested,
       DoubleAttestations contradictions) {
-    this.believed = believed;
+    this.accepted = accepted;
     this.attested = attested;
     this.contradictions = contradictions;
   }
 
   /** Returns the event with which this node accepted the pair of a network and generation. */
-  public Optional<GenesisEvent> believed(NetworkId network, int generation) {
-    return Optional.ofNullable(believed.get(new Slot(network, generation)));
+  public Optional<GenesisEvent> accepted(NetworkId network, int generation) {
+    return Optional.ofNullable(accepted.get(new Slot(network, generation)));
   }
 
   /** Returns whether this node has accepted this pair. */
-  public boolean believes(GenesisPairId pair) {
-    return believed(pair.network(), pair.generation())
+  public boolean hasAccepted(GenesisPairId pair) {
+    return accepted(pair.network(), pair.generation())
         .filter(event -> event.pair().equals(pair))
         .isPresent();
   }
@@ -104,7 +104,7 @@ public final class GenesisState {
    * pair was accepted.
    */
   public List<GenesisEvent> quarantine(Pins pins, String reason) {
-    return believed(pins.network(), pins.generation()).stream()
+    return accepted(pins.network(), pins.generation()).stream()
         .<GenesisEvent>map(b -> new GenesisEvent.CacheQuarantined(b.pair(), reason))
         .toList();
   }
@@ -113,13 +113,13 @@ public final class GenesisState {
     Slot slot = Slot.of(event.pair());
     return switch (event) {
       case GenesisEvent.GenesisImported e ->
-          new GenesisState(put(believed, slot, e), attested, contradictions);
+          new GenesisState(put(accepted, slot, e), attested, contradictions);
       case GenesisEvent.GenesisAccepted e ->
-          new GenesisState(put(believed, slot, e), attested, contradictions);
+          new GenesisState(put(accepted, slot, e), attested, contradictions);
       case GenesisEvent.GenesisAttested e ->
-          new GenesisState(believed, put(attested, slot, e.attestation()), contradictions);
+          new GenesisState(accepted, put(attested, slot, e.attestation()), contradictions);
       case GenesisEvent.AttestedTwice e ->
-          new GenesisState(believed, attested, contradictions.with(e.evidence()));
+          new GenesisState(accepted, attested, contradictions.with(e.evidence()));
       case GenesisEvent.CacheQuarantined e -> this;
     };
   }
@@ -128,7 +128,7 @@ public final class GenesisState {
     if (broken.isPresent()) {
       return new Decision.Refused(broken.get());
     }
-    GenesisEvent before = believed.get(Slot.of(pair));
+    GenesisEvent before = accepted.get(Slot.of(pair));
     if (before == null) {
       return new Decision.Decided(List.of(event));
     }

@@ -134,10 +134,6 @@ public final class ChainState {
     return root;
   }
 
-  public Optional<Bytes> value(StateKey at) {
-    return tree(at).flatMap(tree -> tree.value(Bytes.utf8(at.key())));
-  }
-
   private Optional<StateTree> tree(StateKey at) {
     int index = Mappings.of(kind).indexOf(at.mapping());
     return index < 0 || !at.program().equals(Mappings.program(kind))

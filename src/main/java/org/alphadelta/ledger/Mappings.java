@@ -77,10 +77,6 @@ public final class Mappings {
     };
   }
 
-  public static StateKey account(NetworkId network, ChainKind kind, PublicKey owner) {
-    return new StateKey(program(kind), ACCOUNT, new Address(network, owner).toString());
-  }
-
   /** Returns the key of an account in the {@link #ACCOUNT} tree. */
   static Bytes account(NetworkId network, PublicKey owner) {
     return Bytes.utf8(new Address(network, owner).toString());

@@ -41,11 +41,6 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
     trees = List.copyOf(trees);
   }
 
-  /** Creates the snapshot of a block before any upgrade. */
-  public static StateSnapshot of(CertifiedBlock block, ChainState state) {
-    return of(block, state, Optional.empty());
-  }
-
   public static StateSnapshot of(
       CertifiedBlock block, ChainState state, Optional<SplitProof> split) {
     return new StateSnapshot(block, state.roots(), split);

@@ -272,7 +272,8 @@ class SnapshotJoinTest {
     PairSnapshot right = snapshot();
     ChainHead then = chains.alpha;
     more(1);
-    StateSnapshot later = StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state());
+    StateSnapshot later =
+        StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), Optional.empty());
     CertifiedBlock forged =
         new CertifiedBlock(later.block().block(), right.alpha().block().certificate());
     peer(
@@ -294,8 +295,9 @@ class SnapshotJoinTest {
     more(1);
     peer(
         new PairSnapshot(
-            StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state()),
-            StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state())));
+            StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), Optional.empty()),
+            StateSnapshot.of(
+                chains.deltaBlocks.getLast(), chains.delta.state(), Optional.empty())));
     peer(right);
     join();
     try (LevelBlockStore store = store(ChainKind.ALPHA)) {

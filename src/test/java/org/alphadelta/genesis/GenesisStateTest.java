@@ -25,8 +25,8 @@ class GenesisStateTest {
     assertThat(take(state.decide(new GenesisCommand.Import(PAIR, PINS))))
         .containsExactly(new GenesisEvent.GenesisImported(PAIR.id()));
     assertThat(take(state.decide(new GenesisCommand.Import(PAIR, PINS)))).isEmpty();
-    assertThat(state.believed(NetworkId.TESTNET, 0).orElseThrow().pair()).isEqualTo(PAIR.id());
-    assertThat(state.believed(NetworkId.TESTNET, 1)).isEmpty();
+    assertThat(state.accepted(NetworkId.TESTNET, 0).orElseThrow().pair()).isEqualTo(PAIR.id());
+    assertThat(state.accepted(NetworkId.TESTNET, 1)).isEmpty();
   }
 
   @Test
@@ -124,7 +124,7 @@ class GenesisStateTest {
     List<GenesisEvent> events = state.quarantine(PINS, "one bit");
     assertThat(events).containsExactly(new GenesisEvent.CacheQuarantined(PAIR.id(), "one bit"));
     events.forEach(e -> state = state.after(e));
-    assertThat(state.believed(NetworkId.TESTNET, 0)).isPresent();
+    assertThat(state.accepted(NetworkId.TESTNET, 0)).isPresent();
   }
 
   private static AttestationTally.Result.Agreed agreed(GenesisPair pair) {

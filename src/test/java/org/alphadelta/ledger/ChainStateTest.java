@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.alphadelta.Records;
@@ -42,7 +43,7 @@ class ChainStateTest {
     ChainState state = upgraded().alpha.state();
     for (StateKey at : keys(state)) {
       StateProof proof = state.prove(at).orElseThrow();
-      assertThat(proof.value()).isEqualTo(state.value(at)).isPresent();
+      assertThat(proof.value()).isEqualTo(value(state, at)).isPresent();
       assertThat(proof.verify(state.root())).isTrue();
       assertThat(proof.verify(ANY)).isFalse();
       for (StateProof.End forged :
@@ -61,7 +62,7 @@ class ChainStateTest {
   void aKeyWithoutAValueIsProvenToHaveNone() {
     ChainState state = upgraded().alpha.state();
     for (int i = 0; i < 200; i++) {
-      StateKey at = Mappings.account(NetworkId.TESTNET, ChainKind.ALPHA, owner(i));
+      StateKey at = TestChains.accountKey(ChainKind.ALPHA, owner(i));
       StateProof proof = state.prove(at).orElseThrow();
       assertThat(proof.value()).isEmpty();
       assertThat(proof.verify(state.root())).isTrue();
@@ -120,12 +121,12 @@ class ChainStateTest {
     Hash id = chains.upgrade(terms(chains), List.of(1));
     String address = new Address(NetworkId.TESTNET, v(1)).toString();
     ChainState state = chains.alpha.state();
-    assertThat(state.value(new StateKey("credits.alpha", "account", address)))
+    assertThat(value(state, new StateKey("credits.alpha", "account", address)))
         .contains(state.account(v(1)).canonical());
-    assertThat(state.value(new StateKey("credits.alpha", "network_upgrade_proposals", id.hex())))
+    assertThat(value(state, new StateKey("credits.alpha", "network_upgrade_proposals", id.hex())))
         .contains(state.governance().proposal(id).orElseThrow().canonical());
     assertThat(
-            state.value(new StateKey("credits.alpha", "upgrade_votes", id.hex() + ":" + address)))
+            value(state, new StateKey("credits.alpha", "upgrade_votes", id.hex() + ":" + address)))
         .contains(state.governance().vote(id, v(1)).orElseThrow().canonical());
   }
 
@@ -138,7 +139,7 @@ class ChainStateTest {
     ChainState state = upgraded().alpha.state();
     List<StateKey> keys = new ArrayList<>(keys(state));
     for (int i = 0; i < 4; i++) {
-      keys.add(Mappings.account(NetworkId.TESTNET, ChainKind.ALPHA, owner(i)));
+      keys.add(TestChains.accountKey(ChainKind.ALPHA, owner(i)));
     }
     keys.add(new StateKey("credits.alpha", Mappings.READINESS, "any"));
     String lines =
@@ -179,5 +180,13 @@ class ChainStateTest {
     return TermsBuilder.from(chains.alpha.chain(), committee(List.of(1, 2, 3, 5), List.of(6)))
         .activation(chains.alpha.height() + 14)
         .build();
+  }
+
+  private static Optional<Bytes> value(ChainState state, StateKey at) {
+    assertThat(at.program()).isEqualTo(Mappings.program(state.kind()));
+    return state
+        .trees()
+        .get(Mappings.of(state.kind()).indexOf(at.mapping()))
+        .value(Bytes.utf8(at.key()));
   }
 }

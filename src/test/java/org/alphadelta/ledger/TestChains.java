@@ -18,6 +18,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -31,6 +32,7 @@ import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.tree.StateKey;
 
 /**
  * In-memory Alpha and Delta chains of one generation. The fixture holds every key, so it builds,
@@ -251,5 +253,11 @@ public final class TestChains {
             .toArray(SignedTransaction[]::new));
     alphaTo(terms.activationHeight());
     return id;
+  }
+
+  /** Returns the state key of a testnet account. */
+  public static StateKey accountKey(ChainKind kind, PublicKey owner) {
+    return new StateKey(
+        Mappings.program(kind), Mappings.ACCOUNT, new Address(NetworkId.TESTNET, owner).toString());
   }
 }

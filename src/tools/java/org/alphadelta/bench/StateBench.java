@@ -13,6 +13,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.ledger.BlockBuilder;
 import org.alphadelta.ledger.BuiltBlock;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -23,6 +24,7 @@ import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.store.chain.LevelBlockStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -123,7 +125,11 @@ final class StateBench extends Benchmark {
     for (int i = 0; i < PROOFS; i++) {
       PublicKey owner = BenchChain.key(random.nextInt(count));
       if (!state
-          .prove(Mappings.account(state.network(), state.kind(), owner))
+          .prove(
+              new StateKey(
+                  Mappings.program(state.kind()),
+                  Mappings.ACCOUNT,
+                  new Address(state.network(), owner).toString()))
           .orElseThrow()
           .verify(state.root())) {
         throw new IllegalStateException("the state proof does not verify for account " + owner);

@@ -85,7 +85,7 @@ final class GenesisAcceptance {
     return switch (state.decide(candidate.command())) {
       case GenesisCommand.Decision.Refused refused -> new Refused(refused.rejection().sentence());
       case GenesisCommand.Decision.Decided decided ->
-          switch (attester.prepare(candidate.pair(), state.believes(candidate.pair().id()))) {
+          switch (attester.prepare(candidate.pair(), state.hasAccepted(candidate.pair().id()))) {
             case GenesisAttester.Refused refused -> new Refused(refused.reason());
             case GenesisAttester.Prepared prepared ->
                 cached(candidate, decided.events(), prepared.attestation(), state);

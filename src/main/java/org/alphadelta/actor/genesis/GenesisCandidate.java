@@ -27,7 +27,7 @@ record GenesisCandidate(
       return new GenesisCandidate(
           pair,
           List.of(),
-          state.believes(pair.id()) ? GenesisSource.CACHE : GenesisSource.IMPORT,
+          state.hasAccepted(pair.id()) ? GenesisSource.CACHE : GenesisSource.IMPORT,
           new GenesisCommand.Import(pair, check.pins()));
     }
     if (check.agreement(cached.attestations()).result()

@@ -257,8 +257,8 @@ public final class DriverStep {
   }
 
   private Optional<PolkaCertificate> carried(RoundOutput.Propose o) {
-    return o.validRound()
-        .flatMap(vr -> now().polka(vr, o.value())); // addition (a): attach the polka
+    // Addition (a) to the paper: attach the polka of the valid round.
+    return o.validRound().flatMap(vr -> now().polka(vr, o.value()));
   }
 
   private void emitVote(RoundOutput.Cast o) {

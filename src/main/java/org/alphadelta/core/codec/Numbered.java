@@ -15,11 +15,6 @@ public interface Numbered {
     return ordinal() + 1;
   }
 
-  /** Returns the constant with this number, if there is one. */
-  static <E extends Enum<E> & Numbered> Optional<E> of(Class<E> family, long number) {
-    return among(family.getEnumConstants(), number);
-  }
-
   private static <E extends Numbered> Optional<E> among(E[] members, long number) {
     for (E member : members) {
       if (member.number() == number) {

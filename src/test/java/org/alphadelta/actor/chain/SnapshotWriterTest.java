@@ -162,8 +162,9 @@ class SnapshotWriterTest {
     files.prepare(
         PAIR.id(),
         new PairSnapshot(
-            StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state()),
-            StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state())));
+            StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), Optional.empty()),
+            StateSnapshot.of(
+                chains.deltaBlocks.getLast(), chains.delta.state(), Optional.empty())));
     files.trees().write(StatePartitioner.divide(accounts.leaves(), files.trees()::write));
     pay();
     chains.alphaTo(10);

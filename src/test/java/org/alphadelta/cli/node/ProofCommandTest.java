@@ -16,11 +16,9 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.tree.StateKey;
@@ -40,7 +38,7 @@ class ProofCommandTest {
   }
 
   private static StateKey account(int validator) {
-    return Mappings.account(NetworkId.TESTNET, ChainKind.ALPHA, Actors.v(validator));
+    return TestChains.accountKey(ChainKind.ALPHA, Actors.v(validator));
   }
 
   private StateProof proof(int validator) {
@@ -141,7 +139,7 @@ class ProofCommandTest {
 
   @Test
   void aChainWithoutBlocksIsProvenByItsGenesis() throws IOException {
-    StateKey key = Mappings.account(NetworkId.TESTNET, ChainKind.DELTA, Actors.v(1));
+    StateKey key = TestChains.accountKey(ChainKind.DELTA, Actors.v(1));
     String answer = "{\"height\":\"0\",\"proof\":{\"canonical\":\"%s\"}}";
     StateProof first = chains.delta.state().prove(key).orElseThrow();
     assertThat(verify(answer.formatted(first.canonical().hex())).out()).contains("after block 0");
