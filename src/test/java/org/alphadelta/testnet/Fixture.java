@@ -1,94 +1,81 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.util.Arrays;
-import java.util.stream.Collectors;
+import java.lang.reflect.Array;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.CreatedGenesis;
 import org.alphadelta.harness.Generation;
 
-/** JSON as nodes answer it, cut down to what is judged. Single quotes stand for double ones. */
+/** Builds node responses that have only the components that a test needs. */
 final class Fixture {
-  private static final JsonMapper JSON = new JsonMapper();
-
-  /** What the fixtures' proposal asks for. */
+  /** The genesis pair that the test proposal asks for. */
   static final CreatedGenesis PAIR =
-      new CreatedGenesis(new Generation(NetworkId.TESTNET, 1), "a", "d", "pa", "pd");
+      new CreatedGenesis(
+          new Generation(NetworkId.TESTNET, 1), hash("a").hex(), hash("d").hex(), "pa", "pd");
 
   private Fixture() {}
 
-  static JsonNode json(String text) {
+  static JsonNode json(String singleQuoted) {
+    return Json.parse("{\"value\":" + singleQuoted.replace('\'', '"') + "}").path("value");
+  }
+
+  static Hash hash(String name) {
+    return Sha256.plain(Bytes.utf8(name));
+  }
+
+  static Address address(String name) {
+    return new Address(NetworkId.TESTNET, KeyPair.ofSeed(hash(name).bytes()).publicKey());
+  }
+
+  /** Creates a record from pairs of component name and value. Other components are 0 or null. */
+  static <T extends Record> T of(Class<T> type, Object... pairs) {
+    RecordComponent[] parts = type.getRecordComponents();
+    Class<?>[] types = Stream.of(parts).map(RecordComponent::getType).toArray(Class<?>[]::new);
+    Object[] values = Stream.of(types).map(t -> Array.get(Array.newInstance(t, 1), 0)).toArray();
+    List<String> names = Stream.of(parts).map(RecordComponent::getName).toList();
+    for (int i = 0; i < pairs.length; i += 2) {
+      values[names.indexOf(pairs[i].toString())] = pairs[i + 1];
+    }
     try {
-      return JSON.readTree(text.replace('\'', '"'));
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(text, e);
+      return type.getConstructor(types).newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException(e);
     }
   }
 
-  /** A block with its certificate. */
-  static JsonNode block(
-      long height,
-      String hash,
-      String committee,
-      String next,
-      String upgrade,
-      long anchor,
-      String... signers) {
-    String signatures =
-        Arrays.stream(signers)
-            .map(s -> "{'validator':'" + s + "','signature':'00'}")
-            .collect(Collectors.joining(","));
-    return json(
-        "{'hash':'"
-            + hash
-            + "','header':{'height':'"
-            + height
-            + "','committee':'"
-            + committee
-            + "','next_committee':'"
-            + next
-            + "','upgrade':"
-            + (upgrade.isEmpty() ? "null" : "'" + upgrade + "'")
-            + ",'anchor':"
-            + (anchor < 0 ? "null" : "{'height':'" + anchor + "','hash':'a" + anchor + "'}")
-            + "},'certificate':{'height':'"
-            + height
-            + "','round':0,'block':'"
-            + hash
-            + "','signatures':["
-            + signatures
-            + "]}}");
+  /** Returns a status with both chains of one generation. */
+  static StatusJson status(int generation, long alpha, long delta) {
+    var chains =
+        List.of(
+            chain(generation, ChainKind.ALPHA, alpha), chain(generation, ChainKind.DELTA, delta));
+    return of(
+        StatusJson.class, "network", NetworkId.TESTNET, "generation", generation, "chains", chains);
   }
 
-  /** A Delta block of a committee. */
-  static JsonNode delta(long height, String committee, String next, long anchor) {
-    return block(height, "d" + height, committee, next, "", anchor);
-  }
-
-  /** A status with both chains of one generation. */
-  static JsonNode status(int generation, long alpha, long delta) {
-    return json(
-        "{'network':'testnet','generation':"
-            + generation
-            + ",'phase':'running','chains':["
-            + chain(generation, "alpha", alpha)
-            + ","
-            + chain(generation, "delta", delta)
-            + "]}");
-  }
-
-  private static String chain(int generation, String kind, long height) {
-    return "{'network':'testnet','generation':"
-        + generation
-        + ",'chain':'"
-        + kind
-        + "','height':'"
-        + height
-        + "','genesis_hash':'"
-        + kind
-        + generation
-        + "'}";
+  private static ChainStatusJson chain(int generation, ChainKind kind, long height) {
+    return of(
+        ChainStatusJson.class,
+        "network",
+        NetworkId.TESTNET,
+        "generation",
+        generation,
+        "chain",
+        kind,
+        "height",
+        height,
+        "genesisHash",
+        hash(kind.label()));
   }
 }

@@ -2,15 +2,15 @@ package org.alphadelta.testnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
+import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.harness.Memory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What single nodes and the system have to say. */
+/** Tests the checks of genesis status, memory, journals and transfers. */
 class NodeAssertionsTest {
   @ParameterizedTest
   @CsvSource({
@@ -21,19 +21,9 @@ class NodeAssertionsTest {
     "true,3,2,peers,false",
     "true,3,3,cache,false"
   })
-  void aJoinerBelievesEnoughGovernorsAndGotTheBytesFromPeers(
+  void aJoinerNeedsEnoughAttestationsAndAGenesisFromPeers(
       boolean verified, int have, int needed, String source, boolean ok) {
-    JsonNode genesis =
-        Fixture.json(
-            "{'verified':"
-                + verified
-                + ",'have':"
-                + have
-                + ",'needed':"
-                + needed
-                + ",'sentence':'s','source':'"
-                + source
-                + "'}");
+    var genesis = new GenesisStatusJson(verified, have, needed, 4, "", source);
 
     assertThat(NodeAssertions.joined(genesis, 3, 2.5).ok()).isEqualTo(ok);
   }
@@ -41,8 +31,7 @@ class NodeAssertionsTest {
   @ParameterizedTest
   @CsvSource({"true,cache,true", "true,peers,false", "false,cache,false"})
   void aRestartedNodeComesFromItsCache(boolean verified, String source, boolean ok) {
-    JsonNode genesis =
-        Fixture.json("{'verified':" + verified + ",'sentence':'s','source':'" + source + "'}");
+    var genesis = new GenesisStatusJson(verified, 3, 3, 4, "", source);
 
     assertThat(NodeAssertions.fromCache(genesis).ok()).isEqualTo(ok);
   }

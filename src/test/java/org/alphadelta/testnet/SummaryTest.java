@@ -13,7 +13,7 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.harness.Participant;
 import org.junit.jupiter.api.Test;
 
-/** The document for scripts, and the table for people. */
+/** Tests the JSON and the table that summarise a run. */
 class SummaryTest {
   private static final Check HELD = new Check("agreement.alpha", true, "one hash");
   private static final Check BROKEN = new Check("votes.tally", false, "found 2, expected 3");

@@ -37,9 +37,9 @@ class TestnetCommandTest {
           --stay=-1                      | --stay: found -1 of 7, expected 0 to 4
           --stay 4 --one-short           | --stay: found 4 of 7, expected 0 to 3
           --validators 4 --stay 2        | --stay: found 2 of 4, expected 0 to 1
-          --late --one-short             | --late: found it with other options
-          --late --to mainnet --stay 1   | --late: found it with other options, expected an upgrade of 4 or more validators with 0 that stay
-          --late --validators 6          | --late: found it with other options
+          --late --one-short             | --late needs
+          --late --to mainnet --stay 1   | at least 4 validators and --stay 0
+          --late --validators 6          | --late needs
           --validators 3                 | --validators: found 3, expected 4 to 16
           --validators 17                | --validators: found 17, expected 4 to 16
           --validators 11 --notice 15    | --notice: found 15, expected a number from 16
@@ -54,7 +54,7 @@ class TestnetCommandTest {
           --seed x                       | seed
           --dir file                     | --dir: found a file at
           """)
-  void impossibleWishesAreRefusedAtOnce(String options, String says) throws Exception {
+  void rejectsInvalidOptionsBeforeCreatingAnything(String options, String says) throws Exception {
     Path base = directory.resolve("runs");
     Path file = Files.createFile(directory.resolve("file"));
     List<Object> arguments = new ArrayList<>(List.of("testnet", "run"));
@@ -96,7 +96,7 @@ class TestnetCommandTest {
             .type("testnet", "run", "--dir", directory.resolve("runs"));
 
     assertThat(outcome.exitCode()).isEqualTo(11);
-    assertThat(outcome.err()).contains("refused by this build (mainnet)");
+    assertThat(outcome.err()).contains("mainnet build");
     assertThat(directory.resolve("runs")).doesNotExist();
   }
 
@@ -148,7 +148,7 @@ class TestnetCommandTest {
     Terminal.Outcome outcome = terminal.type("testnet", "stop", "--dir", directory);
 
     assertThat(outcome.exitCode()).isZero();
-    assertThat(outcome.out()).contains("nothing was running");
+    assertThat(outcome.out()).contains("No node");
   }
 
   @Test
@@ -161,7 +161,7 @@ class TestnetCommandTest {
     Terminal.Outcome outcome = terminal.type("testnet", "run", "--dir", directory);
 
     assertThat(outcome.exitCode()).isEqualTo(2);
-    assertThat(outcome.err()).contains("found a network that runs (v1)", "adn testnet stop");
+    assertThat(outcome.err()).contains("(v1)", "adn testnet stop");
     assertThat(terminal.type("testnet", "clean", "--yes", "--dir", directory).exitCode())
         .isEqualTo(2);
     assertThat(run.root()).exists();
@@ -186,6 +186,6 @@ class TestnetCommandTest {
     Terminal.Outcome outcome = terminal.type("testnet", "join", "--dir", directory);
 
     assertThat(outcome.exitCode()).isEqualTo(2);
-    assertThat(outcome.err()).contains("found no run");
+    assertThat(outcome.err()).contains("no run");
   }
 }

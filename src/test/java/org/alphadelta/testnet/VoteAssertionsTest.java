@@ -1,15 +1,23 @@
 package org.alphadelta.testnet;
 
+import static org.alphadelta.testnet.Fixture.hash;
+import static org.alphadelta.testnet.Fixture.of;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
+import org.alphadelta.api.json.GovernanceApi.ElectorateJson;
+import org.alphadelta.api.json.GovernanceApi.RuleJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.api.json.JournalApi.EventJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.chain.NetworkId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What proposals, tallies and journals have to say. */
+/** Tests the checks of proposals, tallies and journaled decisions. */
 class VoteAssertionsTest {
   @ParameterizedTest
   @CsvSource({
@@ -21,19 +29,22 @@ class VoteAssertionsTest {
   })
   void theStoredProposalIsTheDraftedOne(
       String id, String alpha, String delta, long activation, boolean ok) {
-    JsonNode proposal =
-        Fixture.json(
-            "{'proposal_id':'"
-                + id
-                + "','alpha_expected_hash':'"
-                + alpha
-                + "','delta_expected_hash':'"
-                + delta
-                + "','activation_height':'"
-                + activation
-                + "','target_network':'testnet','target_generation':1}");
+    var terms =
+        of(
+            TermsJson.class,
+            "alphaExpectedHash",
+            hash(alpha),
+            "deltaExpectedHash",
+            hash(delta),
+            "activationHeight",
+            activation,
+            "targetNetwork",
+            NetworkId.TESTNET,
+            "targetGeneration",
+            1);
 
-    assertThat(VoteAssertions.stored(proposal, "id", Fixture.PAIR, 70).ok()).isEqualTo(ok);
+    assertThat(VoteAssertions.stored(hash(id), terms, hash("id"), Fixture.PAIR, 70).ok())
+        .isEqualTo(ok);
   }
 
   @ParameterizedTest
@@ -61,32 +72,28 @@ class VoteAssertionsTest {
       int publicYes,
       boolean rule,
       boolean ok) {
-    JsonNode tally = tally(needed, missing, can, yes, no, publicYes, rule);
+    TallyJson tally = tally(needed, missing, can, yes, no, publicYes, rule);
 
     assertThat(VoteAssertions.closedTally(tally, 3, 3, 1, 1).ok()).isEqualTo(ok);
   }
 
   @Test
   void aTallyWithoutRulesProvesNothing() {
-    JsonNode tally =
-        Fixture.json(
-            "{'needed':3,'missing':0,'can_still_pass':true,'governors':{'yes':3,'no':1},'public':{'yes':1},'rules':[]}");
+    TallyJson tally = tally(3, 0, true, 3, 1, 1);
 
     assertThat(VoteAssertions.closedTally(tally, 3, 3, 1, 1).ok()).isFalse();
   }
 
   @Test
   void parametersArePinnedOnlyWhenTheJournalNamesAllOfThem() {
-    JsonNode events =
-        Fixture.json(
-            "[{'manifest':'governor.parameters-pinned.1','sentence':'Parameter file cidA of 9 bytes"
-                + " lies here,"
-                + " checked.'},{'manifest':'governor.proposal-recorded.1','sentence':'names"
-                + " cidB'}]");
+    var events =
+        List.of(
+            of(EventJson.class, "manifest", "governor.parameters-pinned.1", "sentence", "cidA"),
+            of(EventJson.class, "manifest", "governor.proposal-recorded.1", "sentence", "cidB"));
 
     assertThat(VoteAssertions.pinned(events, List.of("cidA"))).isTrue();
     assertThat(VoteAssertions.pinned(events, List.of("cidA", "cidB"))).isFalse();
-    assertThat(VoteAssertions.pinned(Fixture.json("[]"), List.of("cidA"))).isFalse();
+    assertThat(VoteAssertions.pinned(List.of(), List.of("cidA"))).isFalse();
   }
 
   @Test
@@ -117,23 +124,21 @@ class VoteAssertionsTest {
     assertThat(VoteAssertions.ballots(Map.of("v1", "yes", "v4", "yes"), wanted).ok()).isFalse();
   }
 
-  private static JsonNode tally(
-      int needed, int missing, boolean can, int yes, int no, int publicYes, boolean rule) {
-    return Fixture.json(
-        "{'needed':"
-            + needed
-            + ",'missing':"
-            + missing
-            + ",'can_still_pass':"
-            + can
-            + ",'governors':{'yes':"
-            + yes
-            + ",'no':"
-            + no
-            + "},'public':{'yes':"
-            + publicYes
-            + "},'rules':[{'name':'governors_yes','ok':"
-            + rule
-            + "}]}");
+  private static TallyJson tally(
+      int needed, int missing, boolean can, int yes, int no, int publicYes, Boolean... rules) {
+    return of(
+        TallyJson.class,
+        "needed",
+        needed,
+        "missing",
+        missing,
+        "canStillPass",
+        can,
+        "governors",
+        new ElectorateJson(yes, no, 0, 0, 4),
+        "publics",
+        new ElectorateJson(publicYes, 0, 0, 0, 1),
+        "rules",
+        Json.list(List.of(rules), ok -> new RuleJson("governors_yes", 0, 0, ok)));
   }
 }

@@ -8,64 +8,62 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Generation;
 import org.junit.jupiter.api.Test;
 
-/** When a wait is over, on times and heights that are made up. */
+/** Tests when a wait times out, with simulated times and heights. */
 class WatchTest {
   private static final long SECOND = 1_000_000_000L;
 
   @Test
-  void patienceEndsWhenAChainHasGrownTooMuch() {
-    Watch.Patience patience = new Watch.Patience(0, 0);
+  void timesOutWhenAChainHasGrownTooMuch() {
+    Watch.Deadline deadline = new Watch.Deadline(0, 0);
 
-    assertThat(patience.end(at(10), 0)).isEmpty();
-    assertThat(patience.end(at(10 + Watch.PATIENCE_BLOCKS), SECOND)).isEmpty();
-    assertThat(patience.end(at(11 + Watch.PATIENCE_BLOCKS), 2 * SECOND))
+    assertThat(deadline.end(at(10), 0)).isEmpty();
+    assertThat(deadline.end(at(10 + Watch.MAX_BLOCKS), SECOND)).isEmpty();
+    assertThat(deadline.end(at(11 + Watch.MAX_BLOCKS), 2 * SECOND))
         .get()
         .asString()
         .contains("v1 testnet g0 alpha grew from 10 to 511");
   }
 
   @Test
-  void aLongNoticeUsesUpNoPatience() {
-    Watch.Patience patience = new Watch.Patience(0, 600);
-    assertThat(patience.end(at(0), 0)).isEmpty();
-    assertThat(patience.end(at(600 + Watch.PATIENCE_BLOCKS), SECOND)).isEmpty();
-    assertThat(patience.end(at(601 + Watch.PATIENCE_BLOCKS), 2 * SECOND)).isPresent();
+  void plannedBlocksExtendTheDeadline() {
+    Watch.Deadline deadline = new Watch.Deadline(0, 600);
+    assertThat(deadline.end(at(0), 0)).isEmpty();
+    assertThat(deadline.end(at(600 + Watch.MAX_BLOCKS), SECOND)).isEmpty();
+    assertThat(deadline.end(at(601 + Watch.MAX_BLOCKS), 2 * SECOND)).isPresent();
   }
 
   @Test
-  void patienceEndsWhenNothingMoves() {
-    Watch.Patience patience = new Watch.Patience(0, 0);
-    long still = Watch.STANDSTILL.toSeconds();
+  void timesOutWhenAllChainsStall() {
+    Watch.Deadline deadline = new Watch.Deadline(0, 0);
+    long still = Watch.STALL_TIMEOUT.toSeconds();
 
-    assertThat(patience.end(at(10), 0)).isEmpty();
-    assertThat(patience.end(at(10), still * SECOND)).isEmpty();
-    assertThat(patience.end(at(10), (still + 1) * SECOND))
-        .get()
-        .asString()
-        .contains("nothing moved");
+    assertThat(deadline.end(at(10), 0)).isEmpty();
+    assertThat(deadline.end(at(10), still * SECOND)).isEmpty();
+    assertThat(deadline.end(at(10), (still + 1) * SECOND)).get().asString().contains("180 s");
   }
 
   @Test
-  void everyBlockRenewsPatience() {
-    Watch.Patience patience = new Watch.Patience(0, 0);
-    long still = Watch.STANDSTILL.toSeconds();
+  void everyBlockResetsTheStallTimeout() {
+    Watch.Deadline deadline = new Watch.Deadline(0, 0);
+    long still = Watch.STALL_TIMEOUT.toSeconds();
     for (int i = 0; i < 20; i++) {
-      assertThat(patience.end(at(10 + i), i * (still - 1) * SECOND)).isEmpty();
+      assertThat(deadline.end(at(10 + i), i * (still - 1) * SECOND)).isEmpty();
     }
   }
 
   @Test
-  void slowStartsAreToldApartFromSilence() {
-    Watch.Patience patience = new Watch.Patience(0, 0);
+  void reportsThatNoNodeResponds() {
+    Watch.Deadline deadline = new Watch.Deadline(0, 0);
 
-    assertThat(patience.end(new StatusPoll(Map.of()), (Watch.STANDSTILL.toSeconds() + 1) * SECOND))
+    assertThat(
+            deadline.end(new StatusPoll(Map.of()), (Watch.STALL_TIMEOUT.toSeconds() + 1) * SECOND))
         .get()
         .asString()
-        .contains("no node that answers");
+        .contains("no node");
   }
 
   @Test
-  void aRoundKnowsEachChainOfEachGeneration() {
+  void aPollKnowsEachChainOfEachGeneration() {
     StatusPoll round = new StatusPoll(Map.of("v1", Fixture.status(1, 12, 7)));
 
     Generation first = new Generation(NetworkId.TESTNET, 0);

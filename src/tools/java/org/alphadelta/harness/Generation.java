@@ -1,21 +1,17 @@
 package org.alphadelta.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.chain.NetworkId;
 
 /** A generation of a network, as nodes name it beside each chain. */
 public record Generation(NetworkId network, int number) {
-  /** Of a node's document with the fields network and generation. */
-  public static Generation of(JsonNode json) {
-    return new Generation(
-        NetworkId.ofLabel(json.path("network").asText()).orElseThrow(),
-        json.path("generation").asInt());
-  }
 
-  /** Whether a document with the fields network and generation is about this one. */
-  public boolean isOf(JsonNode json) {
-    return json.path("network").asText().equals(network.label())
-        && json.path("generation").asInt(-1) == number;
+  /** Reads the keys {@code network} and {@code generation} of a JSON object. */
+  public static Generation of(JsonNode json) {
+    record Keys(NetworkId network, int generation) {}
+    Keys keys = Json.read(json, Keys.class);
+    return new Generation(keys.network(), keys.generation());
   }
 
   @Override

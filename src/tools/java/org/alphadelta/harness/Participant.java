@@ -3,8 +3,17 @@ package org.alphadelta.harness;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.JournalApi.EventJson;
+import org.alphadelta.api.json.JournalApi.EventsJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.StateApi.StateValueJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -64,9 +73,9 @@ public record Participant(
    * An answer; empty when the node answers 404, is not ready, or cannot be reached. Another refusal
    * is thrown.
    */
-  public Optional<JsonNode> ask(String path) {
+  public <T> Optional<T> ask(String path, Class<T> type) {
     try {
-      return node.find(path);
+      return node.find(path).map(json -> Json.read(json, type));
     } catch (OperatorError failure) {
       if (failure.exitCode() == ExitCode.UNREACHABLE) {
         return Optional.empty();
@@ -75,23 +84,41 @@ public record Participant(
     }
   }
 
-  public Optional<JsonNode> status() {
-    return ask("/v1/node/status");
+  public Optional<StatusJson> status() {
+    return ask("/v1/node/status", StatusJson.class);
+  }
+
+  /** Returns a response that must exist now, and fails the run otherwise. */
+  public <T> T require(String path, Class<T> type) {
+    return ask(path, type)
+        .orElseThrow(
+            () ->
+                new MissionFailed("agreement", name + " did not respond to GET " + rest() + path));
+  }
+
+  /** Returns the hashes of the genesis pair that the node runs. */
+  public PairJson pair() {
+    return require("/network/genesis/hash", PairJson.class);
   }
 
   /** A block of the chain that this node runs now. */
-  public Optional<JsonNode> block(ChainKind kind, long height) {
-    return ask("/network/" + kind.label() + "/block/" + height);
+  public BlockJson block(ChainKind kind, long height) {
+    return require("/network/" + kind.label() + "/block/" + height, BlockJson.class);
   }
 
   /** A block of any chain that this node keeps. */
-  public Optional<JsonNode> block(Generation generation, ChainKind kind, long height) {
-    return ask(path(generation, kind, "block", height));
+  public Optional<BlockJson> block(Generation generation, ChainKind kind, long height) {
+    return ask(path(generation, kind, "block", height), BlockJson.class);
   }
 
   /** The committee of a height of any chain that this node keeps. */
-  public Optional<JsonNode> committee(Generation generation, ChainKind kind, long height) {
-    return ask(path(generation, kind, "committee", height));
+  public Optional<CommitteeAtJson> committee(Generation generation, ChainKind kind, long height) {
+    return ask(path(generation, kind, "committee", height), CommitteeAtJson.class);
+  }
+
+  /** Returns the committee at a height of the chain that the node runs. It must exist. */
+  public CommitteeAtJson committee(ChainKind kind, long height) {
+    return require("/network/" + kind.label() + "/committee/" + height, CommitteeAtJson.class);
   }
 
   private static String path(Generation generation, ChainKind kind, String what, long height) {
@@ -100,15 +127,16 @@ public record Participant(
   }
 
   /** The value under a key of program {@code credits.alpha}. */
-  public Optional<JsonNode> value(String mapping, String key) {
-    return ask("/network/program/credits.alpha/mapping/" + mapping + "/" + key)
-        .map(json -> json.path("value"));
+  public <T extends StateValueJson> Optional<T> value(String mapping, String key, Class<T> type) {
+    return ask("/network/program/credits.alpha/mapping/" + mapping + "/" + key, JsonNode.class)
+        .flatMap(json -> Json.readEntry(json.toString(), type).value());
   }
 
   /** The events of one stream of the journal. */
-  public Optional<JsonNode> events(String stream) {
-    return ask("/v1/journal/streams/" + stream + "/events?from=1&limit=1000")
-        .map(json -> json.path("events"));
+  public List<EventJson> events(String stream) {
+    return ask("/v1/journal/streams/" + stream + "/events?from=1&limit=1000", EventsJson.class)
+        .map(EventsJson::events)
+        .orElse(List.of());
   }
 
   @Override

@@ -10,17 +10,20 @@ import org.alphadelta.harness.Ports;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * The archives that supervisors start after a handover. On one host each needs ports of its own.
+ * The archive nodes that the supervisors start after a handover to mainnet. All run on one host, so
+ * each gets its own ports.
  */
 final class Archives {
   private final Map<String, Participant> ofNode = new HashMap<>();
 
-  /** The home in which the mainnet build leaves the chains and the journal of earlier networks. */
+  /**
+   * Returns the home in which the mainnet build keeps the chains and journal of earlier networks.
+   */
   static Path home(Participant node) {
     return new HomeLayout(node.home()).archive().home();
   }
 
-  /** The same one at every start of a node. */
+  /** Returns the archive of a node. Its ports stay the same across restarts. */
   Participant of(Participant node) {
     return ofNode.computeIfAbsent(
         node.name(),

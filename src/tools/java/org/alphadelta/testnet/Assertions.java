@@ -1,21 +1,29 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.ChainApi.HeaderJson;
+import org.alphadelta.api.json.GenesisApi.GenesisHeaderJson;
+import org.alphadelta.api.json.GenesisApi.GenesisJson;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.harness.CreatedGenesis;
 
-/** Checks of blocks, committees and genesis blocks in the JSON of nodes. Pure. */
+/** Pure checks of the blocks, committees and genesis blocks that nodes serve. */
 final class Assertions {
   private Assertions() {}
 
-  /** All nodes name the same hash for one height. */
+  /** Checks that all nodes report the same block hash at a height. */
   static Check sameBlock(
       String name, String chain, long height, Map<String, String> hashes, int nodes) {
     Set<String> different = new TreeSet<>(hashes.values());
@@ -29,220 +37,169 @@ final class Assertions {
                 + height
                 + " is "
                 + brief(different.iterator().next())
-                + " at "
+                + " on all "
                 + nodes
                 + " nodes"
             : chain + " block " + height + " as " + new TreeMap<>(hashes),
-        "one hash at " + nodes + " nodes");
+        "the same hash on all " + nodes + " nodes");
   }
 
-  /** The addresses whose precommits are in a block's certificate. */
-  static Set<String> signers(JsonNode block) {
-    Set<String> signers = new TreeSet<>();
-    block
-        .path("certificate")
-        .path("signatures")
-        .forEach(s -> signers.add(s.path("validator").asText()));
-    return signers;
+  /** Returns the addresses whose precommits are in a block's certificate. */
+  static Set<String> signers(BlockJson block) {
+    return Set.copyOf(Json.list(block.certificate().signatures(), s -> s.validator().toString()));
   }
 
-  /** The addresses of a committee's members. */
-  static Set<String> members(JsonNode committee) {
-    Set<String> members = new TreeSet<>();
-    committee.path("members").forEach(m -> members.add(m.path("address").asText()));
-    return members;
+  /** Returns the addresses of a committee's members. */
+  static Set<String> members(CommitteeAtJson at) {
+    return Set.copyOf(Json.list(at.committee().members(), m -> m.address().toString()));
   }
 
-  /** A block is certified by more than two thirds of a committee, and by nobody else. */
-  static Check certified(String name, JsonNode block, Collection<String> committee) {
+  /** Checks that more than two thirds of the committee, and no other key, signed the block. */
+  static Check certified(String name, BlockJson block, Collection<String> committee) {
     Set<String> signers = signers(block);
     long needed = Quorum.agreementNeeded(committee.size());
     boolean ok =
         committee.containsAll(signers)
             && Quorum.agreement(signers.size(), committee.size())
-            && block
-                .path("certificate")
-                .path("block")
-                .asText("?")
-                .equals(block.path("hash").asText());
+            && block.certificate().block().equals(block.hash());
     return Check.of(
         name,
         ok,
-        "block "
-            + text(block.path("header"), "height")
-            + " signed by "
-            + signers.size()
-            + " of "
-            + committee.size(),
-        "its certificate with at least " + needed + " signatures, all of that committee");
+        "block %s is signed by %s of %s validators"
+            .formatted(block.header().height(), signers.size(), committee.size()),
+        "a certificate for this block with at least " + needed + " signatures, all by members");
   }
 
-  /** The genesis that a node serves is the expected one. */
-  static Check genesis(String name, JsonNode hashes, CreatedGenesis pair) {
-    boolean ok =
-        pair.generation().isOf(hashes)
-            && text(hashes, "alpha").equals(pair.alpha())
-            && text(hashes, "delta").equals(pair.delta());
-    return Check.of(
-        name,
-        ok,
-        text(hashes, "network")
-            + " g"
-            + text(hashes, "generation")
-            + " alpha "
-            + brief(text(hashes, "alpha"))
-            + " delta "
-            + brief(text(hashes, "delta")),
-        pair.generation() + " alpha " + brief(pair.alpha()) + " delta " + brief(pair.delta()));
+  /** Checks that a node serves the expected genesis pair. */
+  static Check genesis(String name, PairJson served, CreatedGenesis expected) {
+    PairJson pair = PairJson.of(expected.id());
+    return Check.of(name, served.equals(pair), describe(served), describe(pair));
   }
 
-  /** Block H names the proposal, and the stayers are its next committee. */
-  static Check activation(JsonNode block, String proposal, String nextCommittee) {
-    JsonNode header = block.path("header");
-    boolean ok =
-        text(header, "upgrade").equals(proposal)
-            && text(header, "next_committee").equals(nextCommittee);
-    return Check.of(
-        "split.activation",
-        ok,
-        "block "
-            + text(header, "height")
-            + " names upgrade "
-            + brief(text(header, "upgrade"))
-            + " and next committee "
-            + brief(text(header, "next_committee")),
-        "upgrade " + brief(proposal) + " and next committee " + brief(nextCommittee));
-  }
-
-  /** The block at an activation height without an approved proposal changes no committee. */
-  static Check noActivation(JsonNode block) {
-    JsonNode header = block.path("header");
-    boolean ok =
-        header.path("upgrade").isNull()
-            && !text(header, "committee").isEmpty()
-            && text(header, "next_committee").equals(text(header, "committee"));
-    return Check.of(
-        "unchanged.activation",
-        ok,
-        "block "
-            + text(header, "height")
-            + " names upgrade "
-            + text(header, "upgrade")
-            + " and next committee "
-            + brief(text(header, "next_committee")),
-        "no upgrade and next committee " + brief(text(header, "committee")));
-  }
-
-  /** A committee has exactly these members. */
-  static Check committee(String name, JsonNode committee, Set<String> wanted) {
-    Set<String> members = members(committee);
-    return Check.of(
-        name,
-        members.equals(wanted),
-        "committee of height "
-            + text(committee, "height")
-            + " has "
-            + members.size()
-            + " members, tolerates "
-            + text(committee, "tolerates"),
-        "exactly " + wanted.size() + " expected members");
+  private static String describe(PairJson pair) {
+    return "%s g%s with Alpha genesis %s and Delta genesis %s"
+        .formatted(pair.network(), pair.generation(), brief(pair.alpha()), brief(pair.delta()));
   }
 
   /**
-   * Old Delta is closed by exactly one block anchored at H that the old committee made.
-   *
-   * @param blocks Delta's newest blocks, oldest first, without gaps
+   * Checks that the activation block names the proposal and hands over to the remaining validators.
    */
-  static Check closing(List<JsonNode> blocks, long activation, String old, String staying) {
-    List<JsonNode> closing = new ArrayList<>();
-    for (JsonNode block : blocks) {
-      JsonNode header = block.path("header");
-      if (anchor(block) == activation && text(header, "committee").equals(old)) {
-        closing.add(block);
-      }
-    }
+  static Check activation(HeaderJson header, Hash proposal, Hash nextCommittee) {
+    return Check.of(
+        "split.activation",
+        header.upgrade().equals(Optional.of(proposal))
+            && header.nextCommittee().equals(nextCommittee),
+        describe(header),
+        "upgrade " + brief(proposal) + " and next committee " + brief(nextCommittee));
+  }
+
+  /** Checks that a rejected proposal changes nothing at its activation height. */
+  static Check noActivation(HeaderJson header) {
+    return Check.of(
+        "unchanged.activation",
+        header.upgrade().isEmpty() && header.nextCommittee().equals(header.committee()),
+        describe(header),
+        "no upgrade and next committee " + brief(header.committee()));
+  }
+
+  private static String describe(HeaderJson header) {
+    return "block %s activates %s, and its next committee is %s"
+        .formatted(
+            header.height(),
+            header.upgrade().map(id -> "upgrade " + brief(id)).orElse("no upgrade"),
+            brief(header.nextCommittee()));
+  }
+
+  /** Checks that a committee has exactly these members. */
+  static Check committee(String name, CommitteeAtJson at, Set<String> wanted) {
+    return Check.of(
+        name,
+        members(at).equals(wanted),
+        "the committee at height %s has size %s (faults tolerated: %s)"
+            .formatted(at.height(), members(at).size(), at.committee().tolerates()),
+        "the members " + wanted);
+  }
+
+  /**
+   * Checks that the source committee produced exactly one Delta block that is anchored at the
+   * activation height (the closing block).
+   *
+   * @param blocks Delta's newest headers, oldest first, without gaps
+   */
+  static Check closing(List<HeaderJson> blocks, long activation, Hash source, Hash remaining) {
+    List<HeaderJson> closing =
+        blocks.stream()
+            .filter(b -> anchor(b) == activation && b.committee().equals(source))
+            .toList();
+    long height = closing.isEmpty() ? -1 : closing.getFirst().height();
     boolean ok =
         closing.size() == 1
-            && text(closing.get(0).path("header"), "next_committee").equals(staying)
+            && closing.getFirst().nextCommittee().equals(remaining)
             && blocks.stream()
-                .filter(b -> height(b) > height(closing.get(0)))
-                .allMatch(b -> text(b.path("header"), "committee").equals(staying))
-            && blocks.stream()
-                .filter(b -> height(b) < height(closing.get(0)))
-                .allMatch(b -> anchor(b) < activation);
+                .allMatch(b -> b.height() <= height || b.committee().equals(remaining))
+            && blocks.stream().allMatch(b -> b.height() >= height || anchor(b) < activation);
     return Check.of(
         "split.closing",
         ok,
         ok
-            ? "Delta block "
-                + height(closing.get(0))
-                + " is the one of the old committee anchored at "
-                + activation
-            : closing.size() + " Delta blocks of the old committee anchored at " + activation,
-        "one, with the stayers as next committee, and only theirs after it");
+            ? "Delta block %s is the closing block, anchored at Alpha height %s"
+                .formatted(height, activation)
+            : closing.size() + " Delta blocks of the source committee anchored at " + activation,
+        "exactly one, followed only by blocks of the remaining validators");
   }
 
-  /** Delta's genesis names Alpha's, and both name their source chain. */
-  static Check crossReferences(JsonNode genesis, String predecessor) {
-    JsonNode alpha = genesis.path("alpha");
-    JsonNode delta = genesis.path("delta").path("header");
+  /**
+   * Checks that the Delta genesis is anchored at the Alpha genesis and that both name the source
+   * chain.
+   */
+  static Check crossReferences(GenesisJson alpha, GenesisHeaderJson delta, Hash predecessor) {
     boolean ok =
-        text(delta.path("anchor"), "hash").equals(text(alpha, "hash"))
-            && text(delta.path("anchor"), "height").equals("0")
-            && text(delta, "predecessor").equals(predecessor)
-            && text(alpha.path("header"), "predecessor").equals(predecessor)
-            && text(delta, "delta_min_alpha_blocks")
-                .equals(text(alpha.path("header"), "delta_min_alpha_blocks"));
+        delta.anchor().filter(a -> a.height() == 0 && a.hash().equals(alpha.hash())).isPresent()
+            && delta.predecessor().equals(Optional.of(predecessor))
+            && alpha.header().predecessor().equals(delta.predecessor())
+            && delta.deltaMinAlphaBlocks() == alpha.header().deltaMinAlphaBlocks();
     return Check.of(
         "swap.references",
         ok,
-        "Delta genesis anchored at Alpha "
-            + brief(text(delta.path("anchor"), "hash"))
-            + " height "
-            + text(delta.path("anchor"), "height")
-            + ", predecessor "
-            + brief(text(delta, "predecessor")),
-        "Alpha "
-            + brief(text(alpha, "hash"))
-            + " height 0, predecessor "
-            + brief(predecessor)
-            + " in both");
+        "the Delta genesis is anchored at %s, and its predecessor is %s"
+            .formatted(
+                describe(delta.anchor()),
+                delta.predecessor().map(Assertions::brief).orElse("missing")),
+        "Alpha block 0 (%s), and predecessor %s in both"
+            .formatted(brief(alpha.hash()), brief(predecessor)));
   }
 
-  /** Delta's first block came after enough final Alpha blocks, and is anchored at one of them. */
-  static Check gate(JsonNode firstDelta, JsonNode anchored, long least) {
-    JsonNode anchor = firstDelta.path("header").path("anchor");
+  /** Checks that Delta's first block is anchored at a final Alpha block of at least this height. */
+  static Check gate(HeaderJson firstDelta, Hash alphaBlock, long minHeight) {
     boolean ok =
-        height(firstDelta) == 1
-            && anchor(firstDelta) >= least
-            && text(anchor, "hash").equals(text(anchored, "hash"));
+        firstDelta.height() == 1
+            && firstDelta
+                .anchor()
+                .filter(a -> a.height() >= minHeight && a.hash().equals(alphaBlock))
+                .isPresent();
     return Check.of(
         "swap.gate",
         ok,
-        "Delta block "
-            + height(firstDelta)
-            + " anchored at Alpha height "
-            + text(anchor, "height")
-            + " ("
-            + brief(text(anchor, "hash"))
-            + ")",
-        "block 1 anchored at height " + least + " or above, at Alpha's own block");
+        "Delta block " + firstDelta.height() + " is anchored at " + describe(firstDelta.anchor()),
+        "block 1 anchored at a final Alpha block of height " + minHeight + " or more");
   }
 
-  static long height(JsonNode block) {
-    return block.path("header").path("height").asLong(-1);
+  private static String describe(Optional<Anchor> anchor) {
+    return anchor
+        .map(a -> "Alpha block " + a.height() + " (" + brief(a.hash()) + ")")
+        .orElse("no block");
   }
 
-  /** The Alpha height a Delta block is anchored at. */
-  static long anchor(JsonNode block) {
-    return block.path("header").path("anchor").path("height").asLong(-1);
+  /** Returns the Alpha height at which a Delta block is anchored, or -1 if it has no anchor. */
+  static long anchor(HeaderJson header) {
+    return header.anchor().map(Anchor::height).orElse(-1L);
   }
 
-  static String text(JsonNode json, String field) {
-    return json.path(field).asText("");
+  static String brief(Hash hash) {
+    return brief(hash.hex());
   }
 
   static String brief(String hash) {
-    return hash.length() > 8 ? hash.substring(0, 8) : hash.isEmpty() ? "nothing" : hash;
+    return hash.length() > 8 ? hash.substring(0, 8) : hash.isEmpty() ? "-" : hash;
   }
 }

@@ -1,7 +1,5 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -12,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
@@ -25,15 +24,15 @@ import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
 
 /**
- * Creates keys, homes and both genesis pairs with an operator's commands, without starting a node.
- * The proposal will ask for the second genesis; only the proposer gets its parameter files.
+ * Creates keys, homes and both genesis pairs with operator commands, without starting a node. The
+ * second pair is the target of the upgrade. Only the proposer is given its parameter files.
  */
 final class Bootstrap {
   static final String STEP = "keys";
   private static final long CREDITS = 1_000_000;
   private static final int PORTS_PER_NODE = 2;
 
-  /** An observer of the old chains must not follow the certificate that leads away from them. */
+  /** Keeps an observer on the source chains. By default it would follow the upgrade certificate. */
   private static final List<String> STAYING = List.of("--set", "adn.genesis.follow=chain");
 
   private final RunContext run;
@@ -43,7 +42,7 @@ final class Bootstrap {
     this(run, "127.0.0.1");
   }
 
-  /** {@code host}: the loopback address at which nodes listen for peers. */
+  /** Creates a bootstrap whose nodes listen for peers on the loopback address {@code host}. */
   Bootstrap(RunContext run, String host) {
     this.host = host;
     this.run = run;
@@ -53,33 +52,35 @@ final class Bootstrap {
     Scenario scenario = run.plan().scenario();
     Validators validators = scenario.validators();
     if (scenario.endsInMainnet()) {
-      run.begin(STEP, "the mainnet build, so that no handover waits for it");
+      run.begin(STEP, "Build the mainnet binary now, so that the handover does not wait for it");
       run.command("build", OtherBuilds.of(run.launch()).mainnet("version"));
     }
     run.begin(
         STEP,
-        validators.all().size() + " homes, each with a node key and a validator key of its own");
+        validators.all().size()
+            + " nodes get a home directory, a node key and a validator key each");
     Map<Validator, Participant> participants = homes(validators);
     Generation source = scenario.source();
     Generation target = scenario.target();
-    run.begin("genesis", "the genesis pair of " + source + ": " + committee(validators, 0));
+    run.begin("genesis", "Create the genesis of " + source + " with " + committee(validators, 0));
     CreatedGenesis first = genesis(0, source, participants, Optional.empty());
     for (Validator validator : validators.founders()) {
       Participant founder = of(participants, validator);
       pin(run, founder, run.directory().pins(0));
       run.runner().setup("genesis").importGenesis(run.directory().genesis(0), founder.home());
     }
-    run.begin("genesis", "the parameter files of " + target + ": " + committee(validators, 1));
+    run.begin(
+        "genesis", "Prepare the upgrade target " + target + " with " + committee(validators, 1));
     CreatedGenesis second = genesis(1, target, participants, Optional.of(first.id()));
     BootstrappedNetwork network = new BootstrappedNetwork(validators, participants, first, second);
-    remember(run.directory(), network);
+    saveAddresses(run.directory(), network);
     return network;
   }
 
   private static String committee(Validators validators, int pair) {
     return "governors "
         + Validators.names(validators.with(pair, Role.GOVERNOR))
-        + "; public validators "
+        + " and public validators "
         + Validators.names(validators.with(pair, Role.PUBLIC));
   }
 
@@ -183,20 +184,28 @@ final class Bootstrap {
   }
 
   /** Records ports and addresses for {@code adn testnet join}. */
-  private void remember(RunDirectory directory, BootstrappedNetwork network) throws IOException {
-    ObjectNode json = new JsonMapper().createObjectNode();
+  private void saveAddresses(RunDirectory directory, BootstrappedNetwork network)
+      throws IOException {
+    Map<String, NodeEntry> nodes = new LinkedHashMap<>();
     network
         .participants()
         .forEach(
             (validator, p) ->
-                json.putObject(p.name())
-                    .put("p2p_host", host)
-                    .put("p2p_port", p.p2pPort())
-                    .put("rest_port", p.restPort())
-                    .put("address", p.address())
-                    .put("stays", network.validators().stayers().contains(validator)));
-    Files.writeString(directory.network(), json.toPrettyString() + "\n");
+                nodes.put(
+                    p.name(),
+                    new NodeEntry(
+                        host,
+                        p.p2pPort(),
+                        p.restPort(),
+                        p.address(),
+                        network.validators().stayers().contains(validator))));
+    Files.writeString(directory.network(), Json.tree(nodes).toPrettyString() + "\n");
   }
+
+  /**
+   * A node's entry in {@code network.json}. {@code stays} means that it keeps the source chains.
+   */
+  record NodeEntry(String p2pHost, int p2pPort, int restPort, String address, boolean stays) {}
 
   private static int port(Map<Validator, Integer> ports, Validator validator) {
     return Optional.ofNullable(ports.get(validator)).orElseThrow();

@@ -11,7 +11,9 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.CreatedGenesis;
 import org.alphadelta.harness.Participant;
 
-/** Result of the bootstrap: a home for each validator, and both genesis pairs by their hashes. */
+/**
+ * The result of the bootstrap: a home for each validator, and the source and target genesis pairs.
+ */
 record BootstrappedNetwork(
     Validators validators,
     Map<Validator, Participant> participants,
@@ -37,12 +39,12 @@ record BootstrappedNetwork(
     return of(validators.founders());
   }
 
-  /** Validators that leave with the upgrade. */
+  /** Returns the validators that move to the target chains. */
   List<Participant> leavers() {
     return of(validators.leavers());
   }
 
-  /** Validators that keep the old chains; empty when all leave. */
+  /** Returns the validators that remain on the source chains, possibly none. */
   List<Participant> stayers() {
     return of(validators.stayers());
   }
@@ -51,14 +53,14 @@ record BootstrappedNetwork(
     return of(validators.joiner());
   }
 
-  /** The addresses of the first (0) or the proposed (1) committee, as its network writes them. */
+  /** Returns the addresses of the source (0) or target (1) committee, in that network's format. */
   Set<String> committee(int pair) {
     List<Validator> members =
         validators.all().stream().filter(v -> v.role(pair).isPresent()).toList();
     return addresses(of(members), (pair == 0 ? first : second).generation().network());
   }
 
-  /** The committee that keeps the old chains. */
+  /** Returns the addresses of the validators that remain on the source chains. */
   Set<String> staying() {
     return addresses(stayers(), first.generation().network());
   }

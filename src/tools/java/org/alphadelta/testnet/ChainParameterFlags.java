@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Options for the parameters that both genesis pairs fix; periods are in Alpha blocks. A mixin. */
+/**
+ * Command-line options for the chain parameters of both genesis pairs. Periods count Alpha blocks.
+ */
 final class ChainParameterFlags {
-  /** Blocks that the activation height leaves between drafting a proposal and its inclusion. */
+  /** The number of blocks allowed between drafting a proposal and its inclusion in a block. */
   static final long MARGIN = 16;
 
   private static final long LEAST_INTERVAL_MS = 50;
@@ -21,51 +23,61 @@ final class ChainParameterFlags {
       names = "--block-interval-ms",
       paramLabel = "MS",
       description =
-          "Pause before an empty block (default: 80 for each validator; without --keep, a run slows the source chains down while the validators vote).")
+          "Time to wait before an empty block (default: 80 per validator). Without this "
+              + "option and --keep, the source chains slow down while the validators vote.")
   private Optional<Long> blockInterval = Optional.empty();
 
   @Option(
       names = "--voting-period",
       paramLabel = "BLOCKS",
-      description = "How long votes count (default: 15, and 2 for each validator).")
+      description = "Length of the voting period (default: 15, plus 2 per validator).")
   private Optional<Long> votingPeriod = Optional.empty();
 
   @Option(
       names = "--notice",
       paramLabel = "BLOCKS",
       description =
-          "From the end of voting to activation (default: two more than the chain requires).")
+          "Minimum distance from the end of voting to activation (default: 2 more than "
+              + "the chain requires).")
   private Optional<Long> notice = Optional.empty();
 
   @Option(
       names = "--freeze",
       paramLabel = "BLOCKS",
       description =
-          "How long before activation readiness stops to count (default: ${DEFAULT-VALUE}).")
+          "Validators must attest readiness this many blocks before activation "
+              + "(default: ${DEFAULT-VALUE}).")
   private long freeze = 5;
 
   @Option(
       names = "--horizon",
       paramLabel = "BLOCKS",
-      description = "Most time from proposal to activation (default: ${DEFAULT-VALUE}).")
+      description =
+          "Maximum distance from a proposal to its activation (default: ${DEFAULT-VALUE}).")
   private long horizon = 1_000;
 
   @Option(
       names = "--delta-min-alpha-blocks",
       paramLabel = "BLOCKS",
-      description = "Final Alpha blocks before Delta's first (default: ${DEFAULT-VALUE}).")
+      description = "Number of final Alpha blocks before Delta starts (default: ${DEFAULT-VALUE}).")
   private long deltaMinAlphaBlocks = 3;
 
   long deltaMinAlphaBlocks() {
     return deltaMinAlphaBlocks;
   }
 
-  /** More validators on one machine need more time for a block. */
+  /**
+   * Returns the block interval in milliseconds. It grows with the validators that share the
+   * machine.
+   */
   long blockInterval(int validators) {
     return blockInterval.orElse(INTERVAL_MS_PER_VALIDATOR * validators);
   }
 
-  /** A vote and its readiness may each get a block of their own, without a pause. */
+  /**
+   * Returns the voting period. Each vote and each readiness attestation may take a block of its
+   * own.
+   */
   private long votingPeriod(int validators) {
     return votingPeriod.orElse(BLOCKS_TO_VERIFY + 2L * validators);
   }
@@ -74,12 +86,12 @@ final class ChainParameterFlags {
     return notice.orElse(leastNotice(validators) + 2);
   }
 
-  /** The rule of the chain. */
+  /** Returns the shortest notice period that the chain accepts. */
   private long leastNotice(int validators) {
     return freeze + validators;
   }
 
-  /** The activation height of a proposal drafted at this Alpha height. */
+  /** Returns the activation height for a proposal that is drafted at this Alpha height. */
   long activationHeight(long now, int validators) {
     return now + votingPeriod(validators) + notice(validators) + MARGIN;
   }
@@ -103,7 +115,7 @@ final class ChainParameterFlags {
         "--delta-min-alpha-blocks", String.valueOf(deltaMinAlphaBlocks));
   }
 
-  /** Contradictions, one line each; empty when the scenario can be run with these numbers. */
+  /** Returns one error line for each option that is out of range. */
   List<String> impossible(int validators) {
     List<String> lines = new ArrayList<>();
     long interval = blockInterval(validators);

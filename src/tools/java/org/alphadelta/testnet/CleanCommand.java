@@ -1,32 +1,31 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.VictimHome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn testnet clean}: deletes the directories of earlier runs, but no run that has live
- * processes and nothing else.
+ * {@code adn testnet clean}: deletes the directories of earlier runs. It refuses while any run has
+ * live processes.
  */
 @Command(
     name = "clean",
-    description = "Delete the directories of runs that have ended.",
+    description = "Delete the directories of finished runs.",
     footer = "  adn testnet clean --yes")
 final class CleanCommand extends AdnCommand {
   private static final Pattern RUN = Pattern.compile("[0-9]{8}-[0-9]{6}(-[0-9]{1,3})?");
@@ -35,7 +34,7 @@ final class CleanCommand extends AdnCommand {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask.")
+      description = "Do not ask for confirmation.")
   private boolean confirmed;
 
   CleanCommand(Shell shell) {
@@ -48,27 +47,27 @@ final class CleanCommand extends AdnCommand {
     for (RunDirectory run : runs) {
       if (!Preparation.alive(run).isEmpty()) {
         throw OperatorError.usage(
-            run.toString(), "processes that run", "none; 'adn testnet stop' ends them");
+            "The network in " + run + " is still running. Run 'adn testnet stop' first.");
       }
     }
-    ObjectNode json = new JsonMapper().createObjectNode();
-    ArrayNode deleted = json.putArray("deleted");
+
     if (!runs.isEmpty()) {
       shell()
           .confirm(
-              "Deletes "
+              "This deletes "
                   + runs.size()
                   + " runs in "
                   + where.base()
-                  + ", with all homes and keys in them.",
+                  + ", including their home directories and keys.",
               confirmed);
       for (RunDirectory run : runs) {
-        delete(run.root());
-        deleted.add(run.toString());
+        VictimHome.delete(run.root());
       }
       Files.deleteIfExists(where.base().resolve("latest"));
     }
-    print("deleted " + runs.size() + " runs", json);
+    print(
+        "Deleted " + runs.size() + " runs.",
+        Map.of("deleted", Json.list(runs, RunDirectory::toString)));
     return ExitCode.DONE;
   }
 
@@ -84,13 +83,5 @@ final class CleanCommand extends AdnCommand {
       }
     }
     return runs;
-  }
-
-  private static void delete(Path root) throws IOException {
-    try (Stream<Path> all = Files.walk(root)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
   }
 }

@@ -12,15 +12,21 @@ import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Postgres;
 
-/** Brings the first validator onto three machines with an operator's commands. */
+/**
+ * Sets up the first validator as a clustered validator on three machines, using operator commands.
+ */
 record ClusterSetup(RunContext run, Hosts hosts, Postgres database) {
   static final String STEP = "cluster";
   static final int MACHINES = 3;
 
-  /** Returns the machines, each on the host of its index; the first has the validator's home. */
+  /**
+   * Returns the machines in the order of their hosts. The first keeps the validator's original
+   * home.
+   */
   List<Participant> machines(BootstrappedNetwork network) throws IOException {
     Participant first = network.of(network.validators().proposer());
-    run.begin(STEP, first + " gets " + MACHINES + " machines (" + hosts + ") and a PostgreSQL");
+    run.begin(
+        STEP, first + " gets " + MACHINES + " machines (" + hosts + ") and a PostgreSQL database");
     List<Participant> machines = new ArrayList<>();
     for (int host = 0; host < MACHINES; host++) {
       Participant machine = host == 0 ? first : home(first, host);
@@ -44,8 +50,9 @@ record ClusterSetup(RunContext run, Hosts hosts, Postgres database) {
   }
 
   /**
-   * With the first machine's ports, at another address. It is told of the other machines alone, and
-   * learns the genesis and the other validators from them.
+   * Creates the home of another machine, with the same ports at another address. Its only
+   * configured peers are the other machines, from which it gets the genesis and the validators'
+   * addresses.
    */
   private Participant home(Participant first, int host) throws IOException {
     String name = first.name() + (char) ('a' + host);

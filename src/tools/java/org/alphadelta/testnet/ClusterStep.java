@@ -6,6 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.api.json.NodeApi.EvidenceJson;
+import org.alphadelta.api.json.NodeApi.SeatJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
@@ -13,8 +17,8 @@ import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.SystemCommand;
 
 /**
- * Takes a validator of three machines through the upgrade, and kills two of them on the way: the
- * one that voted before the activation height, its successor in the middle of the swap. The new
+ * Takes a clustered validator through the upgrade and kills two of its three machines. The machine
+ * that voted dies before the activation height, and its successor dies during the swap. The target
  * chains have no quorum without this validator.
  */
 final class ClusterStep {
@@ -44,23 +48,25 @@ final class ClusterStep {
   }
 
   /**
-   * Starts the other machines. One of them signs, so that what the operator types at the first has
-   * to cross machines; returns it.
+   * Starts the other machines and moves the seat (the right to sign) to the second, which it
+   * returns. Commands sent to the first machine must then be forwarded.
    */
   Participant start() {
     machines.subList(1, machines.size()).forEach(this::start);
     Generation first = network.first().generation();
     together("cluster.together", first);
     Participant signing = move(machines.get(1));
-    // The first machine starts again as a follower, and the operator's next command goes there.
+    // The first machine restarts as a follower, and the next operator command is sent to it.
     watch.untilTrue(
         STEP,
-        "a way from " + machines.getFirst() + " to " + signing,
+        "command forwarding from " + machines.getFirst() + " to " + signing,
         round -> round.reached(machines, first, 1, 1) && reachesTheGovernor(machines.getFirst()));
     return signing;
   }
 
-  /** Only the machine that signs refuses a vote for its unknown proposal. */
+  /**
+   * Returns whether a command is forwarded. Only the signing machine rejects an unknown proposal.
+   */
   private boolean reachesTheGovernor(Participant from) {
     return run.runner()
         .attempt(
@@ -97,15 +103,16 @@ final class ClusterStep {
     List<Participant> left = new ArrayList<>(machines);
     left.remove(voter);
     Participant second = holder(left);
-    run.begin(STEP, "wait until " + second + " has begun the swap");
+    run.begin(STEP, "Wait until " + second + " has started the swap");
     String step =
         watch.until(
             STEP,
-            "the swap at " + second,
+            "the swap on " + second,
             round ->
                 round
                     .of(second.name())
-                    .map(status -> status.path("upgrade").path("step").asText())
+                    .flatMap(StatusJson::upgrade)
+                    .map(UpgradeJson::step)
                     .filter(
                         now ->
                             SWAPPING.contains(now) || SwapStep.isCompleted(round, second, voted)));
@@ -116,7 +123,7 @@ final class ClusterStep {
                 "cluster.killed.swapping",
                 SWAPPING.contains(step),
                 second + " was killed at step " + step,
-                "one before the last"));
+                "a step before the last"));
     left.remove(second);
     completed(holder(left), voted);
     empty(voter);
@@ -127,7 +134,7 @@ final class ClusterStep {
     move(machines.getFirst());
   }
 
-  /** A new machine in its place has configuration and keys, and has never seen the old chains. */
+  /** Simulates a replacement machine, which has the configuration and keys but no chain data. */
   private void empty(Participant machine) {
     String home = machine.home().toString();
     run.command(
@@ -143,26 +150,21 @@ final class ClusterStep {
   private void completed(Participant last, VoteStep.Voted voted) {
     watch.untilTrue(
         STEP,
-        "the end of the upgrade at " + last,
+        "the end of the upgrade on " + last,
         round -> SwapStep.isCompleted(round, last, voted));
-    run.runLog()
-        .check(
-            Assertions.genesis(
-                "cluster.genesis",
-                ConsensusStep.demand(last, "/network/genesis/hash"),
-                network.second()));
+    run.runLog().check(Assertions.genesis("cluster.genesis", last.pair(), network.second()));
     signs("cluster.signs", last);
   }
 
   private void signs(String check, Participant last) {
     Generation target = network.second().generation();
     Participant witness = network.leavers().getLast();
-    // The machine itself may be behind, where the signatures are those of the one before it.
+    // Ask another node. The machine may lag at heights that its predecessor signed.
     StatusPoll now =
         run.watch(List.of(witness))
             .until(
                 STEP,
-                "both new chains at " + witness,
+                "both target chains on " + witness,
                 round -> Optional.of(round).filter(r -> r.reached(List.of(witness), target, 0, 0)));
     new SignedBlocks(run, STEP, target, witness, last)
         .check(
@@ -172,7 +174,7 @@ final class ClusterStep {
             now.height(witness.name(), target, ChainKind.DELTA) + 1);
   }
 
-  /** What an operator asks before an upgrade has an answer on a machine that follows. */
+  /** Checks that {@code adn upgrade preflight} also works on a machine that does not sign. */
   void preflight(VoteStep.Voted voted) {
     CommandRunner.Outcome asked =
         run.runner()
@@ -193,26 +195,28 @@ final class ClusterStep {
                 "exit code 0"));
   }
 
-  /** Nobody has seen the validator sign twice, or after it left. */
+  /**
+   * Checks that no validator holds evidence of double signing, or of signing after leaving a chain.
+   */
   void noEvidence() {
     int found =
         network.founders().stream()
-            .mapToInt(node -> ConsensusStep.demand(node, "/v1/evidence").path("evidence").size())
+            .mapToInt(node -> node.require("/v1/evidence", EvidenceJson.class).evidence().size())
             .sum();
     run.runLog()
         .check(
             Check.of(
                 "cluster.evidence",
                 found == 0,
-                found + " offences are known to any validator",
+                found + " offences were reported by the validators",
                 "none"));
   }
 
   private void together(String check, Generation generation) {
-    run.begin(STEP, "wait until " + machines + " are one cluster and follow " + generation);
+    run.begin(STEP, "Wait until " + machines + " form a cluster and follow " + generation);
     watch.untilTrue(
         STEP,
-        "all machines",
+        "all machines to join",
         round ->
             round.reached(machines, generation, 1, 1)
                 && setup.database().joined() == machines.size());
@@ -239,18 +243,18 @@ final class ClusterStep {
                 check,
                 status.path("machines").size() == machines.size(),
                 status.path("holder").asText()
-                    + " signs, of "
+                    + " is the signer among "
                     + status.path("machines").findValuesAsText("name"),
                 machines.toString()));
   }
 
   private Participant move(Participant to) {
-    // A busy machine may miss the seconds for which the seat is kept for it, or give it up again.
+    // A busy machine may miss the few seconds for which the seat is reserved, or release it again.
     watch.untilTrue(
         STEP,
-        "a move of the seat to " + to,
+        "the seat to move to " + to,
         round -> {
-          if (round.of(to.name()).filter(status -> status.at("/seat/held").asBoolean()).isEmpty()) {
+          if (round.of(to.name()).flatMap(StatusJson::seat).filter(SeatJson::held).isEmpty()) {
             run.runner().type("cluster", "seat", "move", to.name(), "--home", to.home().toString());
             return false;
           }
@@ -262,15 +266,15 @@ final class ClusterStep {
   private static boolean signs(StatusPoll round, Participant machine) {
     return round
         .of(machine.name())
-        .filter(status -> status.hasNonNull("validator") && !status.path("chains").isEmpty())
+        .filter(status -> status.validator().isPresent() && !status.chains().isEmpty())
         .isPresent();
   }
 
-  /** Waits until one of these runs the validator. */
+  /** Waits until one of these machines signs for the validator, and returns it. */
   private Participant holder(List<Participant> among) {
     return watch.until(
         STEP,
-        "the seat at one of " + among,
+        "a signer among " + among,
         round -> among.stream().filter(machine -> signs(round, machine)).findFirst());
   }
 

@@ -1,8 +1,6 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.harness.HomeSetup;
@@ -19,11 +18,10 @@ import org.alphadelta.harness.OperatorCommands;
 import picocli.CommandLine;
 
 /**
- * Runs adn commands with the arguments an operator would type, in this process to save the start of
- * a JVM. Each command is shown and appended to {@link Script}.
+ * Runs adn commands with the arguments that an operator would type. They run in this process, which
+ * saves a JVM start. Each command is logged and appended to the {@link Script}.
  */
 final class CommandRunner {
-  private static final JsonMapper JSON = new JsonMapper();
 
   private final CliContext context;
   private final Function<CliContext, CommandLine> commands;
@@ -32,22 +30,18 @@ final class CommandRunner {
 
   /** Result of a command. */
   record Outcome(String line, int exitCode, String out, String err) {
-    /** The last line on stderr, which tells what is wrong. */
+    /** Returns the last line on stderr, which usually describes the error. */
     String complaint() {
       List<String> lines = err.strip().lines().toList();
       return lines.isEmpty() ? "exit code " + exitCode : lines.get(lines.size() - 1);
     }
 
     JsonNode json() {
-      try {
-        return JSON.readTree(out);
-      } catch (JsonProcessingException e) {
-        throw new IllegalStateException("'" + line + "' printed no JSON: " + out, e);
-      }
+      return Json.parse(out);
     }
   }
 
-  /** {@code commands} makes the whole command tree for a shell. */
+  /** Creates a runner. {@code commands} builds the command tree for a given context. */
   CommandRunner(
       CliContext context,
       Function<CliContext, CommandLine> commands,
@@ -59,7 +53,7 @@ final class CommandRunner {
     this.script = script;
   }
 
-  /** Runs a command and shows it. */
+  /** Logs a command and runs it. */
   Outcome type(String... arguments) {
     String line = Script.line(List.of(arguments));
     runLog.command(line);
@@ -67,7 +61,7 @@ final class CommandRunner {
     return run(line, arguments);
   }
 
-  /** Runs a command that is meant to fail, which the script then expects too. */
+  /** Runs a command that is expected to fail, and marks it so in the script. */
   Outcome attempt(String... arguments) {
     String line = Script.line(List.of(arguments));
     runLog.command(line);
@@ -83,7 +77,8 @@ final class CommandRunner {
     Outcome typed = type(all.toArray(String[]::new));
     if (typed.exitCode() != 0) {
       throw new MissionFailed(
-          step, "'" + typed.line() + "' ended with " + typed.exitCode() + ": " + typed.complaint());
+          step,
+          "'" + typed.line() + "' exited with code " + typed.exitCode() + ": " + typed.complaint());
     }
     return typed.json();
   }
@@ -93,7 +88,7 @@ final class CommandRunner {
     return new HomeSetup(arguments -> demand(step, arguments.toArray(String[]::new)));
   }
 
-  /** Shows a shell command that was carried out here. */
+  /** Logs a shell command that the caller carries out itself. */
   void shell(String line) {
     runLog.command(line);
     write(line);

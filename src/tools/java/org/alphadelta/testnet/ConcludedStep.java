@@ -1,17 +1,18 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Participant;
 
 /**
- * Checks that old chains without a committee have ended, at nodes that still serve them: Alpha with
- * the activation height, Delta with the block anchored there.
+ * Checks that the source chains end when no validator remains on them. Alpha must end at the
+ * activation height, and Delta with the block that is anchored there.
  */
 final class ConcludedStep {
   private static final String STEP = "concluded";
@@ -22,7 +23,7 @@ final class ConcludedStep {
   private final List<Participant> keepers;
   private final Generation source;
 
-  /** {@code keepers}: nodes that serve the old chains. */
+  /** Creates the step. {@code keepers} are the nodes that still serve the source chains. */
   ConcludedStep(
       RunContext run,
       BootstrappedNetwork network,
@@ -36,12 +37,16 @@ final class ConcludedStep {
   }
 
   void run() {
-    run.begin(STEP, "nobody stays on " + source + ": both chains have ended, and are served");
+    run.begin(
+        STEP,
+        "No validator remains on "
+            + source
+            + ": check that both chains have ended and can still be read");
     StatusPoll round =
         run.watch(keepers)
             .until(
                 STEP,
-                "both concluded chains at " + keepers,
+                "both chains to end on " + keepers,
                 now -> Optional.of(now).filter(this::concluded));
     for (Participant keeper : keepers) {
       for (ChainKind kind : ChainKind.values()) {
@@ -59,18 +64,20 @@ final class ConcludedStep {
                         kind ->
                             round
                                 .chain(keeper.name(), source, kind)
-                                .filter(chain -> chain.path("concluded").asBoolean())
+                                .filter(ChainStatusJson::concluded)
                                 .isPresent()));
   }
 
   private void check(Participant keeper, ChainKind kind, long height) {
     String name = STEP + "." + keeper.name() + "." + kind.label();
-    JsonNode last =
+    BlockJson last =
         keeper
             .block(source, kind, height)
             .orElseThrow(
-                () -> new MissionFailed(STEP, keeper + " shows no " + kind + " block " + height));
-    long reached = kind == ChainKind.ALPHA ? height : Assertions.anchor(last);
+                () ->
+                    new MissionFailed(
+                        STEP, keeper + " does not serve " + kind + " block " + height));
+    long reached = kind == ChainKind.ALPHA ? height : Assertions.anchor(last.header());
     boolean ok = reached == voted.activation() && keeper.block(source, kind, height + 1).isEmpty();
     run.runLog()
         .check(
@@ -85,6 +92,9 @@ final class ConcludedStep {
     run.runLog()
         .check(
             Check.of(
-                name + ".successor", next.isEmpty(), next.size() + " members after it", "none"));
+                name + ".successor",
+                next.isEmpty(),
+                next.size() + " validators follow the last block",
+                "none"));
   }
 }

@@ -1,20 +1,20 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
-import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Participant;
 
-/** Starts the first committee and waits until all of them have the same blocks on both chains. */
+/**
+ * Starts the source committee and checks that all its nodes have the same blocks on both chains.
+ */
 final class ConsensusStep {
   private static final String STEP = "agreement";
 
-  /** A start takes seconds of processor time; more at once would make every node slow to answer. */
+  /** A start takes seconds of CPU time. More parallel starts would slow down every node. */
   private static final int STARTS_AT_ONCE = 3;
 
   private static final long DELTA_BLOCKS = 2;
@@ -29,28 +29,30 @@ final class ConsensusStep {
 
   void run() {
     List<Participant> founders = network.founders();
-    run.begin(STEP, founders.size() + " validators, each a process of its own");
+    run.begin(STEP, founders.size() + " validators start, each in its own process");
     start(founders);
     long alpha = run.plan().numbers().deltaMinAlphaBlocks() + 1;
     run.begin(
-        STEP, "wait until all have Alpha block " + alpha + " and Delta block " + DELTA_BLOCKS);
+        STEP,
+        "Wait until all nodes have Alpha block " + alpha + " and Delta block " + DELTA_BLOCKS);
     run.watch(founders)
         .untilTrue(
             STEP,
-            "blocks on both chains at all",
+            "blocks on both chains on all nodes",
             round -> round.reached(founders, network.first().generation(), alpha, DELTA_BLOCKS));
     for (Participant founder : founders) {
-      JsonNode hashes = demand(founder, "/network/genesis/hash");
+
       run.runLog()
           .check(
-              Assertions.genesis("agreement.genesis." + founder.name(), hashes, network.first()));
+              Assertions.genesis(
+                  "agreement.genesis." + founder.name(), founder.pair(), network.first()));
     }
     sameBlock(run, STEP, founders, network.first().generation(), ChainKind.ALPHA, alpha);
     sameBlock(run, STEP, founders, network.first().generation(), ChainKind.DELTA, DELTA_BLOCKS);
     for (ChainKind kind : ChainKind.values()) {
       Participant asked = run.one(founders);
       long height = kind == ChainKind.ALPHA ? alpha : DELTA_BLOCKS;
-      JsonNode block = demand(asked, "/network/" + kind.label() + "/block/" + height);
+      BlockJson block = asked.block(kind, height);
       run.runLog()
           .check(
               Assertions.certified(
@@ -58,7 +60,7 @@ final class ConsensusStep {
     }
   }
 
-  /** Starts a few at a time, the next one when an earlier one answers. */
+  /** Starts a few nodes at a time, and another whenever an earlier node responds. */
   private void start(List<Participant> founders) {
     Watch watch = run.watch(founders);
     for (int i = 0; i < founders.size(); i++) {
@@ -66,14 +68,14 @@ final class ConsensusStep {
       if (i >= STARTS_AT_ONCE) {
         watch.untilTrue(
             STEP,
-            "an answer of " + (running - STARTS_AT_ONCE + 1) + " nodes",
+            "a response from " + (running - STARTS_AT_ONCE + 1) + " nodes",
             round -> round.statuses().size() > running - STARTS_AT_ONCE);
       }
       run.start(founders.get(i), i == 0);
     }
   }
 
-  /** Checks that nodes show one hash for one height of a chain. */
+  /** Checks that the nodes report the same block hash at a height. */
   static void sameBlock(
       RunContext run,
       String step,
@@ -83,23 +85,11 @@ final class ConsensusStep {
       long height) {
     Map<String, String> hashes = new LinkedHashMap<>();
     for (Participant node : nodes) {
-      Optional<JsonNode> block = node.block(generation, kind, height);
-      block.ifPresent(b -> hashes.put(node.name(), Assertions.text(b, "hash")));
+      node.block(generation, kind, height).ifPresent(b -> hashes.put(node.name(), b.hash().hex()));
     }
     run.runLog()
         .check(
             Assertions.sameBlock(
                 step + "." + kind.label(), kind.label(), height, hashes, nodes.size()));
-  }
-
-  /** Fetches an answer that must exist now. */
-  static JsonNode demand(Participant participant, String path) {
-    return participant
-        .ask(path)
-        .orElseThrow(
-            () ->
-                new MissionFailed(
-                    STEP,
-                    participant.name() + " has no answer to GET " + participant.rest() + path));
   }
 }

@@ -12,14 +12,14 @@ import org.alphadelta.harness.Memory;
 import org.alphadelta.harness.Participant;
 
 /**
- * Last checks of a run: memory, state of the nodes, an orderly stop of the processes, and every
- * home's journal.
+ * The last checks of a run: memory use, a graceful shutdown, every node's journal, and the
+ * duration.
  */
 final class FinalChecks {
   private static final String STEP = "journals";
 
-  /** Target for a run on two processors, for the wording of the measurement. */
-  private static final long WISHED_SECONDS = 120;
+  /** The target duration on two cores. It is only reported, not enforced. */
+  private static final long TARGET_SECONDS = 120;
 
   private final RunContext run;
   private final List<Participant> started;
@@ -29,9 +29,9 @@ final class FinalChecks {
     this.started = List.copyOf(started);
   }
 
-  /** Checks the nodes while they run. */
+  /** Checks the memory use of the running nodes. */
   void memory() throws IOException {
-    run.begin("memory", "resident memory of every validator, from /proc/PID/status");
+    run.begin("memory", "Measure the resident memory of every validator");
     Map<String, Memory.Resident> resident = new LinkedHashMap<>();
     for (Participant participant : started) {
       long pid = run.processes().nodePid(participant.name()).orElse(-1L);
@@ -42,23 +42,27 @@ final class FinalChecks {
     run.runLog().check(NodeAssertions.resident(resident, run.plan().maxResidentMib()));
   }
 
-  /** {@code decided}: the homes whose journals hold the decision at the activation height. */
+  /** Compares the journals of the homes that recorded the decision at the activation height. */
   void decisions(Map<String, Path> decided) {
     if (!decided.isEmpty()) {
-      run.begin(STEP, "compare what the journals say was decided");
+      run.begin(STEP, "Compare the upgrade decision in all journals");
       Map<String, List<String>> decisions = new LinkedHashMap<>();
       decided.forEach(
           (name, home) -> {
             JsonNode shown =
                 run.runner().demand(STEP, "journal", "show", "ratifier", "--home", home.toString());
-            decisions.put(name, VoteAssertions.sentences(shown.path("records")));
+            decisions.put(
+                name,
+                shown.path("records").valueStream().map(r -> r.path("sentence").asText()).toList());
           });
       run.runLog().check(VoteAssertions.sameDecisions(decisions, decided.size()));
       run.runLog().check(explained(decided));
     }
   }
 
-  /** Every journal tells of the upgrade and agrees with the first, or tells how its node joined. */
+  /**
+   * Checks that each journal explains the upgrade and agrees with the first, or explains the join.
+   */
   private Check explained(Map<String, Path> decided) {
     String first = decided.values().iterator().next().toString();
     List<String> failed = new ArrayList<>();
@@ -66,7 +70,7 @@ final class FinalChecks {
     decided.forEach(
         (name, home) -> {
           String at = home.toString();
-          if (!stories.isTold("upgrade", home)
+          if (!stories.isExplained("upgrade", home)
               || run.runner().type("journal", "diff", first, at).exitCode() != 0) {
             failed.add(name);
           }
@@ -74,18 +78,17 @@ final class FinalChecks {
     List<Participant> joiners =
         started.stream().filter(node -> !decided.containsKey(node.name())).toList();
     joiners.stream()
-        .filter(node -> !stories.isTold("join", node.home()))
+        .filter(node -> !stories.isExplained("join", node.home()))
         .forEach(node -> failed.add(node.name()));
     return Check.of(
         "journals.explained",
         failed.isEmpty(),
         failed.isEmpty()
             ? decided.size()
-                + " journals tell the upgrade and agree, "
+                + " journals explain the upgrade and agree; journals that explain a join: "
                 + joiners.size()
-                + " the join"
-            : "not " + failed,
-        "each journal tells the upgrade, as the first does, or its join, by events that it has");
+            : "these journals are incomplete or differ: " + failed,
+        "each journal to explain the upgrade or the join from its own events");
   }
 
   /** Stops all processes, unless they are to be kept. */
@@ -93,7 +96,7 @@ final class FinalChecks {
     if (run.plan().keep()) {
       return;
     }
-    run.begin("stop", "end the processes of this run");
+    run.begin("stop", "Stop all nodes");
     started.forEach(
         p ->
             run.processes()
@@ -105,16 +108,15 @@ final class FinalChecks {
             Check.of(
                 "stop",
                 killed.isEmpty(),
-                killed.isEmpty() ? "all ended when asked" : killed + " had to be killed",
-                "an end when asked"));
+                killed.isEmpty() ? "all nodes shut down gracefully" : killed + " had to be killed",
+                "a graceful shutdown"));
   }
 
   /**
-   * Verifies every journal: from the homes when the nodes are stopped, through the admin ports when
-   * they keep running.
+   * Verifies every journal, on disk if the node is stopped and through its admin port otherwise.
    */
   Map<String, String> journals() {
-    run.begin(STEP, "verify every node's journal");
+    run.begin(STEP, "Verify every node's journal");
     Map<String, Integer> exitCodes = new LinkedHashMap<>();
     Map<String, String> verdicts = new LinkedHashMap<>();
     for (Participant participant : started) {
@@ -139,17 +141,17 @@ final class FinalChecks {
     };
   }
 
-  /** Reports the time of the run; it is a check only when a limit was given. */
+  /** Reports the duration of the run. This check can fail only if a limit was given. */
   void time() {
     double seconds = run.runLog().seconds();
     long limit = run.plan().maxSeconds();
     String measured =
         String.format(
             Locale.ROOT,
-            "%.1f s on %d processors, wished for: under %d s on two",
+            "%.1f s on %d cores (target: under %d s on 2)",
             seconds,
             Runtime.getRuntime().availableProcessors(),
-            WISHED_SECONDS);
+            TARGET_SECONDS);
     run.runLog()
         .check(
             Check.of("time", limit == 0 || seconds <= limit, measured, "at most " + limit + " s"));

@@ -1,20 +1,21 @@
 package org.alphadelta.testnet;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Checks that the supervisor went on with the mainnet build after exit code 20, and that archives
- * without keys serve the old chains.
+ * Checks that the supervisor started the mainnet build after exit code 20, and that archive nodes
+ * without keys serve the source chains.
  */
 final class HandoverStep {
   private static final String STEP = "handover";
@@ -28,7 +29,7 @@ final class HandoverStep {
   private final VoteStep.Voted voted;
   private final List<Participant> leavers;
 
-  /** {@code leavers}: nodes that have handed over by now. */
+  /** Creates the step. {@code leavers} are the nodes that have already handed over. */
   HandoverStep(
       RunContext run,
       BootstrappedNetwork network,
@@ -42,18 +43,18 @@ final class HandoverStep {
 
   /** Returns the archives, which the supervisors have started. */
   List<Participant> run() throws IOException {
-    run.begin(STEP, "the homes that the mainnet build has taken over");
+    run.begin(STEP, "Check the homes that the mainnet build has taken over");
     for (Participant leaver : leavers) {
       check(leaver);
     }
-    run.begin(STEP, "archives without keys serve " + network.first().generation());
+    run.begin(STEP, "Check that archive nodes without keys serve " + network.first().generation());
     List<Participant> archives = leavers.stream().map(run.archives()::of).toList();
     Generation source = network.first().generation();
     long activation = voted.activation();
     run.watch(archives)
         .untilTrue(
             STEP,
-            "Alpha height " + activation + " at " + archives,
+            "Alpha height " + activation + " on " + archives,
             round -> round.reached(archives, source, activation, 1));
     List<Participant> keepers =
         Stream.concat(archives.stream(), network.stayers().stream()).toList();
@@ -72,21 +73,30 @@ final class HandoverStep {
                 STEP + ".archive." + leaver.name(), Archives.home(leaver), network.first()));
   }
 
-  /** One handover, announced by the supervisor and written down for the next build. */
+  /**
+   * Checks that the supervisor logged exactly one handover and that the next build found its
+   * record.
+   */
   private Check handedOver(Participant leaver) throws IOException {
-    long told;
+    long handovers;
     try (Stream<String> lines = Files.lines(run.directory().log(leaver.name()))) {
-      told = lines.filter(HANDED_OVER::equals).count();
+      handovers = lines.filter(HANDED_OVER::equals).count();
     }
     Path file = new HomeLayout(leaver.home()).upgradeInfo();
-    JsonNode info = new JsonMapper().readTree(Files.exists(file) ? Files.readString(file) : "{}");
-    String build = leaver.status().map(status -> Assertions.text(status, "build")).orElse("none");
-    String target = Assertions.text(info.path("target"), "alpha");
-    boolean ok = told == 1 && build.equals("mainnet") && target.equals(network.second().alpha());
+    JsonNode info = Json.parse(Files.exists(file) ? Files.readString(file) : "{}");
+    String build = leaver.status().map(StatusJson::build).orElse("none");
+    String target = info.at("/target/alpha").asText();
+    boolean ok =
+        handovers == 1 && build.equals("mainnet") && target.equals(network.second().alpha());
     return Check.of(
         STEP + "." + leaver.name(),
         ok,
-        told + " handover to " + Assertions.brief(target) + ", the " + build + " build runs",
+        handovers
+            + " handover to genesis "
+            + Assertions.brief(target)
+            + "; the "
+            + build
+            + " build is running",
         "one handover to " + Assertions.brief(network.second().alpha()) + " and the mainnet build");
   }
 }

@@ -13,7 +13,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
-/** The chains in a home, and which pair its pointer names. */
+/** The genesis pairs whose chains a home stores, and the pair that its chain pointer selects. */
 record HomeChains(String pointer, List<String> pairs) {
   private static final String NONE = "none";
 
@@ -21,7 +21,7 @@ record HomeChains(String pointer, List<String> pairs) {
     pairs = pairs.stream().sorted().toList();
   }
 
-  /** Reads a home; a pair counts when its genesis is undamaged and both chains have blocks. */
+  /** Reads a home. A pair counts if its genesis is intact and both chains have a block store. */
   static HomeChains of(Path home) {
     FileDisk disk = new FileDisk();
     HomeLayout layout = new HomeLayout(home);
@@ -45,7 +45,7 @@ record HomeChains(String pointer, List<String> pairs) {
         .allMatch(kind -> layout.blocks(pair, kind).toFile().isDirectory());
   }
 
-  /** The home runs one pair and has its chains, those of the others, and no more. */
+  /** Checks that the home runs {@code current} and stores exactly that pair and {@code others}. */
   static Check check(String name, Path home, CreatedGenesis current, CreatedGenesis... others) {
     HomeChains expected =
         new HomeChains(
@@ -59,6 +59,6 @@ record HomeChains(String pointer, List<String> pairs) {
 
   @Override
   public String toString() {
-    return "runs " + pointer + ", keeps " + pairs;
+    return "the home runs " + pointer + " and stores " + pairs;
   }
 }

@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import org.alphadelta.harness.SystemCommand;
 
 /**
- * Hosts on this machine, each with a loopback address of its own. The first is this process's;
- * where that is allowed each other one is a network namespace, joined to the rest by a bridge. A
- * namespace lives as long as a process of the run is in it, so nothing is left to delete.
+ * Simulated hosts on this machine, each with its own loopback address. The first is this process's
+ * host. If permitted, each other host is a network namespace on a shared bridge. A namespace
+ * disappears with its last process, so no clean-up is needed.
  */
 final class Hosts {
   private static final int NETWORKS = 250;
@@ -92,12 +92,12 @@ final class Hosts {
         .toList();
   }
 
-  /** Of a host, from 0. */
+  /** Returns the address of a host. Hosts are numbered from 0. */
   String address(int host) {
     return network + (host + 1);
   }
 
-  /** A command line that runs on a host. */
+  /** Wraps a command line so that it runs on a host. */
   List<String> on(int host, List<String> command) {
     return host == 0 || namespaces.isEmpty() ? command : in(namespaces.get(host), command);
   }

@@ -1,20 +1,16 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.MissionFailed;
-import org.alphadelta.harness.Participant;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +18,9 @@ import picocli.CommandLine.Mixin;
 /** {@code adn testnet init}: creates everything a run needs, without starting a node. */
 @Command(
     name = "init",
-    description = "Make keys, homes and genesis of a network, and start nothing.",
+    description =
+        "Create the keys, home directories and genesis of a local network without "
+            + "starting it.",
     footer = {"  adn testnet init", "  adn testnet init --block-interval-ms 1000"})
 final class InitNetworkCommand extends AdnCommand {
   private final CliContext context;
@@ -51,24 +49,13 @@ final class InitNetworkCommand extends AdnCommand {
       shell().say("adn: " + failure.getMessage());
       return ExitCode.FAILURE;
     }
-    List<String> lines = new ArrayList<>();
-    ObjectNode json = new JsonMapper().createObjectNode();
-    json.put("directory", run.directory().toString());
-    ArrayNode homes = json.putArray("homes");
-    for (Participant founder : network.founders()) {
-      lines.add("adn start --home " + founder.home());
-      homes
-          .addObject()
-          .put("name", founder.name())
-          .put("home", founder.home().toString())
-          .put("rest", founder.rest());
-    }
-    print(
-        Stream.concat(
-                Stream.of("start the validators, each in a terminal of its own:"),
-                lines.stream().map(line -> "  " + line))
-            .toList(),
-        json);
+    List<String> lines = new ArrayList<>(List.of("Start each validator in its own terminal:"));
+    network.founders().forEach(node -> lines.add("  adn start --home " + node.home()));
+    record Home(String name, String home, String rest) {}
+    record Created(String directory, List<Home> homes) {}
+    List<Home> homes =
+        Json.list(network.founders(), n -> new Home(n.name(), n.home().toString(), n.rest()));
+    print(lines, new Created(run.directory().toString(), homes));
     return ExitCode.DONE;
   }
 }

@@ -1,17 +1,14 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
@@ -29,8 +26,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn testnet join}: adds a node to a network that was kept, given only pins and one
- * address.
+ * {@code adn testnet join}: adds an observer to a running network. It gets only the pin file and
+ * one peer address.
  */
 @Command(
     name = "join",
@@ -49,7 +46,7 @@ final class JoinCommand extends AdnCommand {
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "Name of home and log (default: ${DEFAULT-VALUE}).")
+      description = "Name of the new node, its home and its log (default: ${DEFAULT-VALUE}).")
   private String name = "v7";
 
   JoinCommand(CliContext context, Function<CliContext, CommandLine> commands) {
@@ -65,12 +62,12 @@ final class JoinCommand extends AdnCommand {
             .orElseThrow(
                 () ->
                     OperatorError.usage(
-                        where.base().toString(),
-                        "no run",
-                        "one that 'adn testnet run --keep' left"));
+                        "There is no run in "
+                            + where.base()
+                            + ". Start one with 'adn testnet run --keep'."));
     if (!NAME.matcher(name).matches() || Files.exists(directory.home(name))) {
       throw OperatorError.usage(
-          "--name", "'" + name + "'", "a new name of small letters, digits and hyphens");
+          "--name", "'" + name + "'", "an unused name of lower-case letters, digits and hyphens");
     }
     Participant contact = contact(directory, Preparation.alive(directory));
     try {
@@ -85,13 +82,14 @@ final class JoinCommand extends AdnCommand {
     RunContext run =
         new Preparation(context, commands, where.base())
             .runContext(plan, directory, System::nanoTime);
-    Generation generation = Generation.of(ConsensusStep.demand(contact, "/network/genesis/hash"));
+    PairJson pair = contact.pair();
+    Generation generation = new Generation(pair.network(), pair.generation());
     run.begin(
         STEP,
         name
             + " joins "
             + generation
-            + " with its pinned governors and the address of "
+            + " with only the pin file and the address of "
             + contact.name());
     List<Integer> ports = Ports.free(PORTS, (int) ProcessHandle.current().pid());
     Participant joiner =
@@ -101,12 +99,7 @@ final class JoinCommand extends AdnCommand {
             name,
             Optional.empty(),
             new InetSocketAddress(
-                new JsonMapper()
-                    .readTree(directory.network().toFile())
-                    .path(contact.name())
-                    .path("p2p_host")
-                    .asText(),
-                ports.get(0)),
+                entry(directory, contact.name()).orElseThrow().p2pHost(), ports.get(0)),
             ports.get(1),
             List.of(contact.p2pPort()),
             List.of("--observer"));
@@ -118,57 +111,64 @@ final class JoinCommand extends AdnCommand {
     long delta = target.height(contact.name(), generation, ChainKind.DELTA);
     watch.untilTrue(
         STEP,
-        "Alpha " + alpha + " and Delta " + delta + " at " + name,
+        "Alpha " + alpha + " and Delta " + delta + " on " + name,
         round -> round.reached(List.of(joiner), generation, alpha, delta));
     run.processes().leaveRunning();
-    ObjectNode json = new JsonMapper().createObjectNode();
-    json.put("name", name).put("home", joiner.home().toString()).put("rest", joiner.rest());
-    json.put("network", generation.network().label())
-        .put("generation", generation.number())
-        .put("alpha", String.valueOf(alpha))
-        .put("delta", String.valueOf(delta));
+    record Joined(
+        String name,
+        String home,
+        String rest,
+        NetworkId network,
+        int generation,
+        long alpha,
+        long delta) {}
     print(
-        name
-            + " has Alpha "
-            + alpha
-            + " and Delta "
-            + delta
-            + " of "
-            + generation
-            + ": "
-            + joiner.rest(),
-        json);
+        "%s has synced %s to Alpha height %s and Delta height %s. REST API: %s"
+            .formatted(name, generation, alpha, delta, joiner.rest()),
+        new Joined(
+            name,
+            joiner.home().toString(),
+            joiner.rest(),
+            pair.network(),
+            pair.generation(),
+            alpha,
+            delta));
     return ExitCode.DONE;
   }
 
-  /** A node of the network that answers, preferring the newest generation. */
+  /** Returns a node that responds, preferring the nodes that moved to the target chains. */
   private static Participant contact(RunDirectory directory, List<StartedProcess> running)
       throws IOException {
-    JsonNode ports = new JsonMapper().readTree(Files.readString(directory.network()));
-    Predicate<StartedProcess> stays = one -> ports.path(one.name()).path("stays").asBoolean();
-    for (StartedProcess one :
-        Stream.concat(running.stream().filter(stays.negate()), running.stream().filter(stays))
-            .toList()) {
-      JsonNode entry = ports.path(one.name());
-      if (entry.isObject()) {
-        Participant participant =
-            Participant.of(
-                one.name(),
-                NetworkId.TESTNET,
-                Optional.empty(),
-                directory.home(one.name()),
-                entry.path("p2p_port").asInt(),
-                entry.path("rest_port").asInt(),
-                entry.path("address").asText(""));
-        if (participant.status().isPresent()) {
-          return participant;
+    for (boolean stays : List.of(false, true)) {
+      for (StartedProcess process : running) {
+        String name = process.name();
+        Optional<Participant> node =
+            entry(directory, name)
+                .filter(e -> e.stays() == stays)
+                .map(
+                    e ->
+                        Participant.of(
+                            name,
+                            NetworkId.TESTNET,
+                            Optional.empty(),
+                            directory.home(name),
+                            e.p2pPort(),
+                            e.restPort(),
+                            e.address()))
+                .filter(p -> p.status().isPresent());
+        if (node.isPresent()) {
+          return node.get();
         }
       }
     }
     throw new OperatorError(
         ExitCode.UNREACHABLE,
-        directory
-            + ": found no running node that answers, expected the network of 'adn testnet run"
-            + " --keep'");
+        "No node in " + directory + " responds. Start a network with 'adn testnet run --keep'.");
+  }
+
+  private static Optional<Bootstrap.NodeEntry> entry(RunDirectory directory, String name)
+      throws IOException {
+    return Optional.ofNullable(Json.parse(Files.readString(directory.network())).get(name))
+        .map(json -> Json.read(json, Bootstrap.NodeEntry.class));
   }
 }

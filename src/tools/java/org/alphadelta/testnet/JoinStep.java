@@ -1,9 +1,10 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
@@ -11,8 +12,8 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * Lets the joiner start with a pin file and one address and restart from its cache; certificates of
- * other nodes prove that it signs.
+ * Starts the joiner with only a pin file and one peer address, and then restarts it from its
+ * genesis cache. Certificates served by other nodes prove that it signs.
  */
 final class JoinStep {
   private static final String STEP = "joiner";
@@ -35,16 +36,16 @@ final class JoinStep {
     run.begin(
         STEP,
         joiner
-            + " starts with an empty home, the pinned governors of "
+            + " joins with an empty home, the pin file of "
             + generation
             + " and one peer address");
     Bootstrap.pin(run, joiner, run.directory().pins(1));
     Watch watch = run.watch(network.participants().values());
-    Up up = started(watch, "the verified genesis at " + joiner);
+    Up up = started(watch, "a verified genesis on " + joiner);
     run.runLog().check(NodeAssertions.joined(up.genesis(), needed(), up.seconds()));
     caughtUp(watch);
-    JsonNode hashes = ConsensusStep.demand(joiner, "/network/genesis/hash");
-    run.runLog().check(Assertions.genesis("joiner.genesis", hashes, network.second()));
+
+    run.runLog().check(Assertions.genesis("joiner.genesis", joiner.pair(), network.second()));
     ConsensusStep.sameBlock(run, STEP, everybody(), generation, ChainKind.ALPHA, 1);
     ConsensusStep.sameBlock(run, STEP, everybody(), generation, ChainKind.DELTA, 1);
     signs(watch, "joiner.signs", 1, 1);
@@ -52,17 +53,17 @@ final class JoinStep {
   }
 
   private void restart(Watch watch) {
-    run.begin(STEP, joiner + " is stopped and started again");
+    run.begin(STEP, joiner + " restarts and must load the genesis from its cache");
     StatusPoll before = watch.now();
-    boolean calm = run.stop(joiner);
+    boolean graceful = run.stop(joiner);
     run.runLog()
         .check(
             Check.of(
                 "joiner.stopped",
-                calm,
-                calm ? joiner + " ended when it was asked to" : "a process that had to be killed",
-                "an end when asked"));
-    Up up = started(watch, "the cached genesis at " + joiner);
+                graceful,
+                graceful ? joiner + " shut down gracefully" : "the process had to be killed",
+                "a graceful shutdown"));
+    Up up = started(watch, "the cached genesis on " + joiner);
     run.runLog().check(NodeAssertions.fromCache(up.genesis()));
     caughtUp(watch);
     signs(
@@ -72,21 +73,21 @@ final class JoinStep {
         before.height(joiner.name(), generation, ChainKind.DELTA) + 1);
   }
 
-  /** A started node's report on its genesis, and the time that took. */
-  private record Up(JsonNode genesis, double seconds) {}
+  /** The genesis status of a started node, and the seconds that it took to verify the genesis. */
+  private record Up(GenesisStatusJson genesis, double seconds) {}
 
   private Up started(Watch watch, String what) {
     double before = run.runLog().seconds();
     run.start(joiner, false);
-    JsonNode genesis =
+    GenesisStatusJson genesis =
         watch.until(
             STEP,
             what,
             round ->
                 round
                     .of(joiner.name())
-                    .map(s -> s.path("genesis"))
-                    .filter(g -> g.path("verified").asBoolean(false)));
+                    .map(StatusJson::genesis)
+                    .filter(GenesisStatusJson::verified));
     return new Up(genesis, run.runLog().seconds() - before);
   }
 
@@ -96,9 +97,11 @@ final class JoinStep {
     long delta = newest(now, ChainKind.DELTA);
     watch.untilTrue(
         STEP,
-        "Alpha " + alpha + " and Delta " + delta + " at " + joiner,
+        "Alpha " + alpha + " and Delta " + delta + " on " + joiner,
         round -> round.reached(List.of(joiner), generation, alpha, delta));
-    run.runLog().note(joiner + " has Alpha " + alpha + " and Delta " + delta + " of " + generation);
+    run.runLog()
+        .note(
+            joiner + " has synced to Alpha " + alpha + " and Delta " + delta + " of " + generation);
   }
 
   private long newest(StatusPoll round, ChainKind kind) {
@@ -117,7 +120,7 @@ final class JoinStep {
     return Stream.concat(newNetwork.stream(), Stream.of(joiner)).toList();
   }
 
-  /** The 67 % rule over the pinned governors of the second genesis pair. */
+  /** Returns the number of attestations that a joiner needs: 67 % of the target's governors. */
   private int needed() {
     return (int) Quorum.governanceNeeded(network.validators().with(1, Role.GOVERNOR).size());
   }

@@ -12,8 +12,9 @@ import org.alphadelta.harness.Participant;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Takes a Yes voter away before the activation height and brings it back when all others run
- * mainnet: only archives without keys still serve the old chains. Then an old backup is started.
+ * Stops a Yes voter before the activation height and restarts it when all others run mainnet. By
+ * then only archive nodes serve the source chains. Afterwards another node is started from an old
+ * backup.
  */
 final class LateHandoverStep {
   private static final String STEP = "late";
@@ -39,23 +40,23 @@ final class LateHandoverStep {
     absence.begin(voted.activation());
   }
 
-  /** Lets the others hand over, and then brings the voter back. */
+  /** Waits for the others to hand over, and then restarts the voter. */
   void run() throws IOException {
     new SwapStep(run, network, voted, Set.of(voter)).run();
     List<Participant> present = network.leavers().stream().filter(node -> node != voter).toList();
     HandoverStep handover = new HandoverStep(run, network, voted, present);
     List<Participant> archives = handover.run();
     Participant observer = network.joiner();
-    run.begin(STEP, observer + " begins with the genesis of " + network.first().generation());
+    run.begin(STEP, observer + " starts from the genesis of " + network.first().generation());
     Bootstrap.pin(run, observer, run.directory().pins(0));
-    know(observer, archives);
+    addPeers(observer, archives);
     run.start(observer, false);
     List<Participant> keepers = Stream.concat(archives.stream(), Stream.of(observer)).toList();
     new ConcludedStep(run, network, voted, keepers).run();
 
     run.begin(
         STEP,
-        voter + " is started without its parameter files: the archives alone have what it needs");
+        voter + " restarts without its parameter files, which only the archive nodes still have");
     Path parameters = new HomeLayout(voter.home()).parameters();
     run.command(STEP, List.of("mv", parameters.toString(), parameters + ".lost"));
     run.start(voter, false);
@@ -70,8 +71,8 @@ final class LateHandoverStep {
                 STEP, Stream.concat(network.leavers().stream(), keepers.stream()).toList()));
   }
 
-  /** Puts the archives' addresses before the known ones, as an operator does. */
-  private void know(Participant node, List<Participant> archives) {
+  /** Adds the archives' addresses to the front of the node's configured peers. */
+  private void addPeers(Participant node, List<Participant> archives) {
     String peers =
         archives.stream()
             .map(archive -> '"' + archive.peer() + "\", ")
@@ -85,7 +86,7 @@ final class LateHandoverStep {
             node.home().resolve("config").resolve("adn.conf").toString()));
   }
 
-  /** The node follows both chains of mainnet and signs there. */
+  /** Checks that the node follows both mainnet chains and signs on them. */
   private void signs(Participant node) {
     Generation target = network.second().generation();
     Participant witness = network.leavers().get(0);
@@ -95,7 +96,7 @@ final class LateHandoverStep {
     long delta = before.height(witness.name(), target, ChainKind.DELTA);
     watch.untilTrue(
         STEP,
-        "Alpha " + alpha + " and Delta " + delta + " of " + target + " at " + node,
+        "Alpha " + alpha + " and Delta " + delta + " of " + target + " on " + node,
         round -> round.reached(List.of(node), target, alpha, delta));
     new SignedBlocks(run, STEP, target, witness, node)
         .check(watch, STEP + ".signs." + node, alpha + 1, delta + 1);

@@ -1,19 +1,20 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * Keeps nodes away from the activation height, and the home of another one as it was before that
- * height.
+ * Stops the nodes that are to miss the upgrade, and backs up another node's home before the
+ * activation height.
  */
 final class LateNodes {
   private static final String STEP = "late";
@@ -23,7 +24,10 @@ final class LateNodes {
   private final List<Participant> absent;
   private final Participant restored;
 
-  /** {@code restored}: the owner of the old copy, who takes part in the upgrade. */
+  /**
+   * Creates the step. {@code restored} takes part in the upgrade and is later started from its
+   * backup.
+   */
   LateNodes(
       RunContext run,
       BootstrappedNetwork network,
@@ -36,11 +40,11 @@ final class LateNodes {
   }
 
   /**
-   * Stops those who miss the upgrade and saves a home. With its owner away too the others have no
-   * quorum, so that no block is made meanwhile.
+   * Stops the absent nodes and takes the backup. The rest have no quorum meanwhile, so the chain
+   * waits.
    */
   void begin(long activation) {
-    run.begin(STEP, "stop " + absent + ", and back up the home of " + restored);
+    run.begin(STEP, "Stop " + absent + ", and back up the home of " + restored);
     Stream.concat(absent.stream(), Stream.of(restored)).forEach(run::stop);
     List<Participant> others =
         network.founders().stream()
@@ -53,34 +57,39 @@ final class LateNodes {
             Check.of(
                 STEP + ".before",
                 height >= 0 && height < activation,
-                "Alpha height " + height + ", " + (activation - height) + " before activation",
+                "Alpha height "
+                    + height
+                    + ", "
+                    + (activation - height)
+                    + " blocks before activation",
                 "a height before " + activation));
     run.command(STEP, List.of("cp", "-a", home(), backup()));
     run.start(restored, false);
   }
 
   /**
-   * Starts the old copy with the present configuration. It knows less than the chain of what its
-   * key has signed, so the node stops before it signs; it goes on with its newest home.
+   * Starts the backup with the current configuration. The chain holds signatures that the backup's
+   * signing state lacks, so the node must exit before it signs. It is then restarted from its
+   * newest home.
    */
   void refuseBackup() {
     String newest = home() + ".newest";
     String configuration = "/config/adn.conf";
-    run.begin(STEP, restored + " is stopped, and its home replaced by the backup");
+    run.begin(STEP, restored + " is restored from its old backup and must refuse to sign");
     run.stop(restored);
     run.command(STEP, List.of("mv", home(), newest));
     run.command(STEP, List.of("mv", backup(), home()));
     run.command(STEP, List.of("cp", newest + configuration, home() + configuration));
     run.start(restored, false);
-    int exitCode = run.processes().awaitEnd(restored.name(), Watch.STANDSTILL);
+    int exitCode = run.processes().awaitEnd(restored.name(), Watch.STALL_TIMEOUT);
     run.runLog()
         .check(
             Check.of(
                 STEP + ".refused",
                 exitCode == ExitCode.SAFETY_STOP,
-                restored + " ended with exit code " + exitCode,
+                restored + " exited with code " + exitCode,
                 "exit code " + ExitCode.SAFETY_STOP));
-    run.begin(STEP, restored + " is started with its newest home");
+    run.begin(STEP, restored + " restarts from its newest home");
     run.command(STEP, List.of("mv", home(), backup()));
     run.command(STEP, List.of("mv", newest, home()));
     run.start(restored, false);
@@ -94,19 +103,21 @@ final class LateNodes {
     return home() + ".backup";
   }
 
-  /** No node has seen a key sign twice, or on a chain that it had left. */
+  /** Checks that no node holds evidence of double signing, or of signing after leaving a chain. */
   static Check noOffence(String step, List<Participant> nodes) {
     List<String> found = new ArrayList<>();
     for (Participant node : nodes) {
-      JsonNode evidence = ConsensusStep.demand(node, "/v1/evidence");
-      if (evidence.path("count").asInt(-1) != 0) {
-        found.add(node + ": " + evidence.path("evidence"));
+      EvidenceJson evidence = node.require("/v1/evidence", EvidenceJson.class);
+      if (evidence.count() != 0) {
+        found.add(node + ": " + Json.tree(evidence.evidence()));
       }
     }
     return Check.of(
         step + ".evidence",
         found.isEmpty(),
-        found.isEmpty() ? "no offence at " + nodes.size() + " nodes" : found.toString(),
-        "no offence");
+        found.isEmpty()
+            ? "no evidence of misbehaviour on " + nodes.size() + " nodes"
+            : found.toString(),
+        "no evidence");
   }
 }

@@ -1,24 +1,23 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Participant;
 
 /**
- * Takes nodes away before the activation height and brings them back when all others have finished:
- * a Yes voter, a Yes voter restored from a backup, the No voter, and an observer that begins with
- * the old genesis.
+ * Starts four nodes after all others have finished the upgrade: a Yes voter that missed it, a Yes
+ * voter restored from a backup, the No voter, and a new observer of the source chains.
  */
 final class LateStep {
   private static final String STEP = "late";
 
-  /** Blocks that the stayer must add to each old chain. */
+  /** The number of blocks that the remaining validator must add after the activation height. */
   private static final long FURTHER = 2;
 
   private final RunContext run;
@@ -45,38 +44,41 @@ final class LateStep {
     this.target = network.second().generation();
   }
 
-  /** The nodes that miss the upgrade. */
+  /** Returns the nodes that miss the upgrade. */
   Set<Participant> absent() {
     return Set.of(voter, stayer);
   }
 
-  /** Stops those who miss the upgrade. */
+  /** Stops the nodes that are to miss the upgrade. */
   void leave() {
     absence.begin(voted.activation());
   }
 
-  /** Brings all back, one after the other, and checks where each ends. */
+  /** Starts the late nodes one by one and checks which chains each ends up on. */
   void comeBack() throws IOException {
-    run.begin(STEP, voter + " is started: all that answer have left the old chains");
+    run.begin(STEP, voter + " restarts after all its running peers have left the source chains");
     run.start(voter, false);
     completes(voter);
     absence.refuseBackup();
     completes(restored);
-    run.begin(STEP, stayer + " is started, who voted No");
+    run.begin(STEP, stayer + ", which voted No, restarts");
     run.start(stayer, false);
-    goesOn(stayer);
-    run.begin(STEP, observer + " begins with the genesis of " + source + " and stays on it");
+    continuesSourceChains(stayer);
+    run.begin(STEP, observer + " starts from the genesis of " + source + " and stays on it");
     Bootstrap.pin(run, observer, run.directory().pins(0));
     stayOnPinnedChain(observer);
     run.start(observer, false);
-    goesOn(observer);
+    continuesSourceChains(observer);
     run.runLog()
         .check(
             LateNodes.noOffence(
                 STEP, Stream.concat(network.founders().stream(), Stream.of(observer)).toList()));
   }
 
-  /** Otherwise certificates of the upgrade lead a joiner to the new chains. */
+  /**
+   * Configures the node to ignore the upgrade certificate, which would lead it to the target
+   * chains.
+   */
   private void stayOnPinnedChain(Participant joiner) {
     run.command(
         STEP,
@@ -87,7 +89,7 @@ final class LateStep {
             joiner.home().resolve("config").resolve("adn.conf").toString()));
   }
 
-  /** A Yes voter swaps, follows the new chains and signs there. */
+  /** Checks that a Yes voter swaps to the target chains and signs on them. */
   private void completes(Participant late) {
     List<Participant> nodes =
         network.leavers().stream()
@@ -100,7 +102,7 @@ final class LateStep {
     long delta = before.height(witness.name(), target, ChainKind.DELTA);
     watch.untilTrue(
         STEP,
-        "Alpha " + alpha + " and Delta " + delta + " of " + target + " at " + late,
+        "Alpha " + alpha + " and Delta " + delta + " of " + target + " on " + late,
         round ->
             round.reached(List.of(late), target, alpha, delta)
                 && SwapStep.isCompleted(round, late, voted));
@@ -112,17 +114,21 @@ final class LateStep {
         .check(watch, STEP + ".signs." + late, alpha + 1, delta + 1);
   }
 
-  /** The old chains go on from the activation height, with one decision and no second genesis. */
-  private void goesOn(Participant late) {
+  /**
+   * Checks that the node continues the source chains past the activation height and stores no other
+   * pair.
+   */
+  private void continuesSourceChains(Participant late) {
     long alpha = voted.activation() + FURTHER;
     Watch watch = run.watch(List.of(stayer, late));
     watch.untilTrue(
         STEP,
-        "Alpha height " + alpha + " of " + source + " at " + late,
+        "Alpha height " + alpha + " of " + source + " on " + late,
         round -> round.reached(List.of(late), source, alpha, 1));
-    JsonNode block =
+    BlockJson block =
         late.block(source, ChainKind.ALPHA, alpha)
-            .orElseThrow(() -> new MissionFailed(STEP, late + " shows no Alpha block " + alpha));
+            .orElseThrow(
+                () -> new MissionFailed(STEP, late + " does not serve Alpha block " + alpha));
     run.runLog().check(Assertions.certified(STEP + ".alone." + late, block, network.staying()));
     run.runLog()
         .check(HomeChains.check(STEP + ".home." + late.name(), late.home(), network.first()));

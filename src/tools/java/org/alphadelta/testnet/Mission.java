@@ -14,9 +14,8 @@ import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.Postgres;
 
 /**
- * Runs the scenario: bootstrap, agreement, transfer, votes, split, swap, joiner, then memory,
- * journals and time. It stops what it started, whatever happens. Each step is a class that checks
- * from outside.
+ * Runs the steps of the scenario in order: bootstrap, consensus, transfer, votes, split, swap,
+ * joiner and the final checks. Each step is a class that observes the nodes from outside.
  */
 final class Mission {
   /**
@@ -36,7 +35,7 @@ final class Mission {
     this.run = run;
   }
 
-  /** Runs all steps; a failure becomes a failed check, never an exception. */
+  /** Runs all steps. A step that fails is reported as a failed check, not as an exception. */
   Summary run() throws IOException {
     try (pace) {
       attempt(
@@ -64,9 +63,7 @@ final class Mission {
     }
   }
 
-  /**
-   * Reports a node that ended by itself, more often the cause of a failure than its consequence.
-   */
+  /** Reports a node that exited unexpectedly, which is often the cause of the failure. */
   private void lost() {
     run.processes()
         .lost()
@@ -102,7 +99,10 @@ final class Mission {
     }
   }
 
-  /** The database outlives the nodes, because their journal is read from it. */
+  /**
+   * Bootstraps a network with a clustered validator. Its database outlives the nodes, because the
+   * final checks read the journal from it.
+   */
   private BootstrappedNetwork bootstrapCluster() throws IOException {
     Hosts hosts = Hosts.create(run, ClusterSetup.MACHINES);
     Postgres database = Postgres.start(hosts.address(0));
@@ -114,7 +114,7 @@ final class Mission {
     return made;
   }
 
-  /** What follows the votes, from the activation height on. */
+  /** Runs the steps from the activation height on. */
   private void activation(BootstrappedNetwork made, VoteStep.Voted voted) throws IOException {
     if (!made.validators().approved()) {
       new UnchangedStep(run, made, voted).run();
@@ -184,7 +184,7 @@ final class Mission {
     StatusPoll last = StatusPoll.ask(started);
     FinalChecks finalChecks = new FinalChecks(run, started);
     finalChecks.stop();
-    attempt(() -> finalChecks.decisions(decided)); // files are read faster than nodes are asked
+    attempt(() -> finalChecks.decisions(decided)); // Faster from files than from running nodes.
     Map<String, String> journals = started.isEmpty() ? Map.of() : finalChecks.journals();
     finalChecks.time();
     List<SummaryRow> rows =

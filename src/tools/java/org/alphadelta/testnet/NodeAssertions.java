@@ -1,50 +1,48 @@
 package org.alphadelta.testnet;
 
-import static org.alphadelta.testnet.Assertions.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.harness.Memory;
 
-/** Checks of what single nodes, and the system about them, report. Pure. */
+/** Pure checks of a single node's genesis status, memory use and journal. */
 final class NodeAssertions {
   private NodeAssertions() {}
 
   /**
-   * A joiner accepted the genesis on the attestations of enough pinned governors, and got it from
-   * peers.
+   * Checks that a joiner fetched the genesis from peers and that enough pinned governors attested
+   * it.
    */
-  static Check joined(JsonNode genesis, int needed, double seconds) {
+  static Check joined(GenesisStatusJson genesis, int needed, double seconds) {
     boolean ok =
-        genesis.path("verified").asBoolean(false)
-            && genesis.path("needed").asInt(-1) == needed
-            && genesis.path("have").asInt(-1) >= needed
-            && text(genesis, "source").equals("peers");
+        genesis.verified()
+            && genesis.needed() == needed
+            && genesis.have() >= needed
+            && genesis.source().equals("peers");
     return Check.of(
         "joiner.verified",
         ok,
-        said(genesis) + String.format(Locale.ROOT, ", %.1f s after its start", seconds),
-        "verified by at least " + needed + " pinned governors, from peers");
+        describe(genesis) + String.format(Locale.ROOT, ", %.1f s after its start", seconds),
+        "a genesis from peers, attested by at least " + needed + " pinned governors");
   }
 
-  /** A restarted node started from its own cache, verified again. */
-  static Check fromCache(JsonNode genesis) {
-    boolean ok =
-        genesis.path("verified").asBoolean(false) && text(genesis, "source").equals("cache");
-    return Check.of("joiner.cache", ok, said(genesis), "verified, from the cache");
+  /** Checks that a restarted node loaded the genesis from its cache and verified it again. */
+  static Check fromCache(GenesisStatusJson genesis) {
+    boolean ok = genesis.verified() && genesis.source().equals("cache");
+    return Check.of("joiner.cache", ok, describe(genesis), "a verified genesis from the cache");
   }
 
-  private static String said(JsonNode genesis) {
-    return text(genesis, "sentence")
-        + ", "
-        + (genesis.path("verified").asBoolean() ? "verified" : "not verified")
-        + ", from "
-        + text(genesis, "source");
+  private static String describe(GenesisStatusJson genesis) {
+    return "the genesis is %s (source: %s, attestations: %s, needed: %s)"
+        .formatted(
+            genesis.verified() ? "verified" : "not verified",
+            genesis.source(),
+            genesis.have(),
+            genesis.needed());
   }
 
-  /** Every validator's resident memory is within the limit. */
+  /** Checks that every validator's resident memory is below the limit. */
   static Check resident(Map<String, Memory.Resident> measured, long limitMib) {
     long most = measured.values().stream().mapToLong(Memory.Resident::nowMib).max().orElse(0);
     StringBuilder each = new StringBuilder();
@@ -52,7 +50,7 @@ final class NodeAssertions {
         .forEach(
             (name, r) ->
                 each.append(each.isEmpty() ? "" : ", ")
-                    .append(name + " " + r.nowMib() + " MiB (most " + r.mostMib() + ")"));
+                    .append(name + " " + r.nowMib() + " MiB (peak " + r.mostMib() + ")"));
     boolean ok =
         !measured.isEmpty()
             && most < limitMib
@@ -64,7 +62,7 @@ final class NodeAssertions {
         "each under " + limitMib + " MiB");
   }
 
-  /** Every journal verifies with exit code 0. */
+  /** Checks that {@code adn journal verify} exited with code 0 for every node. */
   static Check journals(Map<String, Integer> exitCodes, int nodes) {
     boolean ok =
         exitCodes.size() == nodes && exitCodes.values().stream().allMatch(code -> code == 0);

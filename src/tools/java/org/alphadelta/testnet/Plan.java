@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Parameters of a run: its last step, networks and votes, numbers and limits, and whether it is
- * left running. {@code seed} makes the choices that do not depend on keys or ports.
- */
+/** The parameters of a run. {@code seed} determines every random choice except keys and ports. */
 record Plan(
     Optional<ScenarioStep> until,
     Scenario scenario,
@@ -16,12 +13,12 @@ record Plan(
     ChainParameterFlags numbers,
     long maxResidentMib,
     long maxSeconds) {
-  /** A JVM with an actor system cannot be smaller, so a lower limit is a mistake. */
+  /** A node cannot run in less memory, so a lower limit is a mistake. */
   private static final long LEAST_RESIDENT_MIB = 64;
 
   private static final long RESIDENT_MIB = 400;
 
-  /** The plan of a command that starts no scenario. */
+  /** Returns the plan for a command that runs no scenario. */
   static Plan withoutRun(ChainParameterFlags numbers) {
     return new Plan(Optional.empty(), new Scenario(), true, 0, numbers, RESIDENT_MIB, 0);
   }
@@ -34,12 +31,12 @@ record Plan(
     return !keep && !numbers.hasBlockInterval();
   }
 
-  /** Whether a step is part of this run. */
+  /** Returns whether this run includes the step. */
   boolean includes(ScenarioStep step) {
     return until.isEmpty() || step.compareTo(until.get()) <= 0;
   }
 
-  /** Contradictions, one line each. */
+  /** Returns one error line for each invalid or contradictory option. */
   List<String> impossible() {
     List<String> lines = new ArrayList<>(scenario.impossible());
     lines.addAll(numbers.impossible(scenario.size()));

@@ -20,14 +20,15 @@ import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.StartedProcess;
 import picocli.CommandLine;
 
-/** Refuses an impossible plan before anything is created; then creates the context of a run. */
+/** Validates a plan before anything is created, and then creates the context of the run. */
 record Preparation(CliContext context, Function<CliContext, CommandLine> commands, Path base) {
   private static final LongSupplier NANOS = System::nanoTime;
 
   /**
-   * Exit code 2 for an impossible plan, 11 in a build that does not run this network.
+   * Validates the plan.
    *
-   * @throws CommandFailure with all reasons
+   * @throws OperatorError with exit code 2 and all reasons if the plan is invalid, or with exit
+   *     code 11 if this build does not run its networks
    */
   void refuse(Plan plan) throws IOException {
     List<String> lines = new ArrayList<>(plan.impossible());
@@ -38,9 +39,9 @@ record Preparation(CliContext context, Function<CliContext, CommandLine> command
     if (!running.isEmpty()) {
       lines.add(
           base
-              + ": found a network that runs ("
+              + ": a network is still running ("
               + String.join(", ", running)
-              + "), expected none; 'adn testnet stop' ends it");
+              + "). Run 'adn testnet stop' first.");
     }
     if (!lines.isEmpty()) {
       throw new OperatorError(ExitCode.USAGE, lines);
@@ -53,17 +54,17 @@ record Preparation(CliContext context, Function<CliContext, CommandLine> command
       if (network != NetworkId.MAINNET && !context.runs(network)) {
         throw new OperatorError(
             ExitCode.WRONG_BUILD,
-            "refused by this build ("
+            "The "
                 + context.build().kind()
-                + "): found network "
+                + " build cannot run "
                 + network
-                + ", expected "
+                + ". It supports only "
                 + context.build().kind().networks());
       }
     }
   }
 
-  /** The names of the latest run's live processes. */
+  /** Returns the names of the latest run's live processes. */
   private List<String> running() throws IOException {
     Optional<RunDirectory> latest = RunDirectory.latest(base);
     return latest.isEmpty()
@@ -71,7 +72,7 @@ record Preparation(CliContext context, Function<CliContext, CommandLine> command
         : alive(latest.get()).stream().map(StartedProcess::name).toList();
   }
 
-  /** The live processes of a run. */
+  /** Returns the live processes of a run. */
   static List<StartedProcess> alive(RunDirectory directory) throws IOException {
     return StartedProcess.read(directory.processes()).stream()
         .filter(s -> s.alive().isPresent())
@@ -82,7 +83,7 @@ record Preparation(CliContext context, Function<CliContext, CommandLine> command
     return runContext(plan, RunDirectory.create(base, now), NANOS);
   }
 
-  /** The context of a run in an existing directory. */
+  /** Creates the context for a run in an existing directory. */
   RunContext runContext(Plan plan, RunDirectory directory, LongSupplier nanos) throws IOException {
     Launch launch = Launch.of(System.getProperties(), Runtime.version().feature());
     RunLog runLog = new RunLog(context.shell(), nanos);

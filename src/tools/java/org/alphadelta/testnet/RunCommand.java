@@ -16,13 +16,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn testnet run}: runs the whole scenario; exit code 0 only if every check held, 3 if one
- * did not.
+ * {@code adn testnet run}: runs the whole scenario. Exits with code 0 if every check passes, and
+ * with 3 otherwise.
  */
 @Command(
     name = "run",
-    description =
-        "Run the whole mission in processes of their own, and check all of it from outside.",
+    description = "Start a local network, take it through an upgrade, and check every step.",
     footer = {
       "  adn testnet run",
       "  adn testnet run --until votes --keep",
@@ -42,19 +41,21 @@ final class RunCommand extends AdnCommand {
       names = "--until",
       paramLabel = "STEP",
       description =
-          "Stop after agreement, transfer, votes, split, swap or joiner; without it the mission is"
-              + " run to its end.")
+          "Stop after this step: agreement, transfer, votes, split, swap or joiner "
+              + "(default: run all steps).")
   private Optional<ScenarioStep> until = Optional.empty();
 
   @Mixin private final Scenario scenario = new Scenario();
 
-  @Option(names = "--keep", description = "Leave the network running; 'adn testnet stop' ends it.")
+  @Option(
+      names = "--keep",
+      description = "Leave the network running. Stop it with 'adn testnet stop'.")
   private boolean keep;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Repeats the choices of an earlier run (default: a new one, printed).")
+      description = "Seed for random choices, to repeat an earlier run (default: random).")
   private Optional<Long> seed = Optional.empty();
 
   @Mixin private final RunsOption where = new RunsOption();
@@ -62,14 +63,15 @@ final class RunCommand extends AdnCommand {
   @Option(
       names = "--max-resident-mb",
       paramLabel = "MB",
-      description = "Most resident memory of a validator (default: ${DEFAULT-VALUE}).")
+      description = "Resident memory limit for each validator (default: ${DEFAULT-VALUE}).")
   private long maxResidentMib = 400;
 
   @Option(
       names = "--max-seconds",
       paramLabel = "SECONDS",
       description =
-          "Longest run that counts as complete; 0: however long (default: ${DEFAULT-VALUE}).")
+          "Fail if the run takes longer than this; 0 means no limit (default: "
+              + "${DEFAULT-VALUE}).")
   private long maxSeconds;
 
   @Mixin private final ChainParameterFlags numbers = new ChainParameterFlags();
@@ -87,7 +89,7 @@ final class RunCommand extends AdnCommand {
     Preparation preparation = new Preparation(context, commands, where.base());
     preparation.refuse(plan);
     RunContext run = preparation.runContext(plan, LocalDateTime.now(ZoneId.systemDefault()));
-    run.runLog().step("seed", chosen + ", in " + run.directory());
+    run.runLog().step("seed", chosen + "; homes, logs and results are in " + run.directory());
     Thread hook = new Thread(run.processes()::stopAll, "adn-testnet-end");
     Runtime.getRuntime().addShutdownHook(hook);
     Summary summary = ended(run, hook);
@@ -96,18 +98,15 @@ final class RunCommand extends AdnCommand {
     if (keep) {
       shell()
           .say(
-              "The network goes on: "
+              "The network is still running in "
                   + run.directory()
-                  + ". End it: adn testnet stop"
+                  + ". To stop it, run: adn testnet stop"
                   + directoryOption());
     }
-    return summary.held() ? ExitCode.DONE : ExitCode.NO;
+    return summary.passed() ? ExitCode.DONE : ExitCode.NO;
   }
 
-  /**
-   * Runs the scenario; the hook that ends its processes is removed once they have ended or are to
-   * be kept.
-   */
+  /** Runs the scenario, stops or releases its processes, and removes the shutdown hook. */
   private Summary ended(RunContext run, Thread hook) throws IOException {
     boolean finished = false;
     try {

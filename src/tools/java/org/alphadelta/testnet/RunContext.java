@@ -14,7 +14,7 @@ import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.SystemCommand;
 
-/** Tools of every step of a run. It holds no results. */
+/** The plan, directory, processes and log that all steps of a run share. */
 record RunContext(
     Plan plan,
     RunDirectory directory,
@@ -34,7 +34,7 @@ record RunContext(
     return new Watch(participants, processes, nanos, planned);
   }
 
-  /** Chooses one of several by the seed. */
+  /** Picks an element at random, using the run's seed. */
   <T> T one(List<T> several) {
     return several.get(choice.nextInt(several.size()));
   }
@@ -46,8 +46,8 @@ record RunContext(
   }
 
   /**
-   * Starts the node of a home as a process, with the build that runs its network; through the
-   * supervisor where a handover to another build is ahead.
+   * Starts a node with the build that runs its network. If a handover to mainnet is ahead, the node
+   * runs under the supervisor script.
    */
   void start(Participant participant, boolean archivist) {
     Path home = participant.home();
@@ -69,14 +69,14 @@ record RunContext(
     start(participant, command, SystemCommand.quoted(command));
   }
 
-  /** The same, shown as a person would type it. */
+  /** Starts a command as the process of a node, and logs it as {@code typed}. */
   void start(Participant participant, List<String> command, String typed) {
     Path log = directory.log(participant.name());
     runner.shell(typed + " >>" + SystemCommand.quoted(log.toString()) + " 2>&1 &");
     processes.start(participant.name(), command, log);
   }
 
-  /** Runs a command of the system that must succeed. */
+  /** Runs a system command, which must succeed. */
   void command(String step, List<String> words) {
     runner.shell(SystemCommand.quoted(words));
     processes.start(step, words, directory.log(step));
@@ -86,14 +86,14 @@ record RunContext(
           step,
           "'"
               + SystemCommand.quoted(words)
-              + "' ended with "
+              + "' exited with code "
               + exitCode
               + ": "
               + directory.log(step));
     }
   }
 
-  /** Stops a node's process and waits; false when it had to be killed. */
+  /** Stops a node and waits for its exit. Returns false if it had to be killed. */
   boolean stop(Participant participant) {
     runner.shell(
         "kill "

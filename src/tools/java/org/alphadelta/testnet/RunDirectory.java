@@ -1,6 +1,5 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -10,6 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.harness.Generation;
 
 /** Paths in the directory of one run, like {@code adn-testnet/20260101-120000}. */
@@ -36,10 +36,15 @@ record RunDirectory(Path root) {
       }
     }
     throw new IOException(
-        base + ": found " + MOST_IN_ONE_SECOND + " runs of " + name + ", expected fewer");
+        base
+            + ": too many runs in one second ("
+            + MOST_IN_ONE_SECOND
+            + " are named "
+            + name
+            + "). Try again.");
   }
 
-  /** The target of {@code latest}, if it exists. */
+  /** Returns the run that {@code latest} points to, if any. */
   static Optional<RunDirectory> latest(Path base) throws IOException {
     Path link = base.resolve(LATEST);
     if (!Files.isDirectory(link)) {
@@ -71,7 +76,10 @@ record RunDirectory(Path root) {
     return logs().resolve(name + ".log");
   }
 
-  /** Output of {@code adn genesis create}: 0 for the first pair, 1 for the proposed one. */
+  /**
+   * Returns the output directory of {@code adn genesis create} for the source (0) or target (1)
+   * pair.
+   */
   Path genesis(int pair) {
     return root.resolve("genesis" + pair);
   }
@@ -80,14 +88,18 @@ record RunDirectory(Path root) {
     return genesis(pair).resolve("pins.json");
   }
 
-  /** The pin file of a generation. */
+  /** Returns the pin file of a generation. */
   Path pins(Generation generation) throws IOException {
     for (int pair : PAIRS) {
-      if (generation.isOf(new JsonMapper().readTree(Files.readString(pins(pair))))) {
+      if (generation.equals(Generation.of(Json.parse(Files.readString(pins(pair)))))) {
         return pins(pair);
       }
     }
-    throw new IOException(root + ": found no pins of " + generation + ", expected a file of them");
+    throw new IOException(
+        root
+            + " has no pin file for "
+            + generation
+            + ". Start a new network with 'adn testnet run --keep'.");
   }
 
   Path pair(int pair) {
@@ -106,12 +118,12 @@ record RunDirectory(Path root) {
     return root.resolve("commands.sh");
   }
 
-  /** The processes of this run, for {@code adn testnet stop}. */
+  /** Returns the file that lists the run's processes for {@code adn testnet stop}. */
   Path processes() {
     return root.resolve("processes.json");
   }
 
-  /** Ports and addresses of the nodes, for {@code adn testnet join}. */
+  /** Returns the file that lists the nodes' ports and addresses for {@code adn testnet join}. */
   Path network() {
     return root.resolve("network.json");
   }

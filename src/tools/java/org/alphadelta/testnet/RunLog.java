@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 import org.alphadelta.cli.Shell;
 
-/** Progress messages of a run, all on stderr, and its checks. */
+/** Prints the progress of a run to stderr and collects its checks. */
 final class RunLog {
   private final Shell shell;
   private final LongSupplier nanos;
@@ -19,7 +19,7 @@ final class RunLog {
     this.started = nanos.getAsLong();
   }
 
-  /** Seconds since the run began. */
+  /** Returns the seconds since the run started. */
   double seconds() {
     return (nanos.getAsLong() - started) / 1e9;
   }
@@ -29,7 +29,7 @@ final class RunLog {
     shell.say(String.format(Locale.ROOT, "[%6.1f s] %-10s %s", seconds(), name, sentence));
   }
 
-  /** Shows a command as a person would type it. */
+  /** Prints a command as a user would type it. */
   void command(String typed) {
     shell.say("             $ " + typed);
   }

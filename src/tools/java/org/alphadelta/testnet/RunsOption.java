@@ -3,12 +3,12 @@ package org.alphadelta.testnet;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** {@code --dir}: the directory of all runs. A mixin. */
+/** The {@code --dir} option, which names the directory that holds all runs. */
 final class RunsOption {
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description = "Where runs are kept (default: ${DEFAULT-VALUE}).")
+      description = "Directory that holds the runs (default: ${DEFAULT-VALUE}).")
   private Path base = Path.of(TestnetCommand.DIRECTORY);
 
   Path base() {

@@ -10,12 +10,12 @@ import org.alphadelta.harness.Postgres;
 import picocli.CommandLine.Option;
 
 /**
- * Options for the networks of a run, the size of its first committee, and how that votes. A mixin.
+ * Command-line options that choose the networks of a run, the size of its committee, and the votes.
  */
 final class Scenario {
   private static final int LEAST_VALIDATORS = 4;
 
-  /** Each is a process, and one machine runs them all. */
+  /** Each validator is a process, and all run on one machine. */
   private static final int MOST_VALIDATORS = 16;
 
   private static final int VALIDATORS = 5;
@@ -24,83 +24,82 @@ final class Scenario {
   @Option(
       names = "--from",
       paramLabel = "NETWORK",
-      description =
-          "The network whose upgrade is run: testnet or devnet (default: ${DEFAULT-VALUE}).")
+      description = "Network to upgrade: testnet or devnet (default: ${DEFAULT-VALUE}).")
   private NetworkId from = NetworkId.TESTNET;
 
   @Option(
       names = "--to",
       paramLabel = "NETWORK",
       description =
-          "The network that it becomes; for mainnet the mainnet build takes over (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Network to upgrade to. For mainnet, the mainnet build takes over (default: "
+              + "${DEFAULT-VALUE}).")
   private NetworkId to = NetworkId.TESTNET;
 
   @Option(
       names = "--validators",
       paramLabel = "M",
-      description = "Size of the first committee (default: 5; 7 with --stay or --late).")
+      description =
+          "Number of validators before the upgrade (default: 5; 7 with --stay or --late).")
   private Optional<Integer> validators = Optional.empty();
 
   @Option(
       names = "--stay",
       paramLabel = "N",
       description =
-          "How many vote No and keep the old chains; with 0 these are concluded (default: 1).")
+          "Number of validators that vote No and remain on the source chains. With 0, "
+              + "those chains end (default: 1).")
   private Optional<Integer> staying = Optional.empty();
 
   @Option(
       names = "--one-short",
-      description = "One Yes less than approval needs: nothing may change.")
+      description = "Cast one Yes vote too few, and check that nothing changes.")
   private boolean oneShort;
 
   @Option(
       names = "--late",
       description =
-          "Validators are off during the upgrade, one is restored from an old backup, and an"
-              + " observer comes later. With --to mainnet nobody stays, and only archives have the"
-              + " old chains.")
+          "Keep some validators offline during the upgrade, restore one from an old "
+              + "backup, and add an observer afterwards. With --to mainnet, only archive "
+              + "nodes still serve the source chains.")
   private boolean late;
 
   @Option(
       names = "--cluster",
       description =
-          "The first validator runs on three machines with a PostgreSQL; the one that signs is"
-              + " killed after the votes, and the next one during the swap.")
+          "Run the first validator on three machines with PostgreSQL. The signing "
+              + "machine is killed after the votes, and its successor during the swap.")
   private boolean cluster;
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "A setting of every node, as 'adn init' takes it; may be repeated.")
+      description = "Configuration setting for every node, as in 'adn init'. May be repeated.")
   private List<String> settings = List.of();
 
-  /** What every home is configured with. */
+  /** Returns the {@code KEY=VALUE} settings for every home. */
   List<String> settings() {
     return settings;
   }
 
-  /** Whether the first validator has several machines. */
+  /** Returns whether the first validator runs on several machines. */
   boolean cluster() {
     return cluster;
   }
 
-  /** Whether some nodes miss the upgrade and come back. */
+  /** Returns whether some nodes miss the upgrade and catch up later. */
   boolean late() {
     return late;
   }
 
-  /** The generation that the run begins with. */
   Generation source() {
     return new Generation(from, 0);
   }
 
-  /** The generation that the proposal asks for. */
   Generation target() {
     return new Generation(to, to == from ? 1 : 0);
   }
 
-  /** Whether another build takes over. */
+  /** Returns whether the run ends with a handover to the mainnet build. */
   boolean endsInMainnet() {
     return to == NetworkId.MAINNET;
   }
@@ -112,7 +111,7 @@ final class Scenario {
     return validators.orElse(staying.isPresent() || late ? MORE_VALIDATORS : VALIDATORS);
   }
 
-  /** How many vote No. */
+  /** Returns the number of validators that vote No. */
   private int stay() {
     return staying.orElse(late && endsInMainnet() ? 0 : 1);
   }
@@ -125,11 +124,11 @@ final class Scenario {
     return oneShort ? Validators.oneShort(size(), stay) : Validators.of(size(), stay);
   }
 
-  /** Contradictions, one line each. */
+  /** Returns one error line for each invalid or contradictory option. */
   List<String> impossible() {
     List<String> lines = new ArrayList<>(cluster ? noCluster() : List.of());
     if (from == NetworkId.MAINNET) {
-      lines.add("--from: found " + from + ", which has no successor, expected testnet or devnet");
+      lines.add("--from: " + from + " has no successor. Choose testnet or devnet.");
     } else if (!Progression.allows(from, 0, to, target().number())) {
       lines.add("--to: found " + to + ", expected " + from + " or a network that follows it");
     }
@@ -147,11 +146,11 @@ final class Scenario {
     int staysWhenLate = endsInMainnet() ? 0 : 1;
     if (late && (oneShort || stay() != staysWhenLate || size() < fewest)) {
       lines.add(
-          "--late: found it with other options, expected an upgrade of "
+          "--late needs at least "
               + fewest
-              + " or more validators with "
+              + " validators and --stay "
               + staysWhenLate
-              + " that stay");
+              + ", and cannot be combined with --one-short.");
     }
     int most = size() - Validators.LEAST_LEAVERS - (oneShort ? 1 : 0);
     int stay = stay();
@@ -163,23 +162,21 @@ final class Scenario {
               + size()
               + ", expected 0 to "
               + most
-              + ", because "
+              + ", because at least "
               + Validators.LEAST_LEAVERS
-              + " or more start the new chains");
+              + " validators must move to the target chains");
     }
     return lines;
   }
 
   private List<String> noCluster() {
     if (late || oneShort || endsInMainnet()) {
-      return List.of(
-          "--cluster: found it with --late, --one-short or --to mainnet, expected an upgrade that"
-              + " ends in a swap");
+      return List.of("--cluster cannot be combined with --late, --one-short or --to mainnet.");
     }
     return Postgres.programs().isPresent()
         ? List.of()
         : List.of(
-            "--cluster: found no PostgreSQL in /usr/lib/postgresql, expected Debian's package"
-                + " postgresql");
+            "--cluster needs PostgreSQL in /usr/lib/postgresql. Install the Debian "
+                + "package postgresql.");
   }
 }

@@ -2,10 +2,7 @@ package org.alphadelta.testnet;
 
 import java.util.Locale;
 
-/**
- * Last step of a run. After the last of these come the checks of journals and memory that make a
- * run complete.
- */
+/** The steps after which {@code --until} can stop a run. The final checks always follow. */
 enum ScenarioStep {
   AGREEMENT,
   TRANSFER,

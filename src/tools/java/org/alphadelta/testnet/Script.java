@@ -8,7 +8,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.alphadelta.harness.SystemCommand;
 
-/** {@code commands.sh}: the commands of a run in order, with comments where a person would wait. */
+/**
+ * Writes {@code commands.sh}, which lists the commands of a run in order, with a comment for each
+ * step.
+ */
 final class Script {
 
   private final Path file;
@@ -25,17 +28,18 @@ final class Script {
     }
     script.append(
         "#!/bin/sh",
-        "# What 'adn testnet run' typed, in this order. Ids and addresses are those of this run.",
+        "# The commands of 'adn testnet run', in order. Ids and addresses are "
+            + "specific to this run.",
         "cd " + SystemCommand.quoted(Path.of("").toAbsolutePath().toString()) + " || exit 1",
         "adn() { command " + SystemCommand.quoted(launcher) + " \"$@\"; }",
         "");
     if (!file.toFile().setExecutable(true)) {
-      throw new IOException(file + ": found no way to make it executable, expected one");
+      throw new IOException(file + " could not be made executable. Choose another --dir.");
     }
     return script;
   }
 
-  /** An adn command line as a person types it. */
+  /** Formats an adn command line as a user would type it. */
   static String line(List<String> arguments) {
     return "adn " + SystemCommand.quoted(arguments);
   }

@@ -1,16 +1,18 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
-/** Searches the certificates that one node serves for the signature of another. */
+/**
+ * Searches the certificates that the {@code witness} node serves for a signature of {@code signer}.
+ */
 record SignedBlocks(
     RunContext run, String step, Generation generation, Participant witness, Participant signer) {
 
-  /** Waits until each chain has a block, from these heights on, that the signer has signed. */
+  /** Waits until the signer has signed a block at or above the given height on each chain. */
   void check(Watch watch, String name, long alphaFrom, long deltaFrom) {
     long alpha = signed(watch, ChainKind.ALPHA, alphaFrom);
     long delta = signed(watch, ChainKind.DELTA, deltaFrom);
@@ -20,11 +22,11 @@ record SignedBlocks(
                 name,
                 true,
                 signer
-                    + " is in the certificates of Alpha "
+                    + " signed Alpha block "
                     + alpha
-                    + " and Delta "
+                    + " and Delta block "
                     + delta
-                    + " that "
+                    + ", according to the certificates that "
                     + witness
                     + " serves"));
   }
@@ -33,11 +35,11 @@ record SignedBlocks(
     long[] next = {Math.max(1, from)};
     return watch.until(
         step,
-        "a " + kind + " certificate of " + witness + " with the signature of " + signer,
+        "a certificate on " + kind + " from " + witness + " with the signature of " + signer,
         round -> {
           long newest = round.height(witness.name(), generation, kind);
           while (next[0] <= newest) {
-            Optional<JsonNode> block = witness.block(generation, kind, next[0]);
+            Optional<BlockJson> block = witness.block(generation, kind, next[0]);
             if (block.isEmpty()) {
               break;
             }

@@ -1,24 +1,29 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
-import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Participant;
 
-/** Waits for the activation height at a stayer, and checks the split on both old chains. */
+/**
+ * Waits for the activation height on a remaining validator, and checks that both source chains
+ * continue without the departing validators.
+ */
 final class SplitStep {
   private static final String STEP = "split";
 
-  /** Blocks that the stayers must make alone on each chain. */
+  /** The number of blocks that the remaining validators must produce alone on each chain. */
   private static final long ALONE = 2;
 
-  /** Blocks checked before H, which the old committee made. */
+  /** The number of Delta blocks to check that are anchored below the activation height. */
   private static final int BEFORE = 3;
 
   private final RunContext run;
@@ -41,9 +46,9 @@ final class SplitStep {
     long activation = voted.activation();
     run.begin(
         STEP,
-        "wait for Alpha height "
+        "Wait for the activation height "
             + activation
-            + ", asked at "
+            + " on "
             + stayer
             + ": GET "
             + stayer.rest()
@@ -52,23 +57,23 @@ final class SplitStep {
     Watch watch = run.watch(network.founders());
     watch.untilTrue(
         STEP,
-        "Alpha height " + (activation + 1 + ALONE) + " at " + stayer,
+        "Alpha height " + (activation + 1 + ALONE) + " on " + stayer,
         round -> round.height(stayer.name(), source, ChainKind.ALPHA) >= activation + 1 + ALONE);
-    JsonNode decided = block(ChainKind.ALPHA, activation);
-    JsonNode after = committee(ChainKind.ALPHA, activation + 1);
-    String next = Assertions.text(after, "hash");
-    String old = Assertions.text(decided.path("header"), "committee");
-    run.runLog().check(Assertions.activation(decided, voted.proposal(), next));
+    BlockJson decided = stayer.block(ChainKind.ALPHA, activation);
+    CommitteeAtJson after = stayer.committee(ChainKind.ALPHA, activation + 1);
+    Hash next = after.committee().hash();
+    run.runLog().check(Assertions.activation(decided.header(), Hash.ofHex(voted.proposal()), next));
     run.runLog().check(Assertions.certified("split.certificate", decided, network.committee(0)));
     run.runLog().check(Assertions.committee("split.alpha", after, staying));
-    JsonNode first = block(ChainKind.ALPHA, activation + ALONE);
+    BlockJson first = stayer.block(ChainKind.ALPHA, activation + ALONE);
     run.runLog().check(Assertions.certified("split.alone.alpha", first, staying));
-    delta(watch, old, next);
+    delta(watch, decided.header().committee(), next);
     takesNoSecondUpgrade();
   }
 
   private void takesNoSecondUpgrade() {
-    run.begin(STEP, stayer + " proposes another upgrade of " + source + ", which has had its one");
+    run.begin(
+        STEP, stayer + " proposes a second upgrade of " + source + ", which must be rejected");
     CommandRunner.Outcome second =
         run.runner()
             .attempt(
@@ -83,33 +88,33 @@ final class SplitStep {
         .check(
             Check.of(
                 "split.once",
-                second.exitCode() == ExitCode.NO && second.complaint().contains("upgrade-approved"),
+                second.exitCode() == ExitCode.NO && second.err().contains("upgrade-approved"),
                 second.complaint(),
-                "a refusal because an upgrade is approved"));
+                "the rejection upgrade-approved"));
   }
 
-  private void delta(Watch watch, String old, String next) {
+  private void delta(Watch watch, Hash old, Hash next) {
     run.begin(
         STEP,
-        "wait for Delta's closing block, anchored at "
+        "Wait for Delta's closing block, anchored at Alpha height "
             + voted.activation()
-            + ", and for the others going on without the Yes voters");
-    List<JsonNode> blocks =
+            + ", and for blocks without the Yes voters");
+    List<BlockJson> blocks =
         watch.until(
             STEP,
-            "Delta blocks of the stayers alone",
+            "Delta blocks of the remaining validators",
             round -> {
-              List<JsonNode> newest =
+              List<BlockJson> newest =
                   newestDelta(round.height(stayer.name(), source, ChainKind.DELTA));
-              long alone =
-                  newest.stream()
-                      .filter(b -> Assertions.text(b.path("header"), "committee").equals(next))
-                      .count();
+              long alone = newest.stream().filter(b -> b.header().committee().equals(next)).count();
               return alone >= ALONE ? Optional.of(newest) : Optional.empty();
             });
-    run.runLog().check(Assertions.closing(blocks, voted.activation(), old, next));
+    run.runLog()
+        .check(
+            Assertions.closing(
+                Json.list(blocks, BlockJson::header), voted.activation(), old, next));
     blocks.stream()
-        .filter(b -> Assertions.text(b.path("header"), "committee").equals(old))
+        .filter(b -> b.header().committee().equals(old))
         .reduce((one, later) -> later)
         .ifPresent(
             closing -> {
@@ -117,33 +122,25 @@ final class SplitStep {
                   .check(
                       Assertions.certified(
                           "split.closing.certificate", closing, network.committee(0)));
-              JsonNode after = committee(ChainKind.DELTA, Assertions.height(closing) + 1);
+              CommitteeAtJson after =
+                  stayer.committee(ChainKind.DELTA, closing.header().height() + 1);
               run.runLog().check(Assertions.committee("split.delta", after, staying));
             });
   }
 
-  /** Delta's newest blocks, oldest first, from some before the one anchored at H. */
-  private List<JsonNode> newestDelta(long height) {
-    List<JsonNode> blocks = new ArrayList<>();
+  /**
+   * Returns Delta's newest blocks, oldest first, starting a few blocks before the closing block.
+   */
+  private List<BlockJson> newestDelta(long height) {
+    List<BlockJson> blocks = new ArrayList<>();
     int before = 0;
     for (long h = height; h >= 1 && before < BEFORE; h--) {
-      JsonNode block = block(ChainKind.DELTA, h);
-      if (Assertions.anchor(block) < voted.activation()) {
+      BlockJson block = stayer.block(ChainKind.DELTA, h);
+      if (Assertions.anchor(block.header()) < voted.activation()) {
         before++;
       }
       blocks.add(0, block);
     }
     return blocks;
-  }
-
-  private JsonNode block(ChainKind kind, long height) {
-    return stayer
-        .block(kind, height)
-        .orElseThrow(
-            () -> new MissionFailed(STEP, stayer + " shows no " + kind + " block " + height));
-  }
-
-  private JsonNode committee(ChainKind kind, long height) {
-    return ConsensusStep.demand(stayer, "/network/" + kind.label() + "/committee/" + height);
   }
 }

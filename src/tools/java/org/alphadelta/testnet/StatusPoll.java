@@ -1,50 +1,49 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
-/** The status of every node that answered, at about the same time, by name. */
-record StatusPoll(Map<String, JsonNode> statuses) {
-  private static final JsonNode NOTHING = MissingNode.getInstance();
+/** One poll of the network: the status of every node that responded, by node name. */
+record StatusPoll(Map<String, StatusJson> statuses) {
 
   StatusPoll {
     statuses = new LinkedHashMap<>(statuses);
   }
 
   static StatusPoll ask(Collection<Participant> participants) {
-    Map<String, JsonNode> statuses = new LinkedHashMap<>();
+    Map<String, StatusJson> statuses = new LinkedHashMap<>();
     participants.forEach(p -> p.status().ifPresent(status -> statuses.put(p.name(), status)));
     return new StatusPoll(statuses);
   }
 
-  Optional<JsonNode> of(String name) {
+  Optional<StatusJson> of(String name) {
     return Optional.ofNullable(statuses.get(name));
   }
 
-  /** A node's status of one of its chains. */
-  Optional<JsonNode> chain(String name, Generation generation, ChainKind kind) {
-    for (JsonNode chain : of(name).map(s -> s.path("chains")).orElse(NOTHING)) {
-      if (generation.isOf(chain) && chain.path("chain").asText().equals(kind.label())) {
-        return Optional.of(chain);
-      }
-    }
-    return Optional.empty();
+  /** Returns a node's status of one chain. */
+  Optional<ChainStatusJson> chain(String name, Generation generation, ChainKind kind) {
+    return of(name).stream()
+        .flatMap(status -> status.chains().stream())
+        .filter(
+            c ->
+                c.chain() == kind && generation.equals(new Generation(c.network(), c.generation())))
+        .findFirst();
   }
 
-  /** A chain's height at a node; -1 when it has no such chain. */
+  /** Returns a chain's height on a node, or -1 if the node did not report that chain. */
   long height(String name, Generation generation, ChainKind kind) {
-    return chain(name, generation, kind).map(c -> c.path("height").asLong(-1)).orElse(-1L);
+    return chain(name, generation, kind).map(ChainStatusJson::height).orElse(-1L);
   }
 
-  /** Whether all of them have reached these heights of a generation. */
+  /** Returns whether all these nodes have reached both heights. */
   boolean reached(Collection<Participant> all, Generation generation, long alpha, long delta) {
     return all.stream()
         .allMatch(
@@ -53,24 +52,16 @@ record StatusPoll(Map<String, JsonNode> statuses) {
                     && height(p.name(), generation, ChainKind.DELTA) >= delta);
   }
 
-  /** Every chain of every node with its height, to detect a standstill. */
+  /** Returns the height of every chain on every node, which is used to detect a stall. */
   Map<String, Long> heights() {
     Map<String, Long> heights = new TreeMap<>();
     statuses.forEach(
-        (name, status) ->
-            status
-                .path("chains")
-                .forEach(
-                    chain ->
-                        heights.put(
-                            name
-                                + " "
-                                + chain.path("network").asText()
-                                + " g"
-                                + chain.path("generation").asInt()
-                                + " "
-                                + chain.path("chain").asText(),
-                            chain.path("height").asLong())));
+        (name, status) -> {
+          for (ChainStatusJson c : status.chains()) {
+            heights.put(
+                name + " " + c.network() + " g" + c.generation() + " " + c.chain(), c.height());
+          }
+        });
     return heights;
   }
 }

@@ -1,12 +1,10 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
@@ -16,10 +14,10 @@ import org.alphadelta.harness.StartedProcess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code adn testnet stop}: ends the processes of the latest run, and no others. */
+/** {@code adn testnet stop}: stops the processes of the latest run, and no others. */
 @Command(
     name = "stop",
-    description = "End the processes of the latest run.",
+    description = "Stop the nodes of the latest run.",
     footer = "  adn testnet stop")
 final class StopCommand extends AdnCommand {
   @Mixin private final RunsOption where = new RunsOption();
@@ -33,22 +31,27 @@ final class StopCommand extends AdnCommand {
     Optional<RunDirectory> latest = RunDirectory.latest(where.base());
     if (latest.isEmpty()) {
       throw OperatorError.usage(
-          where.base().toString(), "no run", "one that 'adn testnet run --keep' left");
+          "There is no run in " + where.base() + ". Start one with 'adn testnet run --keep'.");
     }
     List<StartedProcess> alive = Preparation.alive(latest.get());
     List<ProcessHandle> handles = new ArrayList<>();
     alive.forEach(s -> s.alive().ifPresent(handles::add));
     List<ProcessHandle> killed = Processes.end(handles, Processes.PATIENCE);
-    ObjectNode json = new JsonMapper().createObjectNode();
-    json.put("directory", latest.get().toString());
-    ArrayNode stopped = json.putArray("stopped");
-    List<String> lines = new ArrayList<>();
-    for (StartedProcess one : alive) {
-      boolean forced = killed.stream().anyMatch(h -> h.pid() == one.pid());
-      stopped.addObject().put("name", one.name()).put("pid", one.pid()).put("killed", forced);
-      lines.add(one.name() + " (process " + one.pid() + ") " + (forced ? "was killed" : "ended"));
-    }
-    print(lines.isEmpty() ? List.of("nothing was running") : lines, json);
+    record Stopped(String name, @Json.Numeric long pid, boolean killed) {}
+    record Report(String directory, List<Stopped> stopped) {}
+    List<Stopped> stopped =
+        Json.list(
+            alive,
+            p -> new Stopped(p.name(), p.pid(), killed.stream().anyMatch(h -> h.pid() == p.pid())));
+    List<String> lines =
+        Json.list(
+            stopped,
+            p ->
+                "%s (process %s) %s"
+                    .formatted(p.name(), p.pid(), p.killed() ? "was killed" : "stopped"));
+    print(
+        lines.isEmpty() ? List.of("No node was running.") : lines,
+        new Report(latest.get().toString(), stopped));
     return ExitCode.DONE;
   }
 }

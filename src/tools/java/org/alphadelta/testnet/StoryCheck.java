@@ -7,12 +7,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Has a journal explain itself, and looks up every event that a sentence rests on. */
+/** Runs {@code adn journal explain} and checks that every event that it cites is in the journal. */
 record StoryCheck(CommandRunner runner) {
   private static final String STEP = "journals";
 
-  /** Whether there is such a story, and the journal has all of its events. */
-  boolean isTold(String subject, Path home) {
+  /** Returns whether the explanation is not empty and cites only events that the journal has. */
+  boolean isExplained(String subject, Path home) {
     String at = home.toString();
     JsonNode story = runner.demand(STEP, "journal", "explain", subject, "--home", at);
     return restsOn(

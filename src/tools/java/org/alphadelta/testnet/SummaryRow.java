@@ -1,20 +1,20 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * One node in the final table. Heights and hashes are those of the generation it runs; empty when
- * it did not answer.
+ * One node in the final table and in {@code summary.json}. Heights and hashes belong to the
+ * generation that the node runs, and are empty if it did not respond.
  */
 record SummaryRow(
     String name,
-    Optional<Ballot> vote,
+    String vote,
     String network,
     int generation,
     Chain alpha,
@@ -27,28 +27,27 @@ record SummaryRow(
     static final Chain UNKNOWN = new Chain("", "");
   }
 
-  /** From the node's last status. */
-  static SummaryRow of(Participant participant, StatusPoll round, String journal) {
-    Optional<JsonNode> status = round.of(participant.name());
-    int generation = status.map(s -> s.path("generation").asInt(-1)).orElse(-1);
-    String network = status.map(s -> Assertions.text(s, "network")).orElse("");
+  /** Creates a row from the node's last status. */
+  static SummaryRow of(Participant node, StatusPoll poll, String journal) {
+    Optional<Generation> running =
+        poll.of(node.name()).map(s -> new Generation(s.network(), s.generation()));
+    List<Chain> chains =
+        Json.list(
+            List.of(ChainKind.ALPHA, ChainKind.DELTA),
+            kind ->
+                running
+                    .flatMap(generation -> poll.chain(node.name(), generation, kind))
+                    .map(c -> new Chain(String.valueOf(c.height()), c.genesisHash().hex()))
+                    .orElse(Chain.UNKNOWN));
     return new SummaryRow(
-        participant.name(),
-        participant.vote(),
-        network,
-        generation,
-        chain(participant, round, network, generation, ChainKind.ALPHA),
-        chain(participant, round, network, generation, ChainKind.DELTA),
+        node.name(),
+        node.vote().map(Ballot::label).orElse("none"),
+        running.map(g -> g.network().label()).orElse(""),
+        running.map(Generation::number).orElse(-1),
+        chains.getFirst(),
+        chains.getLast(),
         journal,
-        participant.rest(),
-        participant.home().toString());
-  }
-
-  private static Chain chain(
-      Participant participant, StatusPoll round, String network, int generation, ChainKind kind) {
-    return NetworkId.ofLabel(network)
-        .flatMap(id -> round.chain(participant.name(), new Generation(id, generation), kind))
-        .map(c -> new Chain(Assertions.text(c, "height"), Assertions.text(c, "genesis_hash")))
-        .orElse(Chain.UNKNOWN);
+        node.rest(),
+        node.home().toString());
   }
 }

@@ -1,13 +1,17 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collection;
 import java.util.List;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
-/** Waits for the new chains of the Yes voters, and checks them over REST and in the homes. */
+/**
+ * Waits until the Yes voters run the target chains, and checks those chains over REST and on disk.
+ */
 final class SwapStep {
   private static final String STEP = "swap";
   private static final long DELTA_BLOCKS = 2;
@@ -19,7 +23,7 @@ final class SwapStep {
   private final List<Participant> leavers;
   private final List<Participant> stayers;
 
-  /** {@code absent}: nodes that do not run now. */
+  /** Creates the step. {@code absent} are the nodes that are not running. */
   SwapStep(
       RunContext run,
       BootstrappedNetwork network,
@@ -38,7 +42,7 @@ final class SwapStep {
     Generation target = network.second().generation();
     run.begin(
         STEP,
-        "wait until "
+        "Wait until "
             + leavers
             + " have Alpha block "
             + alpha
@@ -46,18 +50,19 @@ final class SwapStep {
             + DELTA_BLOCKS
             + " of "
             + target);
-    Watch watch = run.watch(leavers); // the stayers' blocks would use up the patience
+    Watch watch = run.watch(leavers); // Source chain blocks must not count as waiting time.
     watch.untilTrue(
         STEP,
-        "blocks on both new chains",
+        "blocks on both target chains",
         round -> round.reached(leavers, target, alpha, DELTA_BLOCKS));
     if (!run.plan().scenario().endsInMainnet()) {
       completed(watch);
     }
     for (Participant leaver : leavers) {
-      JsonNode hashes = ConsensusStep.demand(leaver, "/network/genesis/hash");
+
       run.runLog()
-          .check(Assertions.genesis("swap.genesis." + leaver.name(), hashes, network.second()));
+          .check(
+              Assertions.genesis("swap.genesis." + leaver.name(), leaver.pair(), network.second()));
     }
     for (Participant stayer : stayers) {
       run.runLog()
@@ -71,11 +76,13 @@ final class SwapStep {
     }
   }
 
-  /** The upgrade has ended at every node that left, and its home keeps both pairs. */
+  /**
+   * Checks that every departing validator has completed the upgrade and still stores both pairs.
+   */
   private void completed(Watch watch) {
     watch.untilTrue(
         STEP,
-        "upgrade step '" + DONE + "' at all who voted Yes",
+        "upgrade step '" + DONE + "' on all Yes voters",
         round -> leavers.stream().allMatch(node -> isCompleted(round, node, voted)));
     for (Participant leaver : leavers) {
       run.runLog()
@@ -87,17 +94,21 @@ final class SwapStep {
 
   private void linked(long least) {
     Participant asked = run.one(leavers);
-    JsonNode genesis = ConsensusStep.demand(asked, "/network/genesis");
-    run.runLog().check(Assertions.crossReferences(genesis, network.first().alpha()));
-    JsonNode firstDelta = ConsensusStep.demand(asked, "/network/delta/block/1");
-    JsonNode anchored =
-        ConsensusStep.demand(
-            asked, "/network/alpha/block/" + Math.max(1, Assertions.anchor(firstDelta)));
-    run.runLog().check(Assertions.gate(firstDelta, anchored, least));
+    GenesisPairJson genesis = asked.require("/network/genesis", GenesisPairJson.class);
+    run.runLog()
+        .check(
+            Assertions.crossReferences(
+                genesis.alpha(), genesis.delta().header(), network.first().id().alpha()));
+    BlockJson firstDelta = asked.block(ChainKind.DELTA, 1);
+    long anchor = Math.max(1, Assertions.anchor(firstDelta.header()));
+    run.runLog()
+        .check(
+            Assertions.gate(
+                firstDelta.header(), asked.block(ChainKind.ALPHA, anchor).hash(), least));
     run.runLog().check(Assertions.certified("swap.certificate", firstDelta, network.committee(1)));
   }
 
-  /** The old chains still make blocks while the others run the new ones. */
+  /** Checks that the source chains still produce blocks. */
   private void stayed() {
     Watch watch = run.watch(stayers);
     Participant one = stayers.get(0);
@@ -107,7 +118,7 @@ final class SwapStep {
     long delta = before.height(one.name(), source, ChainKind.DELTA);
     watch.untilTrue(
         STEP,
-        "further blocks of the old chains",
+        "more blocks on the source chains",
         round -> round.reached(stayers, source, alpha + 1, delta + 1));
     run.runLog()
         .check(
@@ -115,7 +126,7 @@ final class SwapStep {
                 "swap.minority",
                 true,
                 stayers
-                    + " alone went on from Alpha "
+                    + " continued alone beyond Alpha "
                     + alpha
                     + " and Delta "
                     + delta
@@ -123,13 +134,12 @@ final class SwapStep {
                     + source));
   }
 
-  /** Whether a node reports the last step of this upgrade. */
+  /** Returns whether a node reports that it has completed this upgrade. */
   static boolean isCompleted(StatusPoll round, Participant participant, VoteStep.Voted voted) {
     return round
         .of(participant.name())
-        .map(status -> status.path("upgrade"))
-        .filter(upgrade -> Assertions.text(upgrade, "proposal_id").equals(voted.proposal()))
-        .filter(upgrade -> Assertions.text(upgrade, "step").equals(DONE))
+        .flatMap(StatusJson::upgrade)
+        .filter(u -> u.proposalId().hex().equals(voted.proposal()) && u.step().equals(DONE))
         .isPresent();
   }
 }

@@ -6,21 +6,21 @@ import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code adn testnet}: runs a network on this machine, and the whole scenario on it. */
+/** {@code adn testnet}: the commands that run a network on this machine. */
 @Command(
     name = "testnet",
-    description = "Run the whole mission on this machine.",
+    description = "Run a local network and take it through an upgrade.",
     footer = {"  adn testnet run", "  adn testnet run --keep", "  adn testnet stop"})
 public final class TestnetCommand extends CommandGroup {
-  /** Directory of all runs, below the current one. */
+  /** The default directory of all runs, relative to the working directory. */
   static final String DIRECTORY = "adn-testnet";
 
   private TestnetCommand() {}
 
   /**
-   * The command with its subcommands.
+   * Returns this command with its subcommands.
    *
-   * @param commands makes the whole command tree for a shell, because a run runs commands too
+   * @param commands builds the operator's command tree, which a run uses for its own commands
    */
   public static CommandLine tree(CliContext context, Function<CliContext, CommandLine> commands) {
     return new CommandLine(new TestnetCommand())

@@ -6,7 +6,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
 import picocli.CommandLine;
 
-/** Entry point of {@code adn testnet}: the commands of a node's build, and this one. */
+/** The entry point of {@code adn testnet}, which adds this command to the node's commands. */
 public final class TestnetMain {
   private TestnetMain() {}
 
@@ -16,7 +16,7 @@ public final class TestnetMain {
     System.exit(Main.commands(context, List.of(testnet)).execute(args));
   }
 
-  /** The commands that a run executes: an operator's. */
+  /** Returns the operator commands that a run executes. */
   private static CommandLine commands(CliContext context) {
     return Main.commands(context, List.of());
   }

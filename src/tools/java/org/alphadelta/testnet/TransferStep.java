@@ -5,11 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
-/** Transfers credits to an account that has none, and checks the state of every node. */
+/** Transfers credits to a new account, and checks its balance on every node. */
 final class TransferStep {
   private static final String STEP = "transfer";
   private static final int MOST = 900;
@@ -36,7 +37,7 @@ final class TransferStep {
             + amount
             + " credits to "
             + joiner.name()
-            + ", who has no account yet");
+            + ", which has no account yet");
     Map<String, Long> before = balances(founders, receiver);
     JsonNode sent =
         run.runner()
@@ -57,14 +58,14 @@ final class TransferStep {
     run.watch(founders)
         .untilTrue(
             STEP,
-            "Alpha block " + height + " at all",
+            "Alpha block " + height + " on all nodes",
             round -> round.reached(founders, generation, height, 0));
     Map<String, Long> after = balances(founders, receiver);
     run.runLog().check(moved(before, after, amount, founders.size()));
     ConsensusStep.sameBlock(run, STEP + ".block", founders, generation, ChainKind.ALPHA, height);
   }
 
-  /** Every node's state shows exactly this increase. */
+  /** Checks that the balance grew by exactly this amount on every node. */
   static Check moved(Map<String, Long> before, Map<String, Long> after, long amount, int nodes) {
     boolean ok =
         after.size() == nodes
@@ -74,9 +75,9 @@ final class TransferStep {
         "transfer.state",
         ok,
         ok
-            ? amount + " credits more in the state of " + nodes + " nodes"
+            ? amount + " credits arrived, according to all " + nodes + " nodes"
             : new TreeMap<>(before) + " before, " + new TreeMap<>(after) + " after",
-        amount + " more at " + nodes + " nodes");
+        amount + " more credits on all " + nodes + " nodes");
   }
 
   private static Map<String, Long> balances(List<Participant> nodes, String owner) {
@@ -84,7 +85,7 @@ final class TransferStep {
     for (Participant node : nodes) {
       balances.put(
           node.name(),
-          node.value("account", owner).map(v -> v.path("balance").asLong(0)).orElse(0L));
+          node.value("account", owner, AccountJson.class).map(AccountJson::balance).orElse(0L));
     }
     return balances;
   }

@@ -5,11 +5,11 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
 
 /**
- * One validator of a scenario: the name of node, home and log, its vote, and its roles in both
- * committees. The joiner has neither a vote nor a role in the first one.
+ * One validator of a scenario, with its name, its vote, and its roles in the source and target
+ * committees. The joiner has no vote and no role in the source committee.
  */
 record Validator(String label, Optional<Ballot> vote, Optional<Role> first, Optional<Role> second) {
-  /** The role in the committee of the first (0) or the proposed (1) genesis pair. */
+  /** Returns the role in the source (0) or target (1) committee. */
   Optional<Role> role(int pair) {
     return pair == 0 ? first : second;
   }

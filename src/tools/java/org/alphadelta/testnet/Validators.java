@@ -9,31 +9,38 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
 
 /**
- * The validators of a scenario: the first committee, and a joiner of the second.
+ * The validators of a scenario: the source committee and one joiner of the target committee.
  *
- * <p>One public validator votes Yes and becomes a governor. The first committee has as many other
- * governors as the Yes votes of governors can outvote, so that one Yes less changes the result.
+ * <p>One public validator votes Yes and becomes a governor. The source committee has as many
+ * governors as possible while the Yes votes still reach 67 %, so that one Yes vote fewer changes
+ * the result.
  */
 record Validators(List<Validator> all, boolean approved) {
-  /** The new committee has one member more than Yes voters, who must have a quorum without it. */
+  /**
+   * The target committee is the Yes voters plus the joiner, and needs a quorum before the joiner
+   * starts.
+   */
   static final int LEAST_LEAVERS = 3;
 
   Validators {
     all = List.copyOf(all);
   }
 
-  /** A committee of {@code members}, of which {@code staying} vote No. */
+  /** Returns a committee of {@code members}, of which {@code staying} vote No. */
   static Validators of(int members, int staying) {
     return of(members, members - staying - 1, governors(members, members - staying - 1), true);
   }
 
-  /** The same committee with one Yes of a governor less than approval needs. */
+  /**
+   * Returns the same committee as {@link #of(int, int)}, but one governor's Yes vote short of
+   * approval.
+   */
   static Validators oneShort(int members, int staying) {
     int governors = governors(members, members - staying - 1);
     return of(members, needed(governors) - 1, governors, false);
   }
 
-  /** The same, with an observer of the old chains in place of the joiner. */
+  /** Returns a copy in which an observer of the source chains replaces the joiner. */
   Validators withObserver() {
     List<Validator> changed = new ArrayList<>(founders());
     changed.add(
@@ -41,7 +48,10 @@ record Validators(List<Validator> all, boolean approved) {
     return new Validators(changed, approved);
   }
 
-  /** The most governors, beside a public validator, whose 67 % rule {@code yes} of them satisfy. */
+  /**
+   * Returns the largest number of governors for which {@code yes} votes reach 67 %, leaving room
+   * for one public validator.
+   */
   private static int governors(int members, int yes) {
     int governors = yes;
     while (governors + 1 < members && needed(governors + 1) <= yes) {
@@ -71,17 +81,17 @@ record Validators(List<Validator> all, boolean approved) {
     return new Validators(all, approved);
   }
 
-  /** The committee of the first genesis pair. */
+  /** Returns the source committee. */
   List<Validator> founders() {
     return all.subList(0, all.size() - 1);
   }
 
-  /** The validator that is given only the pinned governors and one address. */
+  /** Returns the validator that is given only the pin file and one peer address. */
   Validator joiner() {
     return all.get(all.size() - 1);
   }
 
-  /** The validator that proposes, and the only one that is given the parameter files. */
+  /** Returns the proposer, which is the only validator that is given the parameter files. */
   Validator proposer() {
     return all.get(0);
   }
@@ -90,27 +100,27 @@ record Validators(List<Validator> all, boolean approved) {
     return founders().stream().filter(v -> v.votes(ballot)).toList();
   }
 
-  /** Validators that leave with the upgrade. */
+  /** Returns the validators that move to the target chains. */
   List<Validator> leavers() {
     return approved ? voting(Ballot.YES) : List.of();
   }
 
-  /** Validators that keep the old chains; empty when all leave. */
+  /** Returns the validators that remain on the source chains, possibly none. */
   List<Validator> stayers() {
     return approved ? voting(Ballot.NO) : founders();
   }
 
-  /** Members of the first (0) or the proposed (1) committee with this role. */
+  /** Returns the members of the source (0) or target (1) committee that have this role. */
   List<Validator> with(int pair, Role role) {
     return all.stream().filter(v -> v.role(pair).equals(Optional.of(role))).toList();
   }
 
-  /** The least Yes votes of governors that approve, by the 67 % rule. */
+  /** Returns the number of governors that must vote Yes to reach 67 %. */
   int needed() {
     return needed(with(0, Role.GOVERNOR).size());
   }
 
-  /** Names as a sentence lists them. */
+  /** Joins the names with commas. */
   static String names(List<Validator> validators) {
     return validators.isEmpty()
         ? "nobody"

@@ -1,116 +1,87 @@
 package org.alphadelta.testnet;
 
 import static org.alphadelta.testnet.Assertions.brief;
-import static org.alphadelta.testnet.Assertions.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.alphadelta.api.json.GovernanceApi.RuleJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.api.json.JournalApi.EventJson;
+import org.alphadelta.core.Hash;
 import org.alphadelta.harness.CreatedGenesis;
+import org.alphadelta.harness.Generation;
 
-/** Checks of proposals and tallies, and of what journals say of them. Pure. */
+/** Pure checks of proposals, tallies and the journal events about them. */
 final class VoteAssertions {
   private VoteAssertions() {}
 
-  /** A proposal in chain state is the one that was drafted. */
-  static Check stored(JsonNode proposal, String id, CreatedGenesis pair, long activation) {
+  /** Checks that the proposal in the chain state is the drafted proposal. */
+  static Check stored(Hash found, TermsJson terms, Hash id, CreatedGenesis pair, long activation) {
+    Generation target = new Generation(terms.targetNetwork(), terms.targetGeneration());
     boolean ok =
-        text(proposal, "proposal_id").equals(id)
-            && text(proposal, "alpha_expected_hash").equals(pair.alpha())
-            && text(proposal, "delta_expected_hash").equals(pair.delta())
-            && proposal.path("activation_height").asLong(-1) == activation
-            && text(proposal, "target_network").equals(pair.generation().network().label())
-            && proposal.path("target_generation").asInt(-1) == pair.generation().number();
+        found.equals(id)
+            && terms.alphaExpectedHash().hex().equals(pair.alpha())
+            && terms.deltaExpectedHash().hex().equals(pair.delta())
+            && terms.activationHeight() == activation
+            && target.equals(pair.generation());
+    String form = "proposal %s upgrades to %s at height %s";
     return Check.of(
         "votes.proposal",
         ok,
-        "proposal "
-            + brief(text(proposal, "proposal_id"))
-            + " to "
-            + text(proposal, "target_network")
-            + " g"
-            + text(proposal, "target_generation")
-            + " at height "
-            + text(proposal, "activation_height"),
-        "proposal "
-            + brief(id)
-            + " to "
-            + pair.generation()
-            + " at height "
-            + activation
-            + " with the drafted hashes");
+        form.formatted(brief(found), target, terms.activationHeight()),
+        form.formatted(brief(id), pair.generation(), activation) + " with the drafted hashes");
   }
 
-  /** Before the first vote everything is missing, and nothing is lost. */
-  static Check openTally(JsonNode tally, int needed) {
-    boolean ok =
-        tally.path("needed").asInt(-1) == needed
-            && tally.path("missing").asInt(-1) == needed
-            && tally.path("can_still_pass").asBoolean(false);
+  /** Checks that no vote is counted yet and that the proposal can pass. */
+  static Check openTally(TallyJson tally, int needed) {
+    boolean ok = tally.needed() == needed && tally.missing() == needed && tally.canStillPass();
     return Check.of(
         "votes.open",
         ok,
         counts(tally),
-        "needed " + needed + ", missing " + needed + ", can still pass");
+        "a proposal that can pass, with " + needed + " needed and " + needed + " missing");
   }
 
   /**
-   * After the votes every rule holds, or none is broken but the 67 % rule, which has too few Yes.
+   * Checks the final counts. Every rule must be met, except the 67 % rule when there are too few
+   * Yes votes.
    */
-  static Check closedTally(JsonNode tally, int needed, int yes, int no, int publicYes) {
-    List<String> broken = new ArrayList<>();
-    tally
-        .path("rules")
-        .forEach(
-            rule -> {
-              if (!rule.path("ok").asBoolean(false)) {
-                broken.add(text(rule, "name"));
-              }
-            });
+  static Check closedTally(TallyJson tally, int needed, int yes, int no, int publicYes) {
+    List<String> broken =
+        tally.rules().stream().filter(rule -> !rule.ok()).map(RuleJson::name).toList();
     int missing = Math.max(0, needed - yes);
     List<String> expected = missing == 0 ? List.of() : List.of("governors_yes");
     boolean ok =
-        tally.path("needed").asInt(-1) == needed
-            && tally.path("missing").asInt(-1) == missing
-            && tally.path("can_still_pass").asBoolean(false)
-            && tally.path("governors").path("yes").asInt(-1) == yes
-            && tally.path("governors").path("no").asInt(-1) == no
-            && tally.path("public").path("yes").asInt(-1) == publicYes
-            && !tally.path("rules").isEmpty()
+        tally.needed() == needed
+            && tally.missing() == missing
+            && tally.canStillPass()
+            && tally.governors().yes() == yes
+            && tally.governors().no() == no
+            && tally.publics().yes() == publicYes
+            && !tally.rules().isEmpty()
             && broken.equals(expected);
     return Check.of(
         "votes.tally",
         ok,
-        counts(tally) + (broken.isEmpty() ? "" : ", broken rules " + broken),
-        "governors "
-            + yes
-            + " yes "
-            + no
-            + " no, public "
-            + publicYes
-            + " yes, missing "
-            + missing
-            + ", broken rules "
-            + expected);
+        counts(tally) + (broken.isEmpty() ? "" : "; unmet rules " + broken),
+        "governors %s Yes and %s No, public validators %s Yes, %s missing, unmet rules %s"
+            .formatted(yes, no, publicYes, missing, expected));
   }
 
-  private static String counts(JsonNode tally) {
-    return "governors "
-        + text(tally.path("governors"), "yes")
-        + " yes "
-        + text(tally.path("governors"), "no")
-        + " no, public "
-        + text(tally.path("public"), "yes")
-        + " yes, needed "
-        + text(tally, "needed")
-        + ", missing "
-        + text(tally, "missing")
-        + (tally.path("can_still_pass").asBoolean() ? ", can still pass" : ", cannot pass");
+  private static String counts(TallyJson tally) {
+    return "governors %s Yes and %s No, public validators %s Yes; %s needed, %s missing; %s"
+        .formatted(
+            tally.governors().yes(),
+            tally.governors().no(),
+            tally.publics().yes(),
+            tally.needed(),
+            tally.missing(),
+            tally.canStillPass() ? "the proposal can pass" : "the proposal cannot pass");
   }
 
-  /** Each voter's ballot can be read by key. */
+  /** Checks that the chain state holds each voter's ballot. */
   static Check ballots(Map<String, String> found, Map<String, String> wanted) {
     return Check.of(
         "votes.ballots",
@@ -119,22 +90,20 @@ final class VoteAssertions {
         new TreeMap<>(wanted).toString());
   }
 
-  /** Whether a journal tells that these content ids are on that node's disk, verified. */
-  static boolean pinned(JsonNode events, List<String> cids) {
-    return cids.stream()
-        .allMatch(
-            cid -> {
-              for (JsonNode event : events) {
-                if (text(event, "manifest").startsWith("governor.parameters-pinned.")
-                    && text(event, "sentence").contains(cid)) {
-                  return true;
-                }
-              }
-              return false;
-            });
+  /**
+   * Returns whether the journal records that the node has verified and stored all these parameter
+   * files.
+   */
+  static boolean pinned(List<EventJson> events, List<String> cids) {
+    List<String> pinned =
+        events.stream()
+            .filter(event -> event.manifest().startsWith("governor.parameters-pinned."))
+            .map(EventJson::sentence)
+            .toList();
+    return cids.stream().allMatch(cid -> pinned.stream().anyMatch(text -> text.contains(cid)));
   }
 
-  /** Every journal has the same decisions at the activation height: one per proposal. */
+  /** Checks that every journal holds the same single decision. */
   static Check sameDecisions(Map<String, List<String>> decisions, int nodes) {
     List<List<String>> different = decisions.values().stream().distinct().toList();
     boolean ok = decisions.size() == nodes && different.size() == 1 && different.get(0).size() == 1;
@@ -142,19 +111,12 @@ final class VoteAssertions {
         "journals.compared",
         ok,
         ok
-            ? nodes + " journals hold one decision: " + different.get(0).get(0)
+            ? nodes + " journals hold the same decision: " + different.get(0).get(0)
             : decisions.size()
                 + " journals with "
                 + different.size()
                 + " histories: "
                 + new TreeMap<>(decisions),
-        "the same single decision in " + nodes);
-  }
-
-  /** The sentences of a stream's events, in order. */
-  static List<String> sentences(JsonNode events) {
-    List<String> sentences = new ArrayList<>();
-    events.forEach(event -> sentences.add(text(event, "sentence")));
-    return sentences;
+        "the same single decision in all " + nodes);
   }
 }

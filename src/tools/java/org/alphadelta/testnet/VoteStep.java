@@ -1,13 +1,17 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.GovernanceApi.BallotJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
@@ -16,13 +20,13 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Participant;
 
 /**
- * Proposes the second genesis pair, waits until the voters have fetched its parameter files, and
+ * Proposes the upgrade, waits until the voters have fetched its parameter files, and casts the
  * votes.
  */
 final class VoteStep {
   private static final String STEP = "votes";
 
-  /** Result: the proposal and its activation height. */
+  /** The id of the proposal and its activation height. */
   record Voted(String proposal, long activation) {}
 
   private final RunContext run;
@@ -37,20 +41,14 @@ final class VoteStep {
     this.watch = run.watch(founders);
   }
 
-  /** {@code signing}: the machine that signs for the proposer, if that is another one. */
+  /** Runs the step. {@code signing} is the machine that signs for a clustered proposer. */
   Voted run(Optional<Participant> signing) {
     Voted voted = propose();
     fetched(voted);
     signing.ifPresent(
         machine ->
             watch.untilTrue(
-                STEP,
-                "both parameter files at " + machine,
-                round ->
-                    machine
-                        .events("governor")
-                        .filter(e -> VoteAssertions.pinned(e, network.second().params()))
-                        .isPresent()));
+                STEP, "both parameter files on " + machine, round -> hasParameters(machine)));
     vote(voted);
     counted(voted);
     return voted;
@@ -69,7 +67,7 @@ final class VoteStep {
     run.begin(
         STEP,
         proposer
-            + " proposes "
+            + " proposes to upgrade "
             + network.first().generation()
             + " to "
             + network.second().generation()
@@ -99,29 +97,33 @@ final class VoteStep {
     String id =
         watch.until(
             STEP,
-            "the proposal in the state of all",
+            "the proposal on all nodes",
             round -> founders.stream().map(this::proposal).reduce(this::agreed).orElseThrow());
     Participant asked = last();
-    JsonNode stored =
+    ProposalJson stored =
         asked
-            .value("network_upgrade_proposals", id)
-            .orElseThrow(() -> new MissionFailed(STEP, asked.name() + " shows no proposal " + id));
-    run.runLog().check(VoteAssertions.stored(stored, id, network.second(), activation));
+            .value("network_upgrade_proposals", id, ProposalJson.class)
+            .orElseThrow(
+                () -> new MissionFailed(STEP, asked.name() + " does not serve proposal " + id));
+    run.runLog()
+        .check(
+            VoteAssertions.stored(
+                stored.proposalId(), stored.terms(), Hash.ofHex(id), network.second(), activation));
     run.runLog().check(VoteAssertions.openTally(tally(asked, id), network.validators().needed()));
     return new Voted(id, activation);
   }
 
-  /** The id of our proposal, as one node shows it. */
+  /** Returns the id of this run's proposal, if the node has it. */
   private Optional<String> proposal(Participant node) {
-    for (JsonNode proposal :
-        node.ask("/v1/proposals")
-            .map(p -> p.path("proposals"))
-            .orElseGet(MissingNode::getInstance)) {
-      if (Assertions.text(proposal, "alpha_expected_hash").equals(network.second().alpha())) {
-        return Optional.of(Assertions.text(proposal, "proposal_id"));
-      }
-    }
-    return Optional.empty();
+    return node.ask("/v1/proposals", ProposalsJson.class).stream()
+        .flatMap(all -> all.proposals().stream())
+        .filter(p -> p.terms().alphaExpectedHash().hex().equals(network.second().alpha()))
+        .map(p -> p.proposalId().hex())
+        .findFirst();
+  }
+
+  private boolean hasParameters(Participant node) {
+    return VoteAssertions.pinned(node.events("governor"), network.second().params());
   }
 
   private Optional<String> agreed(Optional<String> one, Optional<String> other) {
@@ -138,26 +140,18 @@ final class VoteStep {
     run.begin(
         STEP,
         Validators.names(without)
-            + " fetch both parameter files through the node network and rebuild the genesis");
-    List<String> cids = network.second().params();
+            + " fetch both parameter files from their peers and rebuild the genesis");
+
     watch.untilTrue(
         STEP,
-        "both parameter files at " + Validators.names(without),
-        round ->
-            voters.stream()
-                .allMatch(
-                    v ->
-                        v.events("governor")
-                            .filter(e -> VoteAssertions.pinned(e, cids))
-                            .isPresent()));
+        "both parameter files on " + Validators.names(without),
+        round -> voters.stream().allMatch(this::hasParameters));
     run.runLog()
         .check(
             new Check(
                 "votes.parameters",
                 true,
-                "both files checked and kept by "
-                    + voters.size()
-                    + " voters who were not given them"));
+                "both files were fetched and verified by " + voters.size() + " voters"));
     for (Participant voter : voters) {
       CommandRunner.Outcome verified =
           run.runner()
@@ -168,7 +162,7 @@ final class VoteStep {
                   "votes.rebuilt." + voter.name(),
                   verified.exitCode() == 0,
                   verified.exitCode() == 0
-                      ? "rebuilt from its own files, as expected"
+                      ? "the rebuilt genesis matches the proposal"
                       : "exit code " + verified.exitCode() + ": " + verified.complaint(),
                   "exit code 0"));
     }
@@ -181,9 +175,9 @@ final class VoteStep {
     run.begin(
         STEP,
         Validators.names(validators.voting(Ballot.YES))
-            + " vote Yes, "
+            + " vote Yes; No votes: "
             + Validators.names(validators.voting(Ballot.NO))
-            + " No, in the order "
+            + "; order of voting: "
             + order);
     for (Validator voter : order) {
       run.runner()
@@ -204,19 +198,15 @@ final class VoteStep {
     int yes = network.validators().voting(Ballot.YES).size();
     run.begin(
         STEP,
-        "the tally of chain state, asked over REST: GET "
-            + asked.rest()
-            + "/v1/proposals/"
-            + voted.proposal()
-            + "/tally");
-    JsonNode tally =
+        "Read the tally: GET " + asked.rest() + "/v1/proposals/" + voted.proposal() + "/tally");
+    TallyJson tally =
         watch.until(
             STEP,
-            "all votes in the tally, and the readiness of " + yes + " that say Yes",
+            "all votes in the tally, and the readiness of " + yes + " Yes voters",
             round ->
                 asked
-                    .ask("/v1/proposals/" + voted.proposal() + "/tally")
-                    .filter(t -> said(t) >= founders.size() && attested(t) >= yes));
+                    .ask("/v1/proposals/" + voted.proposal() + "/tally", TallyJson.class)
+                    .filter(t -> votesCast(t) >= founders.size() && attested(t) >= yes));
     run.runLog().check(ready(tally));
     run.runLog()
         .check(
@@ -229,7 +219,7 @@ final class VoteStep {
     ballots(voted);
   }
 
-  /** Asks another node than the one that gave the tally; it may be a block behind. */
+  /** Reads the ballots from a second node, which may be a block behind the first. */
   private void ballots(Voted voted) {
     Map<String, String> found = new LinkedHashMap<>();
     Map<String, String> wanted = new LinkedHashMap<>();
@@ -237,51 +227,53 @@ final class VoteStep {
     NetworkId source = network.first().generation().network();
     watch.untilTrue(
         STEP,
-        "all votes at " + other,
+        "all votes on " + other,
         round ->
             other
-                .ask("/v1/proposals/" + voted.proposal() + "/tally")
-                .filter(tally -> said(tally) >= founders.size())
+                .ask("/v1/proposals/" + voted.proposal() + "/tally", TallyJson.class)
+                .filter(tally -> votesCast(tally) >= founders.size())
                 .isPresent());
     for (Participant voter : founders) {
       wanted.put(voter.name(), voter.vote().orElseThrow().label());
       other
-          .value("upgrade_votes", voted.proposal() + ":" + voter.address(source))
-          .ifPresent(v -> found.put(voter.name(), Assertions.text(v, "ballot")));
+          .value("upgrade_votes", voted.proposal() + ":" + voter.address(source), BallotJson.class)
+          .ifPresent(v -> found.put(voter.name(), v.ballot().label()));
     }
     run.runLog().check(VoteAssertions.ballots(found, wanted));
   }
 
-  /** A Yes counts only when its validator attests on the chain what its node has computed. */
-  private static Check ready(JsonNode tally) {
-    int ready = tally.path("committed").size();
-    int divergent = tally.path("divergent").size();
+  /**
+   * Checks the readiness attestations. A Yes vote counts only if its validator attests the expected
+   * hashes.
+   */
+  private static Check ready(TallyJson tally) {
+    int ready = tally.committed().size();
+    int divergent = tally.divergent().size();
     return Check.of(
         "votes.ready",
         divergent == 0,
-        ready + " attested the expected hashes, " + divergent + " others",
-        "nobody who computed another genesis");
+        ready
+            + " validators attested the expected genesis hashes, "
+            + divergent
+            + " attested different hashes",
+        "no different hashes");
   }
 
-  private static int attested(JsonNode tally) {
-    return tally.path("committed").size() + tally.path("divergent").size();
+  private static int attested(TallyJson tally) {
+    return tally.committed().size() + tally.divergent().size();
   }
 
-  private static long said(JsonNode tally) {
-    long said = 0;
-    for (String electorate : List.of("governors", "public")) {
-      for (Ballot ballot : Ballot.values()) {
-        said += tally.path(electorate).path(ballot.label()).asLong(0);
-      }
-    }
-    return said;
+  private static long votesCast(TallyJson tally) {
+    return Stream.of(tally.governors(), tally.publics())
+        .mapToLong(e -> e.yes() + e.no() + e.abstain())
+        .sum();
   }
 
-  private static JsonNode tally(Participant asked, String id) {
-    return ConsensusStep.demand(asked, "/v1/proposals/" + id + "/tally");
+  private static TallyJson tally(Participant node, String id) {
+    return node.require("/v1/proposals/" + id + "/tally", TallyJson.class);
   }
 
-  /** A founder that did not make the proposal. */
+  /** Returns a member of the source committee other than the proposer. */
   private Participant last() {
     return founders.get(founders.size() - 1);
   }

@@ -1,6 +1,5 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -14,13 +13,13 @@ import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.Processes;
 
 /**
- * Waits for a condition that can be observed from outside. Patience is counted in blocks: a wait
- * fails when some chain has grown by {@link #PATIENCE_BLOCKS} meanwhile, when nothing at all moves
- * for {@link #STANDSTILL}, or when a node ends.
+ * Polls the nodes until a condition holds. The timeout counts blocks, so it adapts to a slow
+ * machine. A wait fails when a chain has grown by {@link #MAX_BLOCKS}, when all chains stall for
+ * {@link #STALL_TIMEOUT}, or when a node exits.
  */
 final class Watch {
-  static final long PATIENCE_BLOCKS = 500;
-  static final Duration STANDSTILL = Duration.ofMinutes(3);
+  static final long MAX_BLOCKS = 500;
+  static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration PAUSE = Duration.ofMillis(250);
 
   private final List<Participant> participants;
@@ -28,7 +27,10 @@ final class Watch {
   private final LongSupplier nanos;
   private final long planned;
 
-  /** {@code planned}: blocks from a proposal to its activation, which use up no patience. */
+  /**
+   * Creates a watch. {@code planned} is the number of blocks from proposal to activation, which
+   * extends the timeout.
+   */
   Watch(
       Collection<Participant> participants, Processes processes, LongSupplier nanos, long planned) {
     this.planned = planned;
@@ -38,28 +40,28 @@ final class Watch {
   }
 
   /**
-   * The first non-empty answer to a question about all nodes' statuses.
+   * Polls until the function returns a value.
    *
-   * @param what completes "waiting for ..."
-   * @throws MissionFailed when patience ends
+   * @param what completes "waiting for ..." in the error message
+   * @throws MissionFailed if the wait fails
    */
   <T> T until(String step, String what, Function<StatusPoll, Optional<T>> question) {
-    Patience patience = new Patience(nanos.getAsLong(), planned);
+    Deadline deadline = new Deadline(nanos.getAsLong(), planned);
     while (true) {
       StatusPoll round = StatusPoll.ask(participants);
       Optional<T> answer = question.apply(round);
       if (answer.isPresent()) {
         return answer.get();
       }
-      Optional<String> end = processes.lost().or(() -> patience.end(round, nanos.getAsLong()));
+      Optional<String> end = processes.lost().or(() -> deadline.end(round, nanos.getAsLong()));
       if (end.isPresent()) {
-        throw new MissionFailed(step, "waiting for " + what + ": " + end.get());
+        throw new MissionFailed(step, "gave up waiting for " + what + ": " + end.get());
       }
       pause(step);
     }
   }
 
-  /** Like {@link #until}, for a plain condition. */
+  /** Polls until the condition holds, like {@link #until}. */
   void untilTrue(String step, String what, Function<StatusPoll, Boolean> condition) {
     until(step, what, round -> condition.apply(round) ? Optional.of(round) : Optional.empty());
   }
@@ -77,19 +79,19 @@ final class Watch {
     }
   }
 
-  /** The progress seen during one wait. */
-  static final class Patience {
+  /** Tracks the progress of the chains during one wait. */
+  static final class Deadline {
     private final Map<String, Long> first = new TreeMap<>();
     private final long blocks;
     private Map<String, Long> last = Map.of();
     private long movedAt;
 
-    Patience(long nanos, long planned) {
-      this.blocks = planned + PATIENCE_BLOCKS;
+    Deadline(long nanos, long planned) {
+      this.blocks = planned + MAX_BLOCKS;
       this.movedAt = nanos;
     }
 
-    /** Why patience ends, if it does. */
+    /** Returns the reason to give up, or empty if the wait should continue. */
     Optional<String> end(StatusPoll round, long nanos) {
       Map<String, Long> heights = round.heights();
       heights.forEach(first::putIfAbsent);
@@ -109,12 +111,15 @@ final class Watch {
                           + e.getValue()
                           + " meanwhile")
               .findFirst();
-      boolean still = nanos - movedAt > STANDSTILL.toNanos();
+      boolean still = nanos - movedAt > STALL_TIMEOUT.toNanos();
       return grown.or(
           () ->
               still
                   ? Optional.of(
-                      "nothing moved for " + STANDSTILL.toSeconds() + " s at " + shown(round))
+                      "no new block for "
+                          + STALL_TIMEOUT.toSeconds()
+                          + " s; last status: "
+                          + shown(round))
                   : Optional.empty());
     }
 
@@ -125,13 +130,9 @@ final class Watch {
       }
       List<String> phases =
           round.statuses().entrySet().stream()
-              .map(e -> e.getKey() + " " + phase(e.getValue()))
+              .map(e -> e.getKey() + " " + e.getValue().phase())
               .toList();
-      return phases.isEmpty() ? "no node that answers" : phases.toString();
-    }
-
-    private static String phase(JsonNode status) {
-      return status.path("phase").asText("?");
+      return phases.isEmpty() ? "no node responds" : phases.toString();
     }
   }
 }

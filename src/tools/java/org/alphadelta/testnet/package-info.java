@@ -1,12 +1,11 @@
 /**
- * {@code adn testnet}: runs the whole scenario on one machine. It runs an operator's commands,
- * starts each node as a process, and checks everything from outside: REST, admin ports, data
- * directories, {@code /proc}.
+ * {@code adn testnet} takes a local network through an upgrade. It runs operator commands, starts
+ * each node as a process, and checks the results from outside: over REST and the admin port, in the
+ * data directories, and in {@code /proc}.
  *
- * <p>Must not know: actors, the engine, how a node comes to its answers. Nothing here bypasses a
- * node's public interfaces. Read first: {@link org.alphadelta.testnet.TestnetMain}, {@link
- * org.alphadelta.testnet.Mission}, {@link org.alphadelta.testnet.Validators}, {@link
- * org.alphadelta.testnet.Assertions}.
+ * <p>This package uses only a node's public interfaces, never its actors or its consensus engine.
+ * Read first: {@link org.alphadelta.testnet.Mission}, {@link org.alphadelta.testnet.Validators} and
+ * {@link org.alphadelta.testnet.Assertions}.
  */
 @NullMarked
 package org.alphadelta.testnet;
