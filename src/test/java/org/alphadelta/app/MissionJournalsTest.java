@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import org.alphadelta.store.disk.FileDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * each gets all.
  */
 @EnabledIfSystemProperty(named = "adn.test.homes", matches = ".+")
+@Tag("full")
 class MissionJournalsTest {
   @TempDir private Path directory;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MicroBenchTest {
-  @Tag("slow")
+  @Tag("full")
   @Test
   void everyPartHasAMedianBetweenItsMinimumAndMaximum() throws IOException {
     StringWriter out = new StringWriter();

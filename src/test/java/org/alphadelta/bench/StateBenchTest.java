@@ -10,7 +10,7 @@ import java.io.StringWriter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("full")
 class StateBenchTest {
   @Test
   void printsOneDocumentWithEachNumberOfAccounts() throws IOException {

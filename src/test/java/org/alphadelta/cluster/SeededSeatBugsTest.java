@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Injects known bugs into the schema or the sources, one at a time, and checks that an existing
  * test catches each of them.
  */
-@Tag("slow")
+@Tag("full")
 class SeededSeatBugsTest extends OnPostgres {
   private static final String WAITS = "aTakeOverWaitsForAWriteThatHasBegun";
   private static final String AROUND = "theRoleOfTheNodesCannotGetAroundTheSeat";

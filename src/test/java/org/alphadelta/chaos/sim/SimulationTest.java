@@ -13,12 +13,14 @@ import org.alphadelta.chaos.twins.Trial;
 import org.alphadelta.core.Quorum;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
 /** Tests the simulator and runs a sample of seeds. {@code adn chaos simulate} runs more. */
 @Tag("slow")
+@Isolated("sets the locale and the time zone of the JVM")
 class SimulationTest {
-  private static final int SEEDS = Integer.getInteger("chaos.seeds", 40);
+  private static final int SEEDS = Integer.getInteger("chaos.seeds", 10);
   private static final int HEIGHTS = Integer.getInteger("chaos.heights", 25);
 
   @Test

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.Net;
 import org.alphadelta.consensus.SourceEdit;
@@ -19,6 +20,7 @@ import org.alphadelta.consensus.engine.EditedProduct;
 import org.alphadelta.consensus.engine.SeededBugs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>The full table in {@code docs/seeded-bugs.md} takes minutes. {@code -Dseeded-bugs.out=FILE}
  * writes it, and {@code -Dseeded-bugs.only=A,B} selects bugs.
  */
-@Tag("slow")
+@Tag("full")
 class SeededBugsTest {
   private static final String ONLY = System.getProperty("seeded-bugs.only", "");
   private static final String OUT = System.getProperty("seeded-bugs.out", "");
@@ -104,6 +106,7 @@ class SeededBugsTest {
 
   @Test
   @EnabledIf("isTableWanted")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void everyMistakeIsCaught() throws IOException, InterruptedException, ExecutionException {
     List<Future<Row>> rows = new ArrayList<>();
     try (ExecutorService pool =
