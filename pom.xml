@@ -1259,7 +1259,7 @@
                   </compileSourceRoots>
                   <compilerArgs combine.children="append">
                     <arg>--should-stop=ifNoError=FLOW</arg>
-                    <arg>-Xlint:all,-processing,-serial</arg>
+                    <arg>-Xlint:all,-processing,-serial,-try,-classfile</arg>
                     <arg>-Xplugin:ErrorProne ${errorprone.main}</arg>
                   </compilerArgs>
                 </configuration>
@@ -1279,7 +1279,7 @@
                   </compileSourceRoots>
                   <compilerArgs combine.children="append">
                     <arg>--should-stop=ifNoError=FLOW</arg>
-                    <arg>-Xlint:all,-processing,-serial</arg>
+                    <arg>-Xlint:all,-processing,-serial,-try,-classfile</arg>
                     <arg>-Xplugin:ErrorProne ${errorprone.test}</arg>
                   </compilerArgs>
                 </configuration>

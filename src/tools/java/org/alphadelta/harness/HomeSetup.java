@@ -85,12 +85,13 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
 
   /** Imports the genesis pair of a directory into a home that has its pin file. */
   public void importGenesis(Path genesis, Path home) {
-    adn.apply(
-        List.of(
-            "genesis",
-            "import",
-            genesis.resolve("genesis.pair").toString(),
-            "--home",
-            home.toString()));
+    JsonNode unused =
+        adn.apply(
+            List.of(
+                "genesis",
+                "import",
+                genesis.resolve("genesis.pair").toString(),
+                "--home",
+                home.toString()));
   }
 }

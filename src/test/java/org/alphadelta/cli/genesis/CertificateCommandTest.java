@@ -61,7 +61,7 @@ class CertificateCommandTest {
     }
     arguments[files.length + 2] = "--pins";
     arguments[files.length + 3] = directory.resolve("pins.json").toString();
-    return cli.run(arguments);
+    return cli.run((Object[]) arguments);
   }
 
   @Test

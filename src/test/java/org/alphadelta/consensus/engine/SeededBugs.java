@@ -258,6 +258,10 @@ public enum SeededBugs {
     return EditedProduct.of(edits);
   }
 
+  public List<SourceEdit> edits() {
+    return edits;
+  }
+
   /** Returns whether a story tests the rule that this bug breaks. */
   public boolean breaksRuleOf(String story) {
     return Stream.of(rule.split(", "))

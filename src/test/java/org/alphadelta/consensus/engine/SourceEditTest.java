@@ -17,7 +17,19 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SourceEditTest {
   @ParameterizedTest
   @EnumSource
-  void everySeededBugFitsItsSourceAndAStoryFails(SeededBugs bug) {
+  void everySeededBugFitsItsSource(SeededBugs bug) {
+    assertThat(bug.edits()).allSatisfy(edit -> edit.applied(SourceEdit.source(edit.in())));
+  }
+
+  @Test
+  void aStoryFailsWhenTheLockIsForgotten() {
+    aStoryFailsForEverySeededBug(SeededBugs.LOCK_FORGOTTEN);
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @EnumSource
+  void aStoryFailsForEverySeededBug(SeededBugs bug) {
     assertThat(Net.STORYBOARDS.notices(bug.product())).isNotEmpty();
   }
 
