@@ -2,7 +2,7 @@
  * Tendermint consensus (arXiv 1807.04938, Algorithm 1) for one chain, without threads, clocks,
  * sockets or knowledge of block contents.
  *
- * <p>In comments, "consensus rule 19" refers to {@code docs/agreement-rules.md}, and "L22" or
+ * <p>In comments, "consensus rule 19" refers to {@code docs/consensus-rules.md}, and "L22" or
  * "paper line 22" refers to Algorithm 1. There are two additions to the paper: (a) a re-proposal
  * carries the polka certificate of its valid round, and (b) validators broadcast polka
  * certificates.
