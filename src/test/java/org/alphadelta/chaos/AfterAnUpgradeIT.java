@@ -111,10 +111,7 @@ class AfterAnUpgradeIT {
   }
 
   private static boolean keepsUp(LiveMember member, int generation, long height) {
-    return member
-            .status()
-            .filter(status -> status.path("generation").asInt() == generation)
-            .isPresent()
+    return member.status().filter(status -> status.generation() == generation).isPresent()
         && member.newestHeight() > height;
   }
 }

@@ -90,7 +90,7 @@ class LaggardIT {
       ProposedUpgrade.await("answer", () -> others.getFirst().newestHeight() > 0);
       long later = others.getFirst().newestHeight() + 3;
       ProposedUpgrade.await("signature of the laggard", () -> laggard.newestHeight() >= later);
-      assertThat(others.getFirst().status().orElseThrow().path("evidence").asInt(-1)).isZero();
+      assertThat(others.getFirst().status().orElseThrow().evidence()).isZero();
       network.members().forEach(network::kill);
       assertThat(goal.wrongOnDisk()).isEmpty();
     }

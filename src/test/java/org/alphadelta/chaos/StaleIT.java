@@ -47,7 +47,7 @@ class StaleIT {
   }
 
   private static int stalePeers(LiveMember node) {
-    return node.status().map(status -> status.path("stale_peers").size()).orElse(0);
+    return node.status().map(status -> status.stalePeers().size()).orElse(0);
   }
 
   private static WireClient dial(LiveNetwork network, int index) throws IOException {

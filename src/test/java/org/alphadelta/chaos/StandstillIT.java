@@ -2,7 +2,6 @@ package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -102,8 +102,7 @@ class StandstillIT {
 
   private static String warningOfAlpha(LiveMember member) {
     return member.status().stream()
-        .flatMap(status -> status.path("warnings").valueStream())
-        .map(JsonNode::asText)
+        .flatMap(status -> status.warnings().stream())
         .filter(warning -> warning.startsWith("alpha g0 is stalled at height "))
         .findFirst()
         .orElse("");
@@ -113,8 +112,8 @@ class StandstillIT {
     return member
         .status()
         .flatMap(status -> LiveMember.chain(status, ChainKind.ALPHA))
-        .map(alpha -> alpha.path("liveness"))
-        .filter(now -> now.path("in_sight").asInt() == 4 && !now.path("stalled").asBoolean())
+        .map(ChainStatusJson::liveness)
+        .filter(now -> now.inSight() == 4 && !now.stalled())
         .isPresent();
   }
 

@@ -91,7 +91,7 @@ class ProcessesTest {
   }
 
   @Test
-  void anEndThatIsAwaitedHasItsExitCodeAndIsNoLoss() {
+  void anAwaitedExitIsNotUnexpected() {
     Processes processes =
         new Processes(
             directory.resolve("p.json"), Map.of("PATH", System.getenv("PATH")), List.of());
@@ -107,7 +107,7 @@ class ProcessesTest {
   }
 
   @Test
-  void aProcessThatEndsByItselfIsLostWithItsLastWords() throws Exception {
+  void reportsAnUnexpectedExitWithTheLastLogLine() throws Exception {
     Path log = directory.resolve("v1.log");
     Processes processes =
         new Processes(
@@ -116,10 +116,7 @@ class ProcessesTest {
 
     Optional<String> lost = await().until(processes::lost, Optional::isPresent);
 
-    assertThat(lost)
-        .get()
-        .asString()
-        .contains("v1 ended by itself with exit code 2", "adn: port in use");
+    assertThat(lost).get().asString().contains("v1", "exit code 2", "adn: port in use");
     assertThat(Files.readString(log)).contains("port in use");
     processes.close();
   }

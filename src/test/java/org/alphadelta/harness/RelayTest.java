@@ -30,7 +30,7 @@ class RelayTest {
   }
 
   @Test
-  void whatIsSentOverACutArrivesWhenItIsWholeAgainAndThenTheEnd() throws IOException {
+  void deliversDataAndCloseAfterHealing() throws IOException {
     try (ServerSocket server = server();
         Relay relay = Relay.to(server.getLocalPort());
         Socket near = dial(relay);
@@ -49,7 +49,7 @@ class RelayTest {
   }
 
   @Test
-  void aRelayThatIsTurnedEndsItsConnectionsAndLeadsElsewhere() throws IOException {
+  void redirectClosesConnectionsAndUsesTheNewTarget() throws IOException {
     try (ServerSocket before = server();
         ServerSocket after = server();
         Relay relay = Relay.to(before.getLocalPort());

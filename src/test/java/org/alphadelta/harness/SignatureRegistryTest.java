@@ -45,7 +45,7 @@ class SignatureRegistryTest {
   }
 
   @Test
-  void repetitionsOtherStepsAndOtherChainsAreNone() {
+  void repeatsOtherStepsAndOtherChainsAreNotDoubleSignatures() {
     see(ChainKind.ALPHA, vote(VoteType.PREVOTE, 1, Optional.of(ONE)));
     see(ChainKind.ALPHA, vote(VoteType.PREVOTE, 1, Optional.of(ONE)));
     see(ChainKind.ALPHA, vote(VoteType.PRECOMMIT, 1, Optional.of(TWO)));

@@ -58,7 +58,7 @@ class FilesOfARunTest {
   }
 
   @Test
-  void portsThatSomebodyHasAreLeftToThem() throws Exception {
+  void skipsPortsInUse() throws Exception {
     int given = Ports.free(1, 0).get(0);
     int first =
         IntStream.iterate(given + 1, port -> port + 1)
@@ -120,7 +120,7 @@ class FilesOfARunTest {
   }
 
   @Test
-  void noKeyOfOneNodeReachesAllOfThem() {
+  void nodesDoNotInheritSettingsFromTheEnvironment() {
     Map<String, String> all =
         Map.of("PATH", "/bin", "ADN_REST_PORT", "1", "ADN_LOG", "WARN", "ADN_BUILD", "dev");
 
@@ -128,7 +128,7 @@ class FilesOfARunTest {
   }
 
   @Test
-  void aPortThatAnotherProcessWasGivenIsLeftToIt() {
+  void skipsPortsThatAnotherProcessReserved() {
     int given = Ports.free(1, 0).getFirst();
     assertThatThrownBy(() -> new DatagramSocket(given, InetAddress.getLoopbackAddress()).close())
         .as("what its search tries")

@@ -74,7 +74,7 @@ class TestnetCommandTest {
   }
 
   @Test
-  void severalImpossibleWishesAreNamedTogether() {
+  void reportsAllInvalidOptionsTogether() {
     Terminal.Outcome outcome =
         terminal.type(
             "testnet",

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.chain.NetworkId;
 
-/** A generation of a network, as nodes name it beside each chain. */
+/**
+ * Identifies a generation of a network, such as {@code testnet g1}. Each upgrade starts a new
+ * generation.
+ */
 public record Generation(NetworkId network, int number) {
 
   /** Reads the keys {@code network} and {@code generation} of a JSON object. */

@@ -30,9 +30,11 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Audits the homes of stopped nodes: every block is proven by its certificate and linked to its
- * parent, all nodes have the same blocks, every reported block is still stored, and every observed
- * signature is covered by the sign-state. It opens copies and changes no home.
+ * Audits the homes of stopped nodes. It opens copies of the block stores and changes no home.
+ *
+ * <p>Every block must have a valid certificate and link to its parent, and all nodes must have the
+ * same blocks. Every block that was reported as final must still be stored, and the signing state
+ * must cover every observed signature.
  */
 public final class HomeAudit {
   private final GenesisPairId pair;
@@ -50,7 +52,7 @@ public final class HomeAudit {
     this.verifier = verifier;
   }
 
-  /** Reads all homes. Call once. */
+  /** Audits all homes. Call it once, and then read the results. */
   public void run(List<LiveMember> members, ReportedBlocks reported, SignatureRegistry signatures) {
     for (ChainKind kind : ChainKind.values()) {
       Map<String, List<Hash>> byName = new LinkedHashMap<>();
@@ -67,12 +69,12 @@ public final class HomeAudit {
     lost.addAll(reported.conflicts());
   }
 
-  /** Blocks that were reported as final and are missing or differ. */
+  /** Describes the blocks that were reported as final but are missing or differ. */
   public List<String> lost() {
     return List.copyOf(lost);
   }
 
-  /** Other defects on the disks. */
+  /** Describes all other defects on disk. */
   public List<String> damaged() {
     return List.copyOf(damaged);
   }
@@ -85,7 +87,7 @@ public final class HomeAudit {
     return signStates;
   }
 
-  /** The least height among all nodes. */
+  /** Returns the lowest height among all nodes. */
   public long height(ChainKind kind) {
     return chains.getOrDefault(kind, Map.of()).values().stream()
         .mapToLong(List::size)
@@ -124,7 +126,7 @@ public final class HomeAudit {
     }
     CertifiedBlock block = at.get();
     if (block.block().height() != height || !block.block().header().previous().equals(previous)) {
-      return Optional.of("does not follow the block before");
+      return Optional.of("does not link to the previous block");
     }
     if (block.certificate().height() != height
         || !block.certificate().value().equals(block.block().hash())) {
@@ -147,14 +149,15 @@ public final class HomeAudit {
         (name, hashes) -> {
           for (int i = 0; i < hashes.size(); i++) {
             if (!hashes.get(i).equals(longest.get(i))) {
-              lost.add(kind + " block " + (i + 1) + " is another at " + name);
+              lost.add(kind + " block " + (i + 1) + " differs on " + name);
             }
           }
         });
   }
 
   /**
-   * Each reported block is stored at its reporters, and at every node that has reached its height.
+   * Checks that each reported block is stored by its reporters and by every node that has reached
+   * its height.
    */
   private void kept(ChainKind kind, Map<String, List<Hash>> byName, ReportedBlocks reported) {
     reported
@@ -174,13 +177,13 @@ public final class HomeAudit {
                                 + report.hash()
                                 + ", reported by "
                                 + report.reporters()
-                                + ", is not at "
+                                + ", is not stored by "
                                 + name);
                       }
                     }));
   }
 
-  /** One of a validator's machines knows of its newest signature. */
+  /** Checks that at least one of a validator's machines has recorded its newest signature. */
   private void signStates(List<LiveMember> machines, ChainKind kind, Position seen) {
     List<Position> known = machines.stream().flatMap(m -> signState(m, kind).stream()).toList();
     if (known.stream().noneMatch(watermark -> watermark.compareTo(seen) >= 0)) {
@@ -190,7 +193,7 @@ public final class HomeAudit {
               + kind
               + " signed "
               + seen
-              + ", the sign-states know of "
+              + ", but the signing states reach only "
               + known);
     }
   }
@@ -203,7 +206,7 @@ public final class HomeAudit {
       signStates++;
       return state.load().map(SignRecord::watermark);
     } catch (IOException e) {
-      damaged.add(member.name() + " " + kind + " sign-state: " + e.getMessage());
+      damaged.add(member.name() + " " + kind + " signing state: " + e.getMessage());
       return Optional.empty();
     } finally {
       state.close();

@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** {@code --dir}: where the nodes of a run live. A mixin. */
+/** The {@code --dir} option, which names the directory for the homes and logs of a run. */
 public final class HomesOption {
   @Option(
       names = "--dir",
       description = "New directory for homes and logs (default: a temporary one, which is kept).")
   private Optional<Path> directory = Optional.empty();
 
-  /** The directory; a temporary one begins with {@code name}. */
+  /** Returns the chosen directory, or a new temporary directory with the prefix {@code name}. */
   public Path directory(String name) throws IOException {
     return (directory.isPresent() ? directory.get() : Files.createTempDirectory(name))
         .toAbsolutePath();

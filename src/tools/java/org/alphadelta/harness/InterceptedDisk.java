@@ -10,16 +10,21 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 import org.jspecify.annotations.Nullable;
 
-/** A disk whose operations are announced before and after they happen, to fail or to delay them. */
+/** Wraps a disk and calls hooks around each operation, so that a test can fail or delay it. */
 public final class InterceptedDisk {
   private InterceptedDisk() {}
 
-  /** {@code before} gets the name of the method and the file or directory that it is about. */
+  /**
+   * Wraps a disk. {@code before} receives the name of each method and the path that it works on.
+   */
   public static Disk of(Disk real, BiConsumer<String, Path> before) {
     return of(real, before, (operation, path) -> {});
   }
 
-  /** As {@link #of(Disk, BiConsumer)}; {@code after} is called when an operation has succeeded. */
+  /**
+   * Wraps a disk like {@link #of(Disk, BiConsumer)}, and calls {@code after} when an operation
+   * succeeds.
+   */
   public static Disk of(
       Disk real, BiConsumer<String, Path> before, BiConsumer<String, Path> after) {
     return intercepted(Disk.class, new Interceptor(real, Path.of(""), before, after));

@@ -16,9 +16,10 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * Command line of {@code adn start} without the launcher: the same Java and options as this
- * process, and its class path without the tools. {@code archive} is the place of a class-data
- * archive, which halves the start time of later nodes.
+ * Builds command lines that start a node without the launcher script. They use this process's Java
+ * and options, and its class path without the tools.
+ *
+ * @param archive the path of a class-data archive, which halves the start time of later nodes
  */
 public record Launch(
     String launcher, Path java, List<String> options, String classPath, Optional<Path> archive) {
@@ -34,7 +35,7 @@ public record Launch(
     options = List.copyOf(options);
   }
 
-  /** From system properties, two of which the launcher sets. */
+  /** Reads the settings from system properties, some of which the launcher script sets. */
   public static Launch of(Properties properties, int javaFeature) {
     String classPath = withoutTools(properties.getProperty("java.class.path", ""));
     List<String> options = new ArrayList<>();
@@ -53,8 +54,8 @@ public record Launch(
   }
 
   /**
-   * Of the built jar where this process runs from directories, as tests do: a class-data archive
-   * fits only jars.
+   * Uses the built jar even if this process runs from class directories, as tests do. A class-data
+   * archive works only with jars.
    */
   public static Launch ofBuiltJar() {
     Properties properties = new Properties();
@@ -68,18 +69,21 @@ public record Launch(
     return of(properties, Runtime.version().feature());
   }
 
-  /** The same with classes that replace others of the same name. */
+  /**
+   * Returns a copy with these classes first on the class path, where they replace classes of the
+   * same name.
+   */
   public Launch withFirst(Path classes) {
     return new Launch(
         launcher, java, options, classes + File.pathSeparator + classPath, Optional.empty());
   }
 
-  /** The same with more code behind that of the node, to which the archive still fits. */
+  /** Returns a copy with more entries at the end of the class path. The archive stays valid. */
   public Launch withLast(String more) {
     return new Launch(launcher, java, options, classPath + File.pathSeparator + more, archive);
   }
 
-  /** Nothing of the tools is on the class path of a node. */
+  /** Removes the tools, which must not be on a node's class path. */
   private static String withoutTools(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator, -1))
         .filter(entry -> !entry.endsWith(TOOLS))
@@ -98,7 +102,7 @@ public record Launch(
     return standard;
   }
 
-  /** Beside the jar; class directories cannot be archived. */
+  /** Returns the archive's path next to the jar. Class directories cannot be archived. */
   private static Optional<Path> archive(String classPath, String version) {
     Path first = Path.of(classPath.split(File.pathSeparator, -1)[0]).toAbsolutePath();
     if (!first.toString().endsWith(".jar")) {
@@ -116,15 +120,16 @@ public record Launch(
   }
 
   /**
-   * The command line of a node.
+   * Returns the command line of a node.
    *
-   * @param archivist whether this node writes the archive when it ends, if none fits
+   * @param archivist whether this node writes the class-data archive on exit, if there is no valid
+   *     archive
    */
   public List<String> node(Path home, boolean archivist) {
     return adn(List.of("start", "--home", home.toString()), archivist);
   }
 
-  /** Like {@link #node}, of any command of adn. */
+  /** Returns the command line of any adn command, like {@link #node}. */
   public List<String> adn(List<String> arguments, boolean archivist) {
     List<String> command = new ArrayList<>();
     command.add(java.toString());
@@ -150,9 +155,10 @@ public record Launch(
   }
 
   /**
-   * The command line of a node with another main class, whose code follows that of the node.
+   * Returns the command line of a node with another main class, which is appended to the class
+   * path.
    *
-   * @param more options of the JVM
+   * @param more additional JVM options
    */
   public List<String> node(Path home, Class<?> main, List<String> more) {
     List<String> command = new ArrayList<>(node(home, false));
@@ -183,7 +189,7 @@ public record Launch(
     try {
       return Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the code of " + main, e);
+      throw new IllegalStateException("cannot locate the code of " + main, e);
     }
   }
 }

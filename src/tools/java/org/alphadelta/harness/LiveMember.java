@@ -8,6 +8,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.HeadJson;
+import org.alphadelta.api.json.JournalApi.EventJson;
+import org.alphadelta.api.json.JournalApi.EventsJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -19,10 +26,7 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 
-/**
- * One validator of a real network as seen from outside: home, ports, address. {@link LiveNetwork}
- * has its process.
- */
+/** One validator of a {@link LiveNetwork} as seen from outside: its home, ports and address. */
 public record LiveMember(
     String name, Path home, int p2pPort, int restPort, String address, NodeHttpClient node) {
   public static LiveMember of(String name, Path home, int p2pPort, int restPort, String address) {
@@ -35,12 +39,15 @@ public record LiveMember(
         NodeHttpClient.at(URI.create("http://127.0.0.1:" + restPort)));
   }
 
-  /** The node's status; empty while it does not answer. */
-  public Optional<JsonNode> status() {
-    return ask("/v1/node/status");
+  /** Returns the node's status, or empty if it does not respond. */
+  public Optional<StatusJson> status() {
+    return ask("/v1/node/status", StatusJson.class);
   }
 
-  /** An answer of the public port; empty while there is none or the node answers 404. */
+  /**
+   * Sends a GET request to the public port. Returns empty if the node is down or responds with an
+   * error.
+   */
   public Optional<JsonNode> ask(String path) {
     try {
       return node.find(path);
@@ -49,60 +56,62 @@ public record LiveMember(
     }
   }
 
-  /** The part of a status about one chain. */
-  public static Optional<JsonNode> chain(JsonNode status, ChainKind kind) {
-    for (JsonNode chain : status.path("chains")) {
-      if (chain.path("chain").asText().equals(kind.label())) {
-        return Optional.of(chain);
-      }
-    }
-    return Optional.empty();
+  /** Reads the response of {@link #ask(String)} as a record. */
+  public <T> Optional<T> ask(String path, Class<T> type) {
+    return ask(path).map(json -> Json.read(json, type));
   }
 
-  /** A chain's height; -1 while the node does not answer or does not have the chain. */
+  /** Returns the first chain of this kind in a status. */
+  public static Optional<ChainStatusJson> chain(StatusJson status, ChainKind kind) {
+    return status.chains().stream().filter(chain -> chain.chain() == kind).findFirst();
+  }
+
+  /** Returns a chain's height, or -1 if the node does not respond or does not have the chain. */
   public long height(ChainKind kind) {
-    return status().flatMap(s -> chain(s, kind)).map(c -> c.path("height").asLong(-1)).orElse(-1L);
+    return status().flatMap(s -> chain(s, kind)).map(ChainStatusJson::height).orElse(-1L);
   }
 
-  /** The height of the newest generation's Alpha; -1 while the node does not answer. */
+  /** Returns the Alpha height of the newest generation, or -1 if the node does not respond. */
   public long newestHeight() {
-    return ask("/network/alpha/height/latest")
-        .map(latest -> latest.path("height").asLong())
-        .orElse(-1L);
+    return ask("/network/alpha/height/latest", HeadJson.class).map(HeadJson::height).orElse(-1L);
   }
 
-  /** The step of the newest upgrade, {@code blocked} while it is; empty when there is none. */
+  /**
+   * Returns the step of the newest upgrade, which may be {@code blocked}, or "" if there is no
+   * upgrade.
+   */
   public String upgradeStep() {
-    return status().map(s -> s.path("upgrade").path("step").asText("")).orElse("");
+    return status().flatMap(StatusJson::upgrade).map(UpgradeJson::step).orElse("");
   }
 
-  /** Whether both new chains run, and both old ones are closed. */
+  /** Returns whether both target chains run and both source chains are closed. */
   public boolean hasUpgraded() {
     return upgradeStep().equals("completed") && has("succession", "source-closed");
   }
 
   /** Returns whether a journal stream has an event whose manifest contains this text. */
   public boolean has(String stream, String event) {
-    return events(stream).anyMatch(one -> one.path("manifest").asText().contains(event));
+    return events(stream).anyMatch(one -> one.manifest().contains(event));
   }
 
   /** Returns the first 500 events of a journal stream, or none while the node does not respond. */
-  public Stream<JsonNode> events(String stream) {
-    return ask("/v1/journal/streams/" + stream + "/events?from=1&limit=500").stream()
-        .flatMap(page -> page.path("events").valueStream());
+  public Stream<EventJson> events(String stream) {
+    return ask("/v1/journal/streams/" + stream + "/events?from=1&limit=500", EventsJson.class)
+        .stream()
+        .flatMap(page -> page.events().stream());
   }
 
-  /** The admin port that the running node has chosen. */
+  /** Returns the admin port that the running node has chosen. */
   public int adminPort() {
     return admin().path("port").asInt();
   }
 
-  /** What the running node wrote about its admin port. */
+  /** Reads the file in which the running node publishes its admin port and token. */
   JsonNode admin() {
     try {
       return new JsonMapper().readTree(home.resolve("run").resolve("admin.json").toFile());
     } catch (IOException e) {
-      throw new UncheckedIOException("the admin port of " + name, e);
+      throw new UncheckedIOException("cannot read the admin port of " + name, e);
     }
   }
 
@@ -127,7 +136,7 @@ public record LiveMember(
       Path keys = home.resolve("keys");
       return KeyFile.read(keys.resolve(file), Passphrase.read(keys.resolve("passphrase")));
     } catch (KeyFileException e) {
-      throw new IllegalStateException("the keys of " + home, e);
+      throw new IllegalStateException("cannot read the keys of " + home, e);
     }
   }
 }

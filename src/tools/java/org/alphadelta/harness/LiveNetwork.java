@@ -24,8 +24,8 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 
 /**
- * A network of real node processes on this machine: homes and genesis are made by the operator's
- * commands, processes are started, killed and ended by their ids.
+ * A network of real node processes on this machine. It creates homes and genesis with operator
+ * commands, and starts, stops and kills the processes.
  */
 public final class LiveNetwork implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -54,7 +54,7 @@ public final class LiveNetwork implements AutoCloseable {
     return found(directory, validators, blockIntervalMillis, List.of());
   }
 
-  /** Like the other, with accounts beside those of the validators. */
+  /** Creates a devnet that also funds these accounts. */
   public static LiveNetwork found(
       Path directory, int validators, long blockIntervalMillis, List<PublicKey> accounts)
       throws IOException {
@@ -69,7 +69,10 @@ public final class LiveNetwork implements AutoCloseable {
             String.valueOf(ChainTiming.DELTA_GATE)));
   }
 
-  /** {@code numbers}: options of {@code adn genesis create} for the chains' parameters. */
+  /**
+   * Creates a devnet. {@code numbers} are the chain parameters, as options of {@code adn genesis
+   * create}.
+   */
   public static LiveNetwork found(
       Path directory, int validators, List<PublicKey> accounts, List<String> numbers)
       throws IOException {
@@ -82,7 +85,7 @@ public final class LiveNetwork implements AutoCloseable {
     return found(directory, validators, List.of(), timing.options(NetworkId.DEVNET));
   }
 
-  /** Like the other, of any network. */
+  /** Creates the homes and genesis of any network. */
   public static LiveNetwork found(
       Path directory,
       NetworkId network,
@@ -125,7 +128,7 @@ public final class LiveNetwork implements AutoCloseable {
     return new LiveNetwork(directory, List.copyOf(members), pair);
   }
 
-  /** A file for accounts that are too many for a command line. */
+  /** Writes the accounts to a file, because they are too many for a command line. */
   private static Path write(List<PublicKey> accounts, Path directory) throws IOException {
     Iterable<String> lines = accounts.stream().map(LiveNetwork::line)::iterator;
     return Files.write(directory.resolve("accounts"), lines);
@@ -144,14 +147,12 @@ public final class LiveNetwork implements AutoCloseable {
     return LiveMember.of(String.valueOf(home.getFileName()), home, p2p, rest, address);
   }
 
-  /**
-   * The home of a node that knows the pinned governors and the members' addresses, nothing else.
-   */
+  /** Creates the home of a joiner, which has only the pin file and the members' addresses. */
   public LiveMember newcomer(String name) throws IOException {
     return newcomer(name, List.of());
   }
 
-  /** Like the other, with more options of {@code adn init}. */
+  /** Creates the home of a joiner with additional options of {@code adn init}. */
   public LiveMember newcomer(String name, List<String> more) throws IOException {
     List<Integer> ports = Ports.free(2, members.getLast().restPort());
     LiveMember newcomer =
@@ -194,7 +195,7 @@ public final class LiveNetwork implements AutoCloseable {
     return pair;
   }
 
-  /** The genesis that all members have. */
+  /** Reads the genesis pair that all members share. */
   public GenesisPair genesis() throws IOException {
     Path file = directory.resolve("genesis").resolve("genesis.pair");
     return GenesisPair.CODEC.decode(Bytes.of(Files.readAllBytes(file))).orThrow();
@@ -209,36 +210,39 @@ public final class LiveNetwork implements AutoCloseable {
     start(member, Map.of());
   }
 
-  /** Like {@link #start}, with more variables in its environment. */
+  /** Starts a node with additional environment variables. */
   public synchronized void start(LiveMember member, Map<String, String> more) {
     start(member, launch.node(member.home(), member.equals(members.getFirst())), more);
   }
 
-  /** Starts one node by another main class, of the tools. */
+  /** Starts a node through another main class. */
   public synchronized void start(LiveMember member, Class<?> main, List<String> options) {
     start(member, launch.node(member.home(), main, options), Map.of());
   }
 
-  /** Starts one node with classes of its own in front of the others. */
+  /** Starts a node with these classes first on its class path. */
   public synchronized void start(LiveMember member, Path classes) {
     start(member, launch.withFirst(classes).node(member.home(), false), Map.of());
   }
 
-  /** Starts a node that leaves a class-data archive when it ends in order, unless one fits. */
+  /**
+   * Starts a node that writes the class-data archive on a graceful exit, if there is no valid
+   * archive.
+   */
   public void startArchivist(LiveMember member) {
     start(member, launch.node(member.home(), true), Map.of());
   }
 
   /**
-   * Starts the first node alone and ends it in order, which leaves the class-data archive that
-   * halves the start of all others.
+   * Starts and stops the first node to create the class-data archive, which halves later start
+   * times.
    */
   public void archiveClasses() {
     LiveMember first = members.getFirst();
     startArchivist(first);
     if (!Waiting.until(PATIENCE, () -> first.status().isPresent())) {
       throw new IllegalStateException(
-          "found no answer of " + first.name() + " in " + PATIENCE.toSeconds() + " s");
+          "no response from " + first.name() + " within " + PATIENCE.toSeconds() + " s");
     }
     stop(List.of(first));
   }
@@ -246,7 +250,8 @@ public final class LiveNetwork implements AutoCloseable {
   private synchronized void start(
       LiveMember member, List<String> command, Map<String, String> more) {
     if (closed || isAlive(member)) {
-      throw new IllegalStateException(member.name() + " cannot be started now");
+      throw new IllegalStateException(
+          member.name() + " cannot start: it is already running, or the network is closed");
     }
     Map<String, String> environment = new TreeMap<>(OperatorCommands.environment(System.getenv()));
     environment.putAll(more);
@@ -257,7 +262,7 @@ public final class LiveNetwork implements AutoCloseable {
     return directory.resolve(member.name() + ".log");
   }
 
-  /** The end of what a node has said, for a run whose files are deleted. */
+  /** Returns the last three lines of a node's log, for runs whose files are deleted. */
   public String lastWords(LiveMember member) throws IOException {
     return String.join(
         "; ", Files.readAllLines(log(member)).reversed().stream().limit(3).toList().reversed());
@@ -267,7 +272,7 @@ public final class LiveNetwork implements AutoCloseable {
     return process(member).filter(Process::isAlive).isPresent();
   }
 
-  /** The exit code of a started process that has ended. */
+  /** Returns the exit code, or empty if the process is running or was never started. */
   public synchronized Optional<Integer> exitCode(LiveMember member) {
     return process(member).filter(p -> !p.isAlive()).map(Process::exitValue);
   }
@@ -286,7 +291,7 @@ public final class LiveNetwork implements AutoCloseable {
     process(member).ifPresent(LiveNetwork::await);
   }
 
-  /** Sends SIGTERM to all of them and waits; kills those that remain. */
+  /** Sends SIGTERM to these nodes and waits. Kills those that do not exit in time. */
   public synchronized void stop(List<LiveMember> some) {
     some.forEach(m -> process(m).ifPresent(Process::destroy));
     some.forEach(m -> process(m).ifPresent(LiveNetwork::await));

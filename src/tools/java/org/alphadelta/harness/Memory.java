@@ -10,20 +10,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.alphadelta.core.Digits;
 
-/** Resident memory of another process. */
+/** Measures the resident memory of a process. */
 public final class Memory {
   private static final Pattern LINE = Pattern.compile("(VmRSS|VmHWM):\\s+([0-9]+) kB");
   private static final Pattern ANONYMOUS = Pattern.compile("RssAnon:\\s+([0-9]+) kB");
   private static final long KIB_PER_MIB = 1024;
 
-  /** Current and peak, in MiB. Systems without {@code /proc} have only the current one. */
+  /** Current and peak resident memory in MiB. Without {@code /proc}, both are the current value. */
   public record Resident(long nowMib, long mostMib) {}
 
   private Memory() {}
 
   /**
-   * MiB of the current that no file backs, so that the system cannot take them back; 0 without
-   * {@code /proc}.
+   * Returns the resident memory in MiB that no file backs and the kernel cannot reclaim, or 0
+   * without {@code /proc}.
    */
   public static long anonymousMib(long pid) throws IOException {
     Path status = Path.of("/proc", String.valueOf(pid), "status");
@@ -31,7 +31,7 @@ public final class Memory {
     return match.find() ? Digits.toLong(match.group(1)) / KIB_PER_MIB : 0;
   }
 
-  /** From {@code /proc/PID/status}, else from ps; 0 when the process is gone. */
+  /** Reads {@code /proc/PID/status}, or else runs {@code ps}. Returns 0 if the process is gone. */
   public static Resident of(long pid) throws IOException {
     Path status = Path.of("/proc", String.valueOf(pid), "status");
     if (Files.exists(status)) {

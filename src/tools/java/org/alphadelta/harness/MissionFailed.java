@@ -1,6 +1,9 @@
 package org.alphadelta.harness;
 
-/** The scenario cannot go on: a command was refused, a node ended, or nothing moves any more. */
+/**
+ * Thrown when a scenario cannot continue because a command failed, a node exited or the chains
+ * stalled.
+ */
 public final class MissionFailed extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Command lines of nodes that another build than this one runs, now or after a handover: through
- * the launcher, as an operator starts them.
+ * Builds command lines for nodes that need another build, at once or after a handover. They use the
+ * launcher script, as an operator would.
  */
 public record OtherBuilds(Path launcher, String javaOptions) {
   public static OtherBuilds of(Launch launch) {
@@ -20,7 +20,8 @@ public record OtherBuilds(Path launcher, String javaOptions) {
   }
 
   /**
-   * {@code deploy/adn-run}, which goes on with the mainnet build and an archive after a handover.
+   * Returns a command for {@code deploy/adn-run}, which starts the mainnet build and an archive
+   * node after a handover.
    */
   public List<String> supervised(Path home, Participant archive) {
     Path supervisor = launcher.resolveSibling("deploy").resolve("adn-run");
@@ -29,7 +30,7 @@ public record OtherBuilds(Path launcher, String javaOptions) {
         List.of("sh", supervisor.toString(), home.toString()));
   }
 
-  /** A command of the mainnet build. */
+  /** Returns a command line for the mainnet build. */
   public List<String> mainnet(String... arguments) {
     List<String> command = new ArrayList<>(List.of(launcher.toString()));
     command.addAll(Arrays.asList(arguments));

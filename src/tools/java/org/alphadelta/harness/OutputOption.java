@@ -2,7 +2,7 @@ package org.alphadelta.harness;
 
 import picocli.CommandLine.Option;
 
-/** {@code --output}: for people or for programs. A mixin. */
+/** The {@code --output} option, which selects text or JSON. */
 public final class OutputOption {
   private enum Format {
     text,
@@ -11,7 +11,7 @@ public final class OutputOption {
 
   @Option(
       names = {"-o", "--output"},
-      description = "${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}).",
+      description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).",
       defaultValue = "text")
   private Format format = Format.text;
 

@@ -23,8 +23,8 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
 
 /**
- * One node as seen from outside: its home, the network for which that was made, and its public
- * port. {@link Processes} has its process.
+ * One node of {@code adn testnet} as seen from outside: its home, network and ports. {@link
+ * Processes} owns its process.
  */
 public record Participant(
     String name,
@@ -50,12 +50,12 @@ public record Participant(
         name, network, vote, home, p2pPort, restPort, address, NodeHttpClient.at(url));
   }
 
-  /** The public port's address. */
+  /** Returns the URL of the public port. */
   public String rest() {
     return node.toString();
   }
 
-  /** The validator's address as a network writes it. */
+  /** Returns the validator's address in a network's format, or "" for an observer. */
   public String address(NetworkId network) {
     return Stream.of(NetworkId.values())
         .filter(written -> address.startsWith(written.addressPrefix() + "1"))
@@ -64,18 +64,20 @@ public record Participant(
         .orElse("");
   }
 
-  /** The address that peers dial. */
+  /** Returns the address that peers dial. */
   public String peer() {
     return HOST + ":" + p2pPort;
   }
 
   /**
-   * An answer; empty when the node answers 404, is not ready, or cannot be reached. Another refusal
-   * is thrown.
+   * Sends a GET request. Returns empty if the node responds with 404, is not ready or is
+   * unreachable.
+   *
+   * @throws OperatorError for any other error response
    */
   public <T> Optional<T> ask(String path, Class<T> type) {
     try {
-      return node.find(path).map(json -> Json.read(json, type));
+      return node.find(path, type);
     } catch (OperatorError failure) {
       if (failure.exitCode() == ExitCode.UNREACHABLE) {
         return Optional.empty();
@@ -101,17 +103,17 @@ public record Participant(
     return require("/network/genesis/hash", PairJson.class);
   }
 
-  /** A block of the chain that this node runs now. */
+  /** Returns a block of the chain that the node runs. It must exist. */
   public BlockJson block(ChainKind kind, long height) {
     return require("/network/" + kind.label() + "/block/" + height, BlockJson.class);
   }
 
-  /** A block of any chain that this node keeps. */
+  /** Returns a block of any chain that the node stores. */
   public Optional<BlockJson> block(Generation generation, ChainKind kind, long height) {
     return ask(path(generation, kind, "block", height), BlockJson.class);
   }
 
-  /** The committee of a height of any chain that this node keeps. */
+  /** Returns the committee at a height of any chain that the node stores. */
   public Optional<CommitteeAtJson> committee(Generation generation, ChainKind kind, long height) {
     return ask(path(generation, kind, "committee", height), CommitteeAtJson.class);
   }
@@ -126,13 +128,13 @@ public record Participant(
         .formatted(generation.network().label(), kind.label(), what, height, generation.number());
   }
 
-  /** The value under a key of program {@code credits.alpha}. */
+  /** Returns the value under a key in a mapping of the program {@code credits.alpha}. */
   public <T extends StateValueJson> Optional<T> value(String mapping, String key, Class<T> type) {
     return ask("/network/program/credits.alpha/mapping/" + mapping + "/" + key, JsonNode.class)
         .flatMap(json -> Json.readEntry(json.toString(), type).value());
   }
 
-  /** The events of one stream of the journal. */
+  /** Returns the first 1,000 events of a journal stream, or none if the node does not respond. */
   public List<EventJson> events(String stream) {
     return ask("/v1/journal/streams/" + stream + "/events?from=1&limit=1000", EventsJson.class)
         .map(EventsJson::events)

@@ -7,21 +7,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A connection pooler in transaction mode before a PostgreSQL: consecutive transactions of one
+ * A connection pooler in transaction mode in front of PostgreSQL. Consecutive transactions of one
  * client may run in different sessions.
  */
 public record PgBouncer(Process process, int port) implements AutoCloseable {
   public static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
 
-  /** One that lets a node in, by dropping the settings with which its sessions begin. */
+  /** Starts a pooler that admits a node by ignoring its session's startup parameters. */
   public static PgBouncer before(int server) throws IOException {
     return before(server, "options,extra_float_digits,search_path");
   }
 
-  /**
-   * {@code ignored}: startup parameters that it drops, none by default; it refuses other unknown
-   * ones.
-   */
+  /** Starts a pooler that ignores these startup parameters and rejects other unknown parameters. */
   public static PgBouncer before(int server, String ignored) throws IOException {
     int port = Ports.free(1, server).getFirst();
     Path users = Files.writeString(readable("users"), "\"adn\" \"\"\n");
@@ -50,7 +47,7 @@ public record PgBouncer(Process process, int port) implements AutoCloseable {
         port);
   }
 
-  /** A temporary file for the server's user. */
+  /** Creates a temporary file that the database user can read. */
   private static Path readable(String name) throws IOException {
     Path file = Files.createTempFile("pgbouncer", "." + name);
     file.toFile().deleteOnExit();

@@ -10,16 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds free TCP ports on loopback, below the range that systems use for outgoing connections, so
- * that none is taken by one before its node starts.
+ * Finds free TCP ports on loopback. They lie below the ephemeral range, so no outgoing connection
+ * can take a port before its node starts.
  */
 public final class Ports {
   private static final int FIRST = 20_000;
   private static final int LAST = 31_999;
 
   /**
-   * Ports that were given out, though nothing may listen on them yet. The UDP port of the same
-   * number is held until this process ends, so that a search in another process passes them too.
+   * Reserves each allocated port by holding the UDP port of the same number until this process
+   * exits. Other processes then skip it, even before its node listens.
    */
   private static final List<DatagramSocket> GIVEN = new ArrayList<>();
 
@@ -43,13 +43,13 @@ public final class Ports {
     if (found.size() < count) {
       throw new MissionFailed(
           "ports",
-          "found "
+          "only "
               + found.size()
-              + " free ports from "
+              + " ports are free from "
               + FIRST
               + " to "
               + LAST
-              + ", expected "
+              + ", but the run needs "
               + count);
     }
     return List.copyOf(found);

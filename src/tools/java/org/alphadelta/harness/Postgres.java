@@ -17,8 +17,9 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Digits;
 
 /**
- * A PostgreSQL of this machine's own programs, with the roles of {@code deploy/postgresql}. It
- * refuses to run as root, so that its folder belongs to another user then.
+ * A temporary PostgreSQL server with the roles of {@code deploy/postgresql}, run from the locally
+ * installed programs. PostgreSQL refuses to run as root, so root runs it as the user {@code
+ * postgres}.
  */
 public final class Postgres implements AutoCloseable {
   private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
@@ -36,7 +37,7 @@ public final class Postgres implements AutoCloseable {
     this.port = port;
   }
 
-  /** The folder of the newest installed server's programs, which are on nobody's path. */
+  /** Returns the program directory of the newest installed server, which is not on the PATH. */
   public static Optional<Path> programs() {
     if (!Files.isDirectory(INSTALLED)) {
       return Optional.empty();
@@ -59,7 +60,7 @@ public final class Postgres implements AutoCloseable {
     return start(LOOPBACK);
   }
 
-  /** The same at one more loopback address. */
+  /** Starts a server that also listens on this loopback address. */
   public static Postgres start(String host) throws IOException {
     Postgres server = inNewFolder();
     server.asOwner(
@@ -104,7 +105,7 @@ public final class Postgres implements AutoCloseable {
         StandardOpenOption.APPEND);
   }
 
-  /** Begins with an empty schema, made as an operator does it. */
+  /** Recreates an empty schema with {@code adn cluster schema}. */
   public void renew() {
     dropSchema();
     StringWriter said = new StringWriter();
@@ -116,7 +117,7 @@ public final class Postgres implements AutoCloseable {
     }
   }
 
-  /** Ends the sessions of nodes, and drops every table. */
+  /** Terminates the nodes' sessions and drops every table. */
   public void dropSchema() {
     sql(
         "adn",
@@ -129,7 +130,8 @@ public final class Postgres implements AutoCloseable {
   }
 
   /**
-   * Lets the server outlive this process; returns a command that ends it when it is ended itself.
+   * Lets the server outlive this process. Returns a command that stops the server when it receives
+   * SIGTERM.
    */
   public List<String> keeper() {
     Runtime.getRuntime().removeShutdownHook(atExit);
@@ -142,27 +144,29 @@ public final class Postgres implements AutoCloseable {
         "sh", "-c", "cd /; trap " + SystemCommand.quoted(end) + " TERM; sleep infinity & wait");
   }
 
-  /** Beside the launcher, which is in the working directory of tests. */
+  /**
+   * Locates {@code roles.sql} relative to the launcher, which is in the working directory of tests.
+   */
   private static Path roles() {
     return Path.of(System.getProperty("adn.launcher", "adn"))
         .resolveSibling(Path.of("deploy", "postgresql", "roles.sql"))
         .toAbsolutePath();
   }
 
-  /** Makes a base backup, while the server runs. */
+  /** Takes a base backup of the running server. */
   public void save() {
     SystemCommand.run(List.of("rm", "-rf", folder.resolve("saved").toString()));
     backUp(port, folder.resolve("saved"));
   }
 
-  /** Copies its disk as a crash leaves it, in the place of a backup. */
+  /** Crashes the server, saves its data directory as the backup, and restarts it. */
   public void saveDisk() {
     kill();
     SystemCommand.run(List.of("cp", "-aT", data(), folder.resolve("saved").toString()));
     begin();
   }
 
-  /** From now on a commit waits for the standby of this name; for none when it is empty. */
+  /** Makes every commit wait for the standby of this name. An empty name turns that off. */
   public void waitFor(String standby) {
     sql(
         USER,
@@ -172,7 +176,7 @@ public final class Postgres implements AutoCloseable {
         "SELECT pg_reload_conf()");
   }
 
-  /** Goes back to that backup. */
+  /** Restarts the server from the saved backup. */
   public void restore() {
     kill();
     SystemCommand.run(List.of("rm", "-rf", data()));
@@ -181,7 +185,7 @@ public final class Postgres implements AutoCloseable {
   }
 
   /**
-   * Starts a standby, which gets what this server writes and confirms nothing.
+   * Starts an asynchronous standby.
    *
    * @param way a port that leads to this server
    */
@@ -193,7 +197,7 @@ public final class Postgres implements AutoCloseable {
     return standby;
   }
 
-  /** Makes a standby the server that takes writes. Nobody else may do so any more. */
+  /** Promotes this standby to a primary. The caller is responsible for stopping the old primary. */
   public void promote() {
     asOwner("pg_ctl", "-D", data(), "-w", "promote");
   }
@@ -206,7 +210,7 @@ public final class Postgres implements AutoCloseable {
     asOwner("pg_basebackup", arguments.toArray(String[]::new));
   }
 
-  /** How many running machines are in their Akka Cluster. */
+  /** Returns the number of running machines that have joined their Akka Cluster. */
   public int joined() {
     return Digits.toInt(
         sql(
@@ -225,12 +229,12 @@ public final class Postgres implements AutoCloseable {
     asOwner("pg_ctl", "-D", data(), "-w", "-l", folder.resolve("log").toString(), "start");
   }
 
-  /** Ends the server without any preparation, as a crash of its machine does. */
+  /** Stops the server immediately, as a crash would. */
   public void kill() {
     asOwner("pg_ctl", "-D", data(), "-w", "-m", "immediate", "stop");
   }
 
-  /** Runs psql as the owner of a database; returns what it prints. */
+  /** Runs psql as the superuser and returns its output. */
   public String sql(String database, String... arguments) {
     List<String> command =
         new ArrayList<>(
@@ -258,7 +262,7 @@ public final class Postgres implements AutoCloseable {
     SystemCommand.run(ownersCommand(programs.resolve(program), List.of(arguments)));
   }
 
-  /** A command line of the server's user, which root is not. */
+  /** Returns a command line that runs as the database user if this process is root. */
   public static List<String> ownersCommand(Path program, List<String> arguments) {
     List<String> command = new ArrayList<>();
     if (SystemCommand.isRoot()) {
@@ -269,7 +273,7 @@ public final class Postgres implements AutoCloseable {
     return command;
   }
 
-  /** Ends the server and deletes everything; at the end of this process at the latest. */
+  /** Stops the server and deletes its files. A shutdown hook also calls this. */
   @Override
   public void close() {
     if (Files.exists(folder.resolve("data").resolve("postmaster.pid"))) {

@@ -17,11 +17,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * The processes of one run: started here, recorded in a file at once, ended by their id and no
- * other way. Safe for the shutdown hook's thread.
+ * Starts and stops the processes of one run, and records them in a file as soon as they start. It
+ * stops processes only by their id. A shutdown hook may call it from another thread.
  */
 public final class Processes implements AutoCloseable {
-  /** As TimeoutStopSec in deploy/adn.service; afterwards the process is killed. */
+  /**
+   * The time to wait before a process is killed. It matches TimeoutStopSec in deploy/adn.service.
+   */
   public static final Duration PATIENCE = Duration.ofSeconds(90);
 
   private final Path file;
@@ -32,7 +34,10 @@ public final class Processes implements AutoCloseable {
   private boolean closed;
   private boolean left;
 
-  /** {@code earlier}: processes of an earlier command that stay in the file. */
+  /**
+   * Creates an empty set. {@code earlier} are processes of an earlier command, which stay in the
+   * file.
+   */
   public Processes(Path file, Map<String, String> environment, List<StartedProcess> earlier) {
     this.file = file;
     earlier.forEach(one -> started.put(one.name(), one));
@@ -42,11 +47,11 @@ public final class Processes implements AutoCloseable {
   /** Starts a process whose output is appended to a log file. */
   public synchronized void start(String name, List<String> command, Path log) {
     if (closed) {
-      throw new MissionFailed(name, "found a run that is ending, expected one that goes on");
+      throw new MissionFailed(name, "cannot start a process while the run is shutting down");
     }
     Process earlier = running.get(name);
     if (earlier != null && earlier.isAlive()) {
-      throw new IllegalStateException(name + " runs already as process " + earlier.pid());
+      throw new IllegalStateException(name + " is already running as process " + earlier.pid());
     }
     try {
       Process process = Launch.start(command, environment, log);
@@ -60,9 +65,9 @@ public final class Processes implements AutoCloseable {
   }
 
   /**
-   * Waits until a process ends by itself; returns its exit code.
+   * Waits for a process to exit and returns its exit code.
    *
-   * @throws MissionFailed when it goes on for longer than that
+   * @throws MissionFailed if it does not exit in time
    */
   public int awaitEnd(String name, Duration patience) {
     Process process;
@@ -72,7 +77,10 @@ public final class Processes implements AutoCloseable {
     try {
       if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new MissionFailed(
-            name, "found it running after " + patience.toSeconds() + " s, expected its end");
+            name,
+            "the process is still running after "
+                + patience.toSeconds()
+                + " s, but should have exited");
       }
       take(name);
       return process.exitValue();
@@ -86,7 +94,7 @@ public final class Processes implements AutoCloseable {
     return Optional.ofNullable(running.get(name)).filter(Process::isAlive).map(Process::pid);
   }
 
-  /** The process of the node itself, which a supervisor may have started. */
+  /** Returns the id of the node's JVM, which may be the child of a supervisor. */
   public synchronized Optional<Long> nodePid(String name) {
     return Optional.ofNullable(running.get(name))
         .filter(Process::isAlive)
@@ -104,13 +112,13 @@ public final class Processes implements AutoCloseable {
     return process.info().command().filter(command -> command.endsWith("java")).isPresent();
   }
 
-  /** A description of a process that ended unasked, if there is one. */
+  /** Describes a process that exited unexpectedly, if there is any. */
   public synchronized Optional<String> lost() {
     for (Map.Entry<String, Process> entry : running.entrySet()) {
       if (!entry.getValue().isAlive()) {
         return Optional.of(
             entry.getKey()
-                + " ended by itself with exit code "
+                + " exited unexpectedly with exit code "
                 + entry.getValue().exitValue()
                 + lastLine(entry.getKey()));
       }
@@ -118,7 +126,7 @@ public final class Processes implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** The last line of a log, and its path. */
+  /** Returns the path and the last line of a process's log. */
   private String lastLine(String name) {
     Optional<Path> log = Optional.ofNullable(logs.get(name));
     if (log.isEmpty()) {
@@ -133,24 +141,26 @@ public final class Processes implements AutoCloseable {
     }
   }
 
-  /** Ends one process without a word; returns when it is gone. */
+  /** Kills a process and waits until it is gone. */
   public void kill(String name) {
     take(name).ifPresent(process -> process.destroyForcibly().onExit().join());
   }
 
-  /** Ends one process; true when it ended on request. */
+  /** Stops a process. Returns false if it had to be killed. */
   public boolean stop(String name) {
     Optional<Process> process = take(name);
     return process.isEmpty() || end(List.of(process.get().toHandle()), PATIENCE).isEmpty();
   }
 
-  /** Ends all; returns the names of those that had to be killed. */
   @Override
   public void close() {
     stopAll();
   }
 
-  /** Ends all processes and starts no more; returns the names of those that had to be killed. */
+  /**
+   * Stops all processes and refuses further starts. Returns the names of those that had to be
+   * killed.
+   */
   public List<String> stopAll() {
     Map<String, Process> all;
     synchronized (this) {
@@ -177,7 +187,7 @@ public final class Processes implements AutoCloseable {
         .toList();
   }
 
-  /** Leaves the processes running; {@code adn testnet stop} ends them. */
+  /** Leaves the processes running until {@code adn testnet stop}. */
   public synchronized void leaveRunning() {
     closed = true;
     left = true;
@@ -193,8 +203,8 @@ public final class Processes implements AutoCloseable {
   }
 
   /**
-   * Asks processes to end and waits; kills and returns those that do not, with the processes that
-   * they have started.
+   * Sends SIGTERM and waits. Kills the processes that do not exit in time, with their descendants,
+   * and returns them.
    */
   public static List<ProcessHandle> end(List<ProcessHandle> handles, Duration patience) {
     handles.forEach(ProcessHandle::destroy);
@@ -222,7 +232,7 @@ public final class Processes implements AutoCloseable {
       Thread.currentThread().interrupt();
       return false;
     } catch (ExecutionException e) {
-      throw new IllegalStateException("waiting for a process does not fail", e);
+      throw new IllegalStateException("cannot wait for a process", e);
     }
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -69,7 +71,7 @@ public record ProposedUpgrade(
     propose(network, proposer, activation);
     await("proposal in a block", () -> !proposals(proposer).isEmpty());
     return new ProposedUpgrade(
-        proposals(proposer).path(0).path("proposal_id").asText(), target, activation, pacemaker);
+        proposals(proposer).getFirst().proposalId().hex(), target, activation, pacemaker);
   }
 
   /** Returns the generation that tests propose after this pair. */
@@ -98,8 +100,8 @@ public record ProposedUpgrade(
     adn("proposal", "submit", terms, "--params", parameters, "--home", home);
   }
 
-  private static JsonNode proposals(LiveMember member) {
-    return member.node().get("/v1/proposals").path("proposals");
+  private static List<ProposalJson> proposals(LiveMember member) {
+    return member.node().get("/v1/proposals", ProposalsJson.class).proposals();
   }
 
   /**
@@ -112,13 +114,9 @@ public record ProposedUpgrade(
       await(
           "readiness of " + member.name(),
           () ->
-              member
-                  .ask("/v1/proposals/" + id + "/tally")
-                  .filter(
-                      tally ->
-                          (tally.path("committed").toString() + tally.path("divergent"))
-                              .contains(member.address()))
-                  .isPresent());
+              member.ask("/v1/proposals/" + id + "/tally", TallyJson.class).stream()
+                  .flatMap(t -> Stream.concat(t.committed().stream(), t.divergent().stream()))
+                  .anyMatch(address -> address.key().equals(member.key())));
     }
   }
 
@@ -136,8 +134,8 @@ public record ProposedUpgrade(
                 .events("governor")
                 .anyMatch(
                     event ->
-                        event.path("manifest").asText().contains("genesis-rebuilt")
-                            && event.path("payload").asText().contains(id)));
+                        event.manifest().contains("genesis-rebuilt")
+                            && event.payload().hex().contains(id)));
   }
 
   /**
@@ -162,10 +160,11 @@ public record ProposedUpgrade(
     OperatorCommands.json(Stream.of(arguments).map(String::valueOf).toList());
   }
 
-  /** Waits for a condition. {@code what} completes "found no ...". */
+  /** Waits for a condition. {@code what} names it in the error message. */
   public static void await(String what, BooleanSupplier condition) {
     if (!Waiting.until(PATIENCE, condition)) {
-      throw new IllegalStateException("found no " + what + " in " + PATIENCE.toSeconds() + " s");
+      throw new IllegalStateException(
+          "timed out waiting for: " + what + " (after " + PATIENCE.toSeconds() + " s)");
     }
   }
 }

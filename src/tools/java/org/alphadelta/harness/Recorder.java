@@ -15,9 +15,8 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * A node without a validator that stays connected to every validator and records the signatures and
- * heads it receives. It sends only answers to pings, and shares no code with the observed nodes but
- * the protocol.
+ * A peer that stays connected to every validator and records the signatures and chain heads that it
+ * receives. It sends only pongs, and shares only the protocol code with the nodes.
  */
 public final class Recorder implements AutoCloseable {
   private static final long AGAIN_MILLIS = 50;
@@ -27,7 +26,7 @@ public final class Recorder implements AutoCloseable {
   private final ReportedBlocks blocks;
   private final KeyPair nodeKey = KeyPair.generate(new SecureRandom());
   private final List<Thread> threads = new ArrayList<>();
-  private final Map<String, WireClient> lines = new ConcurrentHashMap<>();
+  private final Map<String, WireClient> clients = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final AtomicLong connections = new AtomicLong();
 
@@ -46,29 +45,30 @@ public final class Recorder implements AutoCloseable {
     }
   }
 
-  /** How many connections were established in all. */
+  /** Returns the total number of connections established so far. */
   long connections() {
     return connections.get();
   }
 
-  /** How many validators it is connected to now. */
+  /** Returns the number of validators that are connected now. */
   public int connected() {
-    return lines.size();
+    return clients.size();
   }
 
   private void listen(LiveMember member) {
     try {
       while (!closed.await(AGAIN_MILLIS, TimeUnit.MILLISECONDS)) {
-        try (WireClient line = WireClient.dial(member.p2pPort(), pair, nodeKey, Optional.empty())) {
+        try (WireClient client =
+            WireClient.dial(member.p2pPort(), pair, nodeKey, Optional.empty())) {
           connections.incrementAndGet();
-          lines.put(member.name(), line);
+          clients.put(member.name(), client);
           while (closed.getCount() > 0) {
-            heard(member, line.next());
+            received(member, client.next());
           }
         } catch (IOException gone) {
           // It was killed, or is not up yet; reconnect.
         } finally {
-          lines.remove(member.name());
+          clients.remove(member.name());
         }
       }
     } catch (InterruptedException e) {
@@ -76,7 +76,7 @@ public final class Recorder implements AutoCloseable {
     }
   }
 
-  private void heard(LiveMember from, PeerMessage message) {
+  private void received(LiveMember from, PeerMessage message) {
     if (message instanceof PeerMessage.ConsensusFrame frame) {
       signatures.record(frame.chain(), frame.message());
     } else if (message instanceof PeerMessage.ChainStatus status) {
@@ -87,7 +87,7 @@ public final class Recorder implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    lines.values().forEach(WireClient::close);
+    clients.values().forEach(WireClient::close);
     threads.forEach(Thread::interrupt);
   }
 }

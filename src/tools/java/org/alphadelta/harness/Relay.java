@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The only way from one machine to one port of this host. Cut, it carries nothing, not even the end
- * of a connection; what was under way arrives when it is whole again, as after a lost route.
+ * A TCP proxy that simulates a network partition. While cut, it forwards nothing, not even the
+ * close of a connection. Data in flight arrives after it is healed, as when a lost route returns.
  */
 public final class Relay implements AutoCloseable {
   private static final int CHUNK = 16 * 1024;
@@ -31,7 +31,7 @@ public final class Relay implements AutoCloseable {
     return to(InetAddress.getLoopbackAddress().getHostAddress(), target);
   }
 
-  /** At a loopback address of its own. */
+  /** Starts a relay that listens and connects on this loopback address. */
   public static Relay to(String host, int target) {
     try {
       Relay relay = new Relay(new ServerSocket(0, BACKLOG, InetAddress.getByName(host)), target);
@@ -60,7 +60,7 @@ public final class Relay implements AutoCloseable {
     notifyAll();
   }
 
-  /** Leads to another port from now on; every connection to the one before ends. */
+  /** Forwards to another port from now on, and closes all existing connections. */
   public void redirect(int port) {
     synchronized (this) {
       target = port;
@@ -75,7 +75,7 @@ public final class Relay implements AutoCloseable {
         daemon(() -> connect(near));
       }
     } catch (IOException closed) {
-      // This relay has ended.
+      // The relay was closed.
     }
   }
 
@@ -83,36 +83,36 @@ public final class Relay implements AutoCloseable {
     open.add(near);
     try {
       near.setTcpNoDelay(true);
-      Socket far = new Socket(listener.getInetAddress(), awaitWhole(near));
+      Socket far = new Socket(listener.getInetAddress(), awaitHealed(near));
       far.setTcpNoDelay(true);
       open.add(far);
-      daemon(() -> carry(near, far, near));
-      carry(far, near, near);
+      daemon(() -> forward(near, far, near));
+      forward(far, near, near);
     } catch (IOException refused) {
       end(near);
     }
   }
 
-  private void carry(Socket from, Socket to, Socket near) {
+  private void forward(Socket from, Socket to, Socket near) {
     byte[] chunk = new byte[CHUNK];
     try {
       while (true) {
         int count = from.getInputStream().read(chunk);
-        awaitWhole(near);
+        awaitHealed(near);
         if (count < 0) {
           break;
         }
         to.getOutputStream().write(chunk, 0, count);
       }
     } catch (IOException ended) {
-      awaitWhole(near);
+      awaitHealed(near);
     }
     end(from);
     end(to);
   }
 
-  /** Waits until this way is whole; returns where it leads. */
-  private synchronized int awaitWhole(Socket near) {
+  /** Blocks while this connection is cut, and returns the target port. */
+  private synchronized int awaitHealed(Socket near) {
     try {
       while (cut.test(near.getInetAddress())) {
         wait();

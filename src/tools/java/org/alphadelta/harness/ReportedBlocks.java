@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 
-/** The blocks that nodes reported as final, with their reporters. Safe for many threads. */
+/** The blocks that nodes reported as final, with the reporting nodes. Thread-safe. */
 public final class ReportedBlocks {
-  /** One height: the first hash reported for it, and its reporters. */
+  /** The first hash that was reported for a height, and the nodes that reported it. */
   record Report(Hash hash, Set<String> reporters) {}
 
   private final Map<ChainKind, NavigableMap<Long, Report>> reports = new EnumMap<>(ChainKind.class);

@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The wall clock of one process, which a library answers for (Debian's package faketime).
+ * Shifts the wall clock of one process with libfaketime (Debian package faketime).
  *
- * @param setting file with the seconds that it is ahead; read once a second
+ * @param setting the file that holds the offset in seconds, which the process reads once a second
  */
 public record SettableClock(Path library, Path setting) {
   private static final Path LIBRARIES = Path.of("/usr/lib");
   private static final int DEPTH = 4;
 
-  /** A clock that is right; empty where the library is not installed. */
+  /** Returns a clock without an offset, or empty if the library is not installed. */
   public static Optional<SettableClock> at(Path setting) {
     Optional<SettableClock> clock = installed().map(found -> new SettableClock(found, setting));
     clock.ifPresent(c -> c.set(Duration.ZERO));
@@ -37,14 +37,14 @@ public record SettableClock(Path library, Path setting) {
     return file.endsWith("libfaketimeMT.so.1");
   }
 
-  /** Environment of a process that has this clock. */
+  /** Returns the environment variables that make a process use this clock. */
   public Map<String, String> environment() {
     return Map.of(
         "LD_PRELOAD", library.toString(),
         "FAKETIME_TIMESTAMP_FILE", setting.toString(),
         "FAKETIME_CACHE_DURATION", "1",
         "FAKETIME_DONT_FAKE_MONOTONIC", "1",
-        // Otherwise waits of the JVM end at once, and its threads never rest.
+        // Otherwise the JVM's timed waits return at once, and its threads spin.
         "FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
 

@@ -23,8 +23,8 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * Signatures of a committee's members seen on the wire, by key and step; two with different content
- * for one step are a double signature. Safe for many threads.
+ * Records the committee's signatures seen on the wire, by key and consensus step. Two different
+ * messages for the same step are a double signature. Thread-safe.
  */
 public final class SignatureRegistry {
   /** A step that a key may sign once. */
@@ -39,7 +39,7 @@ public final class SignatureRegistry {
     }
   }
 
-  /** Counts so far. {@code seen} includes repetitions. */
+  /** The counts so far. {@code seen} includes repeated messages. */
   public record Count(long seen, long votes, long proposals, long forged, List<String> doubles) {
     public Count {
       doubles = List.copyOf(doubles);
@@ -130,13 +130,13 @@ public final class SignatureRegistry {
     return new Count(seen, votes, proposals, forged, doubles);
   }
 
-  /** The newest step of a chain for which a signature of this key was seen. */
+  /** Returns the newest step on a chain at which this key was seen to sign. */
   public synchronized Position newest(ChainKind kind, PublicKey key) {
     SortedMap<Slot, OwnMessage> own = of(kind, key);
     return own.isEmpty() ? Position.NONE : own.lastKey().position();
   }
 
-  /** The heights of a chain at which this key has signed. */
+  /** Returns the heights of a chain at which this key has signed. */
   public synchronized SortedSet<Long> heights(ChainKind kind, PublicKey key) {
     SortedSet<Long> heights = new TreeSet<>();
     of(kind, key).keySet().forEach(slot -> heights.add(slot.position().height()));

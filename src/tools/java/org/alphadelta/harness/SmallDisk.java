@@ -6,13 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A disk of its own for one home, which can be filled; only root may make one. */
+/** A small tmpfs for one home, which a test can fill. Mounting it requires root. */
 public record SmallDisk(Path home) implements AutoCloseable {
   private static final String SIZE = "256m";
   private static final int CHUNK = 1 << 20;
   private static final long LEFT = 16L * CHUNK;
 
-  /** Moves a home that nobody uses to a new disk. */
+  /** Moves the home of a stopped node to a new disk. */
   public static SmallDisk under(Path home) {
     Path before = home.resolveSibling(home.getFileName() + ".before");
     run("mv", home, before);
@@ -23,7 +23,7 @@ public record SmallDisk(Path home) implements AutoCloseable {
     return new SmallDisk(home);
   }
 
-  /** Leaves less than a node needs, and enough for it to end in order. */
+  /** Fills the disk until a node has too little space to run, but enough to shut down cleanly. */
   public void fill() {
     try (var file = Files.newOutputStream(filler())) {
       while (home.toFile().getUsableSpace() > LEFT) {
@@ -50,7 +50,7 @@ public record SmallDisk(Path home) implements AutoCloseable {
     SystemCommand.run(List.of(words).stream().map(String::valueOf).toList());
   }
 
-  /** Moves the home back to where it was, for whoever wants to read it. */
+  /** Unmounts the disk and leaves a copy of the home at the same path. */
   @Override
   public void close() {
     free();

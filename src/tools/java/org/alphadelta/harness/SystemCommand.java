@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Short commands of the operating system, which must succeed. */
+/** Runs short operating system commands, which must succeed. */
 public final class SystemCommand {
   private static final long PATIENCE_SECONDS = 60;
 
@@ -25,12 +25,11 @@ public final class SystemCommand {
     return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
-  /** Whether this process may do everything. */
   public static boolean isRoot() {
     return "root".equals(System.getProperty("user.name"));
   }
 
-  /** Runs a command to its end; returns what it prints. */
+  /** Runs a command to completion and returns its output. */
   public static String run(List<String> command) {
     try {
       Path out = Files.createTempFile("command", ".out");
@@ -55,7 +54,7 @@ public final class SystemCommand {
       throw new IllegalStateException("cannot run " + command, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted at " + command, e);
+      throw new IllegalStateException("interrupted while running " + command, e);
     }
   }
 }

@@ -1,25 +1,21 @@
 package org.alphadelta.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 
 /**
- * Keeps credits moving between validators, by the admin port of any that is up. Refusals are
+ * Continuously sends transfers between validators through their admin ports. Rejected transfers are
  * counted and otherwise ignored.
  */
 public final class TransferLoad implements AutoCloseable {
-  private static final JsonMapper JSON = new JsonMapper();
 
   private final List<LiveMember> members;
   private final long pauseMillis;
@@ -61,14 +57,11 @@ public final class TransferLoad implements AutoCloseable {
 
   private static boolean transfer(LiveMember from, LiveMember to, ChainKind kind) {
     try {
-      JsonNode admin =
-          JSON.readTree(Files.readString(from.home().resolve("run").resolve("admin.json")));
-      ObjectNode body = JsonNodeFactory.instance.objectNode();
-      body.put("chain", kind.label()).put("to", to.address()).put("amount", "1");
+      JsonNode admin = from.admin();
       NodeHttpClient.admin(admin.path("port").asInt(), admin.path("token").asText())
-          .post("/v1/admin/transfers", body);
+          .post("/v1/admin/transfers", new TransferRequestJson(kind, to.address(), 1));
       return true;
-    } catch (IOException | OperatorError down) {
+    } catch (UncheckedIOException | OperatorError down) {
       return false;
     }
   }

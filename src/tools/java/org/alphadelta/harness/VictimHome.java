@@ -8,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Copies and deletes the home of a node that does not run. */
+/** Copies and deletes directory trees, such as the home of a stopped node. */
 public final class VictimHome {
   private VictimHome() {}
 
@@ -25,7 +25,7 @@ public final class VictimHome {
     }
   }
 
-  /** Permissions too: a key that others may read is refused. */
+  /** Copies a tree with its permissions, because a node rejects key files that others can read. */
   public static void copy(Path from, Path to) {
     try (Stream<Path> files = Files.walk(from)) {
       Files.createDirectories(to.getParent());

@@ -5,16 +5,16 @@ import java.util.function.BooleanSupplier;
 
 /** Waits for conditions that can be observed from outside. */
 public final class Waiting {
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private Waiting() {}
 
-  /** Whether the condition became true in time. */
+  /** Polls a condition and returns whether it became true in time. */
   public static boolean until(Duration patience, BooleanSupplier condition) {
-    return until(patience, LOOK_AGAIN, condition);
+    return until(patience, POLL_INTERVAL, condition);
   }
 
-  /** Like the other, with this pause between two looks. */
+  /** Polls a condition at the interval {@code pause} and returns whether it became true in time. */
   public static boolean until(Duration patience, Duration pause, BooleanSupplier condition) {
     long end = System.nanoTime() + patience.toNanos();
     while (!condition.getAsBoolean()) {

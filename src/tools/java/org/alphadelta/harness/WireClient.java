@@ -36,8 +36,8 @@ import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
 /**
- * A dialed connection to a node over a blocking socket, for the running pair. One thread reads, any
- * may write.
+ * A peer connection to a node over a blocking socket. One thread may read, and any thread may
+ * write.
  */
 public final class WireClient implements AutoCloseable {
   private static final int CONNECT_MILLIS = 5_000;
@@ -71,7 +71,7 @@ public final class WireClient implements AutoCloseable {
     return dial(new Socket(), port, pair, nodeKey, validator);
   }
 
-  /** Like the other, over a new socket, which may be bound to an address. */
+  /** Dials over the given unconnected socket, which may be bound to a local address. */
   public static WireClient dial(
       Socket plain, int port, GenesisPairId pair, KeyPair nodeKey, Optional<Signer> validator)
       throws IOException {
@@ -92,9 +92,10 @@ public final class WireClient implements AutoCloseable {
   }
 
   /**
-   * Performs the listener's part of the handshake with a joiner, which gets what it wants.
+   * Performs the listener's side of the handshake, and grants the joiner the scope that it
+   * requests.
    *
-   * @throws IOException when the joiner refuses or hangs up
+   * @throws IOException if the joiner rejects the handshake or disconnects
    */
   static WireClient accept(Socket plain, Wanted network, KeyPair nodeKey, NodeTls tls)
       throws IOException {
@@ -151,7 +152,7 @@ public final class WireClient implements AutoCloseable {
           return;
         }
         case HandshakeStep.Failed failed ->
-            throw new IOException("no session: " + failed.rejection().sentence());
+            throw new IOException("the handshake failed: " + failed.rejection().sentence());
         case HandshakeStep.Continue next ->
             step = handshake.on(next.state(), awaited(next.state()));
       }
@@ -162,10 +163,10 @@ public final class WireClient implements AutoCloseable {
     if (read() instanceof HandshakeMessage message) {
       return message;
     }
-    throw new IOException("found another message, expected " + state.awaited());
+    throw new IOException("unexpected message during the handshake; expected " + state.awaited());
   }
 
-  /** The next message of the other side; pings are answered meanwhile. */
+  /** Returns the peer's next message. A ping is answered before it is returned. */
   public PeerMessage next() throws IOException {
     while (true) {
       if (read() instanceof PeerMessage message) {
@@ -185,7 +186,7 @@ public final class WireClient implements AutoCloseable {
     };
   }
 
-  /** The next frame, not decoded. */
+  /** Returns the next frame without decoding it. */
   public FrameRead.Whole frame() throws IOException {
     while (true) {
       switch (reader.next(phase)) {
@@ -201,7 +202,7 @@ public final class WireClient implements AutoCloseable {
   private void fill() throws IOException {
     int count = socket.getInputStream().read(chunk);
     if (count < 0) {
-      throw new EOFException("the other side hung up");
+      throw new EOFException("the peer closed the connection");
     }
     reader.feed(Bytes.of(Arrays.copyOf(chunk, count)));
   }
@@ -210,7 +211,7 @@ public final class WireClient implements AutoCloseable {
     write(Frames.encode(message).toArray());
   }
 
-  /** Writes any bytes, also such as no node sends; blocks while the other side does not read. */
+  /** Writes raw bytes, which need not be valid. Blocks while the peer does not read. */
   public synchronized void write(byte[] bytes) throws IOException {
     out.write(bytes);
     out.flush();

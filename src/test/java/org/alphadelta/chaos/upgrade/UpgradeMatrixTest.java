@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class UpgradeMatrixTest {
   @Test
-  void theStartsTakeTurnsAndASeedChoosesTheSameCasesInWhateverOrderTheyWereFound() {
+  void ordersCasesRoundRobinAndIndependentlyOfTheInputOrder() {
     List<UpgradeCase> all = new ArrayList<>();
     for (int i = 1; i <= 100; i++) {
       all.add(kill(Start.BEFORE_ACTIVATION, i));
@@ -26,7 +26,7 @@ class UpgradeMatrixTest {
     all.add(kill(Start.BEFORE_VOTE, 1));
     all.add(kill(Start.BEFORE_VOTE, 2));
 
-    List<UpgradeCase> chosen = UpgradeMatrix.inTurn(all, 7);
+    List<UpgradeCase> chosen = UpgradeMatrix.roundRobin(all, 7);
 
     assertThat(chosen.stream().map(UpgradeCase::start).limit(6))
         .containsExactly(
@@ -37,8 +37,8 @@ class UpgradeMatrixTest {
             Start.BEFORE_ACTIVATION,
             Start.BEFORE_ACTIVATION);
     Collections.shuffle(all, new Random(1));
-    assertThat(UpgradeMatrix.inTurn(all, 7)).isEqualTo(chosen);
-    assertThat(UpgradeMatrix.inTurn(all, 8))
+    assertThat(UpgradeMatrix.roundRobin(all, 7)).isEqualTo(chosen);
+    assertThat(UpgradeMatrix.roundRobin(all, 8))
         .isNotEqualTo(chosen)
         .containsExactlyInAnyOrderElementsOf(all);
   }
@@ -56,11 +56,11 @@ class UpgradeMatrixTest {
             FaultPoint.parse("ChainSwap syncDirectory chains 1"));
     all.add(rare);
 
-    assertThat(UpgradeMatrix.inTurn(all, 7).subList(0, 2)).contains(rare);
+    assertThat(UpgradeMatrix.roundRobin(all, 7).subList(0, 2)).contains(rare);
   }
 
   @Test
-  void aStepThatNoRunPassesIsMissed() {
+  void reportsAStepThatNoRunPasses() {
     List<FaultPoint> passed =
         Stream.of(UpgradeStep.values())
             .skip(1)
@@ -73,7 +73,7 @@ class UpgradeMatrixTest {
   }
 
   @Test
-  void aFileThatNobodyElseHasIsNotTakenAway() {
+  void doesNotRemoveAFileThatNoPeerHas() {
     FaultPoint event = new FaultPoint("Governor", FaultPoint.PERSIST, "governor.vote-cast.1", 1);
 
     assertThat(new UpgradeCase(Start.BEFORE_VOTE, InjectedFault.PARAMETERS_GONE, event))

@@ -16,41 +16,46 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code adn chaos cluster}: one validator on three machines with a real PostgreSQL. */
+/**
+ * {@code adn chaos cluster}: injects faults into a validator on three machines with a real
+ * PostgreSQL.
+ */
 @Command(
     name = "cluster",
     description =
-        "Brings faults upon a validator that runs on three machines, and checks that it never signs"
-            + " twice, loses nothing and goes on.",
+        "Inject faults into a validator on three machines, and check that it recovers "
+            + "without signing twice or losing a block.",
     mixinStandardHelpOptions = true)
 public final class ClusterFaultsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--rounds",
-      description = "How many faults, one after another (default ${DEFAULT-VALUE}).",
+      description = "Number of faults, injected one at a time (default: ${DEFAULT-VALUE}).",
       defaultValue = "18")
   private int rounds;
 
-  @Option(names = "--seed", description = "Chooses their order (default: any).")
+  @Option(
+      names = "--seed",
+      description = "Seed that chooses the order of the faults (default: random).")
   private Optional<Long> seed = Optional.empty();
 
   @Option(
       names = "--faults",
       split = ",",
       paramLabel = "FAULT",
-      description = "Of these: ${COMPLETION-CANDIDATES} (default: all).")
+      description = "Faults to choose from: ${COMPLETION-CANDIDATES} (default: all).")
   private List<MachineFault> faults = List.of(MachineFault.values());
 
   @Option(
       names = "--pause-seconds",
-      description = "How long a paused machine stands still (default ${DEFAULT-VALUE}).",
+      description = "How long a paused machine stays suspended (default: ${DEFAULT-VALUE}).",
       defaultValue = "30")
   private long pauseSeconds;
 
   @Option(
       names = "--block-interval-ms",
-      description = "Pause before an empty block (default ${DEFAULT-VALUE}).",
+      description = "Time to wait before an empty block (default: ${DEFAULT-VALUE}).",
       defaultValue = "300")
   private long blockInterval;
 
@@ -64,16 +69,18 @@ public final class ClusterFaultsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (rounds < 1 || pauseSeconds < 1 || blockInterval < 1) {
-      say("--rounds, --pause-seconds, --block-interval-ms: expected 1 or more each");
+      say("--rounds, --pause-seconds and --block-interval-ms must each be at least 1.");
       return 2;
     }
     if (Postgres.programs().isEmpty()) {
-      say("PostgreSQL: found none in /usr/lib/postgresql, expected Debian's package postgresql");
+      say("PostgreSQL is not in /usr/lib/postgresql. Install the Debian package postgresql.");
       return 2;
     }
     List<MachineFault> possible = possible();
     if (possible.isEmpty()) {
-      say("--faults: found none that this computer can bring about");
+      say(
+          "None of these faults can be injected on this machine. Choose others with "
+              + "--faults.");
       return 2;
     }
     ClusterPlan plan =

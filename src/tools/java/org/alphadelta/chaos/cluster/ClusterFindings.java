@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.harness.Waiting;
 
-/** What a run found wrong, as sentences. Safe for many threads. */
+/** Collects the problems that a run finds, one sentence each. Thread-safe. */
 final class ClusterFindings {
   private static final Duration SELDOM = Duration.ofMillis(500);
 
   private final Duration patience;
   private final List<String> all = new ArrayList<>();
 
-  /** {@code patience}: for everything that has to become true. */
+  /** Creates an empty collection. {@code patience} is the timeout of every wait. */
   ClusterFindings(Duration patience) {
     this.patience = patience;
   }
@@ -30,19 +30,22 @@ final class ClusterFindings {
     return all().isEmpty();
   }
 
-  /** Waits; {@code what} completes "found no ...". */
+  /** Waits for a condition, and records a timeout as a problem that names {@code what}. */
   boolean await(String what, BooleanSupplier condition) {
     return found(what, Waiting.until(patience, condition));
   }
 
-  /** For a question that takes the processors from the nodes that are measured. */
+  /**
+   * Waits like {@link #await} but polls less often, for conditions that take CPU time from the
+   * nodes.
+   */
   boolean awaitSeldom(String what, BooleanSupplier condition) {
     return found(what, Waiting.until(patience, SELDOM, condition));
   }
 
   private boolean found(String what, boolean became) {
     if (!became) {
-      add("found no " + what + " in " + patience.toSeconds() + " s");
+      add("timed out waiting for: " + what + " (after " + patience.toSeconds() + " s)");
     }
     return became;
   }

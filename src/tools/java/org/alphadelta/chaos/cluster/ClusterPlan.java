@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Parameters of a run against one clustered validator.
+ * The parameters of a run against one clustered validator.
  *
- * @param faults of which each comes once before any comes again
- * @param pause how long a paused machine stands still
- * @param transfers whether some are sent; each makes a block before the interval is over
+ * @param faults the faults to inject; each occurs once before any is repeated
+ * @param pause how long a paused machine stays suspended
+ * @param transfers whether to send transfers, which trigger blocks before the block interval ends
  */
 record ClusterPlan(
     int rounds,
@@ -26,7 +26,7 @@ record ClusterPlan(
     faults = List.copyOf(faults);
   }
 
-  /** The faults of all rounds. */
+  /** Returns the fault of each round. */
   List<MachineFault> order() {
     Random random = new Random(seed);
     List<MachineFault> order = new ArrayList<>();
@@ -38,7 +38,7 @@ record ClusterPlan(
     return order.subList(0, rounds);
   }
 
-  /** The command line that repeats it, apart from this machine's scheduling. */
+  /** Returns the command line that repeats this run, apart from thread scheduling. */
   String repeat() {
     return "./adn chaos cluster --rounds "
         + rounds

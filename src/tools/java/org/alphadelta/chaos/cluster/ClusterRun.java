@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
+import org.alphadelta.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.Ed25519;
@@ -22,8 +23,9 @@ import org.alphadelta.harness.SignatureRegistry;
 import org.alphadelta.harness.TransferLoad;
 
 /**
- * Brings one fault after another upon a validator on several machines, and each time waits for its
- * next vote and for the return of every machine. What it signs is recorded outside of it.
+ * Injects one fault after another into a clustered validator. After each, it waits for the
+ * validator's next vote and for every machine to recover. An independent peer records all
+ * signatures.
  */
 final class ClusterRun {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -32,15 +34,15 @@ final class ClusterRun {
   private static final long HEIGHTS_NAMED = 10;
 
   private final ClusterPlan plan;
-  private final Consumer<String> talk;
+  private final Consumer<String> log;
   private final ClusterFindings findings = new ClusterFindings(PATIENCE);
   private final ReportedBlocks reported = new ReportedBlocks();
   private final List<MachineFault> done = new ArrayList<>();
   private final List<Long> takeovers = new ArrayList<>();
 
-  ClusterRun(ClusterPlan plan, Consumer<String> talk) {
+  ClusterRun(ClusterPlan plan, Consumer<String> log) {
     this.plan = plan;
-    this.talk = talk;
+    this.log = log;
   }
 
   ClusterVerdict run() throws IOException {
@@ -73,7 +75,7 @@ final class ClusterRun {
     }
     int evidence = evidence(cluster);
     cluster.stop();
-    talk.accept("stopped; reading the homes");
+    log.accept("all nodes stopped; auditing their homes");
     HomeAudit audit =
         new HomeAudit(network.pair(), network.directory().resolve("audit"), Ed25519.verifier());
     audit.run(cluster.nodes(), reported, signatures);
@@ -81,7 +83,7 @@ final class ClusterRun {
     audit.lost().forEach(findings::add);
     List<String> doubles = signatures.count().doubles();
     doubles.forEach(findings::add);
-    // A validator on one machine, too, misses a block that the others decide before it has voted.
+    // For comparison: an ordinary validator also misses blocks that are decided before it votes.
     cluster.others().forEach(other -> missed(signatures, other));
     return new ClusterVerdict(
         plan.rounds(),
@@ -116,7 +118,7 @@ final class ClusterRun {
       strike.end().run();
       complete(cluster, recorder);
       done.add(fault);
-      talk.accept(
+      log.accept(
           done.size()
               + "/"
               + plan.rounds()
@@ -128,7 +130,7 @@ final class ClusterRun {
               + next.map(LiveMachine::name).orElse("nobody")
               + " signs after "
               + millis
-              + " ms, all are back after "
+              + " ms, all machines recovered after "
               + millisSince(begin)
               + " ms");
     }
@@ -149,7 +151,7 @@ final class ClusterRun {
 
   private void complete(LiveCluster cluster, Recorder recorder) {
     findings.awaitSeldom(
-        "return of every node",
+        "recovery of every node",
         () ->
             ended(cluster)
                 || cluster.isComplete()
@@ -163,7 +165,7 @@ final class ClusterRun {
               code ->
                   findings.add(
                       node.name()
-                          + " ended by itself with exit code "
+                          + " exited unexpectedly with exit code "
                           + code
                           + ": "
                           + cluster.network().log(node)));
@@ -181,11 +183,12 @@ final class ClusterRun {
         () -> cluster.nodes().stream().allMatch(n -> n.height(ChainKind.ALPHA) >= last));
   }
 
-  /** What the other validators have against anybody. */
+  /** Returns the largest number of offences that any other validator has evidence of. */
   private int evidence(LiveCluster cluster) {
     int most = 0;
     for (LiveMember other : cluster.others()) {
-      int found = other.ask("/v1/evidence").map(a -> a.path("evidence").size()).orElse(0);
+      int found =
+          other.ask("/v1/evidence", EvidenceJson.class).map(a -> a.evidence().size()).orElse(0);
       if (found > 0) {
         findings.add(other.name() + " has evidence of " + found + " double signatures");
       }
@@ -194,7 +197,7 @@ final class ClusterRun {
     return most;
   }
 
-  /** Tells and counts the heights without a vote between a validator's first and last one. */
+  /** Logs and counts the heights that a validator missed between its first and last vote. */
   private long missed(SignatureRegistry signatures, LiveMember validator) {
     List<String> missed = new ArrayList<>();
     for (ChainKind kind : ChainKind.values()) {
@@ -205,7 +208,7 @@ final class ClusterRun {
             .forEach(height -> missed.add(kind + " " + height));
       }
     }
-    talk.accept(
+    log.accept(
         "heights without a vote of "
             + validator.name()
             + ": "

@@ -6,13 +6,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Result of a run against one clustered validator.
+ * The result of a run against one clustered validator.
  *
- * @param faults of the rounds that were run
+ * @param faults the faults of the completed rounds
  * @param takeovers milliseconds from each fault to the first vote of another machine
- * @param missedHeights of both chains, that the others decided without any vote of the validator
- * @param resumed whether every machine came back and both chains went on
- * @param problems every violation, as a sentence
+ * @param missedHeights heights on both chains that were decided without the validator's vote
+ * @param resumed whether every machine recovered and the chains advanced
+ * @param problems one sentence per violation
  */
 record ClusterVerdict(
     int planned,

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SmallDisk;
@@ -24,17 +24,20 @@ import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * A network of four real validators, the first of which runs on three machines with a PostgreSQL.
- * The others agree without it, so that nothing waits for it and nothing hides what it signs.
+ * A network of four real validators, the first of which runs on three machines with PostgreSQL. The
+ * other three are a quorum, so the chains continue while the clustered validator is down.
  */
 final class LiveCluster implements AutoCloseable {
   private static final int VALIDATORS = 4;
   private static final List<String> MACHINES = List.of("v1", "v1b", "v1c");
 
-  /** Nobody listens there: nodes find each other by configuration alone, and so by relays. */
+  /**
+   * An advertised address where nothing listens, so nodes connect only through the configured
+   * relays.
+   */
   private static final String NOWHERE = "127.0.0.2";
 
-  /** Blocks that a node may be behind and still count as following. */
+  /** The number of blocks that a node may lag and still count as in sync. */
   private static final long BEHIND = 2;
 
   private final LiveNetwork network;
@@ -77,7 +80,7 @@ final class LiveCluster implements AutoCloseable {
       set(member, "adn.disk.warn-below-mib", "64");
       Relay fromMachines = listen(member);
       if (member.equals(first)) {
-        adn("cluster", "migrate", "--home", first.home());
+        ProposedUpgrade.adn("cluster", "migrate", "--home", first.home());
       } else {
         Path key = Path.of("keys", "cluster.key");
         Files.copy(
@@ -101,7 +104,7 @@ final class LiveCluster implements AutoCloseable {
     }
   }
 
-  /** Each machine has an address of its own, by which a relay knows who speaks. */
+  /** Gives the machine its own address, by which relays identify its connections. */
   private Relay listen(LiveMember member) {
     String host = "127.0.1." + (machines.size() + 1);
     int port = Ports.free(1, 7 * member.p2pPort()).getFirst();
@@ -112,7 +115,7 @@ final class LiveCluster implements AutoCloseable {
     return relay;
   }
 
-  /** The home of another machine of the same validator. */
+  /** Creates the home of another machine of the same validator. */
   private LiveMember copy(LiveMember first, String name) throws IOException {
     Path keys = first.home().resolve("keys");
     LiveMember made =
@@ -123,11 +126,11 @@ final class LiveCluster implements AutoCloseable {
         StandardCopyOption.REPLACE_EXISTING,
         StandardCopyOption.COPY_ATTRIBUTES);
     Path genesis = network.directory().resolve("genesis").resolve("genesis.pair");
-    adn("genesis", "import", genesis, "--home", made.home());
+    ProposedUpgrade.adn("genesis", "import", genesis, "--home", made.home());
     return LiveMember.of(name, made.home(), made.p2pPort(), made.restPort(), first.address());
   }
 
-  /** A copy of a machine's home from before its first start. */
+  /** Returns the path of a copy of a machine's home from before its first start. */
   static Path spare(LiveMember member) {
     return member.home().resolveSibling(member.name() + ".spare");
   }
@@ -139,7 +142,7 @@ final class LiveCluster implements AutoCloseable {
     set(member, "adn.p2p.advertised-host", NOWHERE);
   }
 
-  /** The last line with a key counts. */
+  /** Appends a setting to the configuration, where it overrides earlier lines. */
   static void set(LiveMember member, String key, String value) {
     try {
       Files.writeString(
@@ -151,15 +154,11 @@ final class LiveCluster implements AutoCloseable {
     }
   }
 
-  static void adn(Object... arguments) {
-    OperatorCommands.json(Stream.of(arguments).map(String::valueOf).toList());
-  }
-
   LiveNetwork network() {
     return network;
   }
 
-  /** The validators that have one machine. */
+  /** Returns the validators that are not clustered. */
   List<LiveMember> others() {
     return network.members().subList(1, VALIDATORS);
   }
@@ -177,7 +176,7 @@ final class LiveCluster implements AutoCloseable {
     network.start(machine.member(), machine.environment());
   }
 
-  /** The machine that signs, as the database says it. */
+  /** Returns the machine that holds the seat (the right to sign), according to the database. */
   Optional<LiveMachine> holder() {
     String name = database.sql("adn", "-c", "SELECT holder FROM adn.seat");
     return machines.stream().filter(machine -> machine.name().equals(name)).findFirst();
@@ -191,7 +190,7 @@ final class LiveCluster implements AutoCloseable {
     return database;
   }
 
-  /** Another server has taken the place of the database, as an operator's failover arranges it. */
+  /** Redirects all machines to another database server, as a failover would. */
   void useInstead(Postgres server) {
     Postgres before = database;
     database = server;
@@ -199,12 +198,12 @@ final class LiveCluster implements AutoCloseable {
     before.close();
   }
 
-  /** The newest Alpha height of the validators that have one machine. */
+  /** Returns the highest Alpha height among the validators that are not clustered. */
   long height() {
     return others().stream().mapToLong(other -> other.height(ChainKind.ALPHA)).max().orElse(0);
   }
 
-  /** Whether every node runs and follows both chains. */
+  /** Returns whether every node is running and in sync on both chains. */
   boolean isComplete() {
     for (ChainKind kind : ChainKind.values()) {
       List<Long> heights = nodes().stream().map(node -> node.height(kind)).toList();
@@ -216,7 +215,7 @@ final class LiveCluster implements AutoCloseable {
     return true;
   }
 
-  /** Ends all nodes in order; homes stay readable. */
+  /** Stops all nodes gracefully and keeps their homes. */
   void stop() {
     network.stop(nodes());
   }

@@ -9,9 +9,8 @@ import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SmallDisk;
 
 /**
- * One machine of a clustered validator: its node, and everything around it that may fail. Whatever
- * it says to the database and to the other validators, and whatever the other machines say to it,
- * goes through these relays.
+ * One machine of a clustered validator: its node and the parts around it that can fail. Its
+ * connections to the database, to other validators and from other machines all pass through relays.
  */
 record LiveMachine(
     LiveMember member,
@@ -32,7 +31,7 @@ record LiveMachine(
     return clock.map(SettableClock::environment).orElse(Map.of());
   }
 
-  /** Of a machine that has ended. */
+  /** Releases the relays and the disk. The node must have exited. */
   void close() {
     toDatabase.close();
     fromMachines.close();

@@ -7,15 +7,18 @@ import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SystemCommand;
 
-/** What may happen to a validator on several machines. The holder is the machine that signs. */
+/**
+ * The faults that can be injected into a clustered validator. The holder is the machine that holds
+ * the seat (the exclusive right to sign).
+ */
 enum MachineFault {
   /** The holder is killed. */
   KILL,
-  /** The holder stands still, and goes on as if nothing had happened. */
+  /** The holder is suspended and later resumes, unaware of the gap. */
   PAUSE,
-  /** The holder does not reach the database; the validators do. */
+  /** The holder cannot reach the database, but still reaches the other validators. */
   DATABASE_CUT,
-  /** The holder does not reach any other validator; the database does. */
+  /** The holder cannot reach any other validator, but still reaches the database. */
   PEERS_CUT,
   /** The holder and the other machines do not reach each other. */
   MACHINES_CUT,
@@ -25,39 +28,39 @@ enum MachineFault {
   DATABASE_RESTORE,
   /** The database is replaced by a standby, which lacks the last signatures. */
   FAILOVER,
-  /** The same, and the holder is lost with it: no running machine knows what was signed. */
+  /** A failover in which the holder also dies, so no running machine knows the last signatures. */
   HOLDER_AND_PRIMARY,
-  /** The disk of the database goes back to a snapshot, with the same identifier and timeline. */
+  /** The database's disk is rolled back to a snapshot with the same identifier and timeline. */
   DISK_SNAPSHOT,
-  /** The standby that has to confirm every write is away. */
+  /** The synchronous standby is unavailable, so no write can commit. */
   STANDBY_LOST,
-  /** A standby is promoted beside the primary, and one machine is led to it. */
+  /** A standby is promoted while the primary still runs, and one machine is redirected to it. */
   TWO_PRIMARIES,
-  /** A connection pooler comes between the holder and the database. */
+  /** A connection pooler is placed between the holder and the database. */
   POOLER,
   /** The wall clock of the holder is an hour off. */
   CLOCK,
   /** The disk of the holder is full. */
   FULL_DISK,
-  /** A copy of the holder's home is started beside it. */
+  /** A second node is started from a copy of the holder's home. */
   SECOND_START,
   /** An operator moves the seat. */
   MOVE,
   /** An operator stops the holder and starts it again. */
   RESTART;
 
-  /** What this computer lacks for it. */
+  /** Returns the prerequisite of this fault that this computer lacks, if any. */
   Optional<String> lacks() {
     return switch (this) {
       case POOLER -> Optional.of("PgBouncer").filter(x -> !Files.exists(PgBouncer.PROGRAM));
       case CLOCK -> Optional.of("faketime").filter(x -> SettableClock.installed().isEmpty());
       case FULL_DISK ->
-          Optional.of("the right to mount a small disk").filter(x -> !SystemCommand.isRoot());
+          Optional.of("root, to mount a small disk").filter(x -> !SystemCommand.isRoot());
       default -> Optional.empty();
     };
   }
 
-  /** As an option's value: {@code database-cut}. */
+  /** Returns the name used on the command line, such as {@code database-cut}. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

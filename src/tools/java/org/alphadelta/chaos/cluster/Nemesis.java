@@ -16,25 +16,26 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SmallDisk;
 import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.VictimHome;
 
-/** Brings faults upon a clustered validator, and takes them away again. */
+/** Injects faults into a clustered validator and removes them again. */
 final class Nemesis {
-  /** So that a database which is replaced lacks signatures. */
-  private static final long BLOCKS_FORGOTTEN = 3;
+  /** The number of blocks to wait so that a rolled-back database lacks signatures. */
+  private static final long BLOCKS_ROLLED_BACK = 3;
 
   private static final long BLOCKS_WITH_WRONG_CLOCK = 5;
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /** What was sent before a fault has arrived. */
-  private static final Duration UNDER_WAY = Duration.ofMillis(200);
+  /** The time for messages that were sent before a fault to arrive. */
+  private static final Duration IN_FLIGHT = Duration.ofMillis(200);
 
   private static final String GIVEN_UP = "has given up the seat";
-  private static final String PUT_OUT = "is out of the cluster of machines";
+  private static final String DROPPED_OUT = "has dropped out of its cluster";
 
   private final LiveCluster cluster;
   private final ClusterFindings findings;
@@ -42,7 +43,10 @@ final class Nemesis {
   private final Duration pause;
   private final LongSupplier signed;
 
-  /** {@code signed}: the newest Alpha height at which the validator was seen to sign. */
+  /**
+   * Creates a nemesis. {@code signed} supplies the newest Alpha height at which the validator was
+   * seen to sign.
+   */
   Nemesis(
       LiveCluster cluster,
       ClusterFindings findings,
@@ -57,14 +61,14 @@ final class Nemesis {
   }
 
   /**
-   * A fault in force.
+   * An active fault.
    *
-   * @param since from when on another machine could know of it, by {@link System#nanoTime}
-   * @param end takes it away
+   * @param since the {@link System#nanoTime} from which another machine could detect it
+   * @param end removes the fault
    */
   record Strike(long since, Runnable end) {}
 
-  /** Returns when the fault is in force, and what was signed before has been seen. */
+  /** Injects a fault, and returns once earlier signatures have had time to arrive. */
   Strike strike(MachineFault fault, LiveMachine holder) {
     Strike strike =
         switch (fault) {
@@ -87,7 +91,7 @@ final class Nemesis {
           case FULL_DISK -> fillDisk(holder);
           case SECOND_START -> startAgain(holder);
         };
-    sleep(UNDER_WAY);
+    sleep(IN_FLIGHT);
     return strike;
   }
 
@@ -120,7 +124,10 @@ final class Nemesis {
     return now(() -> ways.forEach(Relay::heal));
   }
 
-  /** The database has no reason to take the seat from it: the coordinator has to. */
+  /**
+   * Cuts the holder off from its peers. The database sees no fault, so the coordinator must move
+   * the seat.
+   */
   private Strike cutPeers(LiveMachine holder) {
     Strike strike = cut(holder.toPeers());
     awaitGone(holder);
@@ -129,7 +136,8 @@ final class Nemesis {
 
   private void awaitGone(LiveMachine holder) {
     findings.await(
-        "end of the seat of " + holder.name(), () -> !cluster.holder().equals(Optional.of(holder)));
+        "release of the seat by " + holder.name(),
+        () -> !cluster.holder().equals(Optional.of(holder)));
   }
 
   private Strike restart() {
@@ -142,7 +150,7 @@ final class Nemesis {
     save.accept(cluster.database());
     long saved = cluster.height();
     findings.await("signature after the copy", () -> signed.getAsLong() > saved + 1);
-    awaitBlocks(BLOCKS_FORGOTTEN);
+    awaitBlocks(BLOCKS_ROLLED_BACK);
     cluster.database().restore();
     return now(() -> {});
   }
@@ -151,7 +159,7 @@ final class Nemesis {
     try (Relay way = Relay.to(cluster.database().port())) {
       Postgres standby = cluster.database().standby(way.port());
       way.cut();
-      awaitBlocks(BLOCKS_FORGOTTEN);
+      awaitBlocks(BLOCKS_ROLLED_BACK);
       lost.forEach(machine -> cluster.network().kill(machine.member()));
       cluster.database().kill();
       standby.promote();
@@ -162,15 +170,19 @@ final class Nemesis {
     }
   }
 
-  /** The resolver puts the holder out of the cluster; it signs on, and is taken in again. */
+  /**
+   * Partitions the machines. The split-brain resolver removes the holder, which keeps signing and
+   * later rejoins.
+   */
   private Strike cutMachines(LiveMachine holder) {
     awaitJoined();
-    long before = timesSaid(holder, PUT_OUT);
+    long before = timesLogged(holder, DROPPED_OUT);
     cluster
         .machines()
         .forEach(machine -> machine.fromMachines().cutFrom(holder.fromMachines().host()));
     holder.fromMachines().cut();
-    findings.await("machine outside of the cluster", () -> timesSaid(holder, PUT_OUT) > before);
+    findings.await(
+        "removal of the holder from the cluster", () -> timesLogged(holder, DROPPED_OUT) > before);
     return now(
         () -> {
           cluster.machines().forEach(machine -> machine.fromMachines().heal());
@@ -178,7 +190,7 @@ final class Nemesis {
         });
   }
 
-  private long timesSaid(LiveMachine machine, String words) {
+  private long timesLogged(LiveMachine machine, String words) {
     try (Stream<String> lines = Files.lines(cluster.network().log(machine.member()))) {
       return lines.filter(line -> line.contains(words)).count();
     } catch (IOException e) {
@@ -206,7 +218,7 @@ final class Nemesis {
       misled.toDatabase().redirect(second.port());
       for (LiveMachine machine : cluster.machines()) {
         findings.await(
-            "word of two primaries from " + machine.name(),
+            "warning about two primaries from " + machine.name(),
             () -> machine.member().status().toString().contains("two database servers"));
       }
       awaitSilence("with two primaries");
@@ -220,23 +232,24 @@ final class Nemesis {
   private void awaitSilence(String when) {
     findings.await(
         "end of signatures " + when,
-        () -> cluster.height() > signed.getAsLong() + BLOCKS_FORGOTTEN);
+        () -> cluster.height() > signed.getAsLong() + BLOCKS_ROLLED_BACK);
   }
 
   private Strike move(LiveMachine holder) {
     Strike typed = now(() -> {});
-    LiveCluster.adn(
+    ProposedUpgrade.adn(
         "cluster", "seat", "move", other(holder).name(), "--home", holder.member().home());
     return typed;
   }
 
   private Strike stop(LiveMachine holder) {
-    // Asking the database takes a process each time, and the processors from the next holder.
-    long before = timesSaid(holder, GIVEN_UP);
+    // Read the log, because each database query starts a process and slows down the next holder.
+    long before = timesLogged(holder, GIVEN_UP);
     signal("TERM", holder);
     findings.await(
-        "end of the seat of " + holder.name(),
-        () -> timesSaid(holder, GIVEN_UP) > before || !cluster.network().isAlive(holder.member()));
+        "release of the seat by " + holder.name(),
+        () ->
+            timesLogged(holder, GIVEN_UP) > before || !cluster.network().isAlive(holder.member()));
     return now(
         () -> {
           cluster.network().stop(List.of(holder.member()));
@@ -286,7 +299,7 @@ final class Nemesis {
         });
   }
 
-  /** From a copy of the whole machine as it was in the beginning, with other addresses. */
+  /** Starts a second node from the holder's initial home, on other ports. */
   private Strike startAgain(LiveMachine holder) {
     LiveMember first = holder.member();
     String name = first.name() + "-again" + random.nextInt(Integer.MAX_VALUE);
@@ -305,11 +318,11 @@ final class Nemesis {
 
   private void awaitEnd(LiveMember member, int exitCode) {
     if (findings.await(
-            "end of " + member.name(), () -> cluster.network().exitCode(member).isPresent())
+            "exit of " + member.name(), () -> cluster.network().exitCode(member).isPresent())
         && cluster.network().exitCode(member).orElseThrow() != exitCode) {
       findings.add(
           member.name()
-              + " ended with exit code "
+              + " exited with code "
               + cluster.network().exitCode(member).orElseThrow()
               + ", expected "
               + exitCode

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.chain.ChainKind;
@@ -56,7 +55,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   }
 
   private static Optional<StatusJson> statusOf(LiveMember node) {
-    return node.status().map(json -> Json.read(json, StatusJson.class));
+    return node.status();
   }
 
   private static long height(StatusJson status, ChainKind kind) {

@@ -12,35 +12,37 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code adn chaos kill}: kills real processes, again and again. */
+/** {@code adn chaos kill}: repeatedly kills the processes of real validators. */
 @Command(
     name = "kill",
     description =
-        "Kills validators of a real network under load, and checks that nobody signs twice and"
-            + " nothing is lost.",
+        "Kill validators of a real network under load, and check that none signs "
+            + "twice or loses a block.",
     mixinStandardHelpOptions = true)
 public final class KillCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--kills",
-      description = "How many (default ${DEFAULT-VALUE}).",
+      description = "Number of kills (default: ${DEFAULT-VALUE}).",
       defaultValue = "100")
   private int kills;
 
   @Option(
       names = "--validators",
-      description = "Of how many (default ${DEFAULT-VALUE}).",
+      description = "Number of validators (default: ${DEFAULT-VALUE}).",
       defaultValue = "4")
   private int validators;
 
   @Option(
       names = "--block-interval-ms",
-      description = "Pause before an empty block (default ${DEFAULT-VALUE}).",
+      description = "Time to wait before an empty block (default: ${DEFAULT-VALUE}).",
       defaultValue = "150")
   private long blockInterval;
 
-  @Option(names = "--seed", description = "Chooses who is killed and when (default: any).")
+  @Option(
+      names = "--seed",
+      description = "Seed that chooses which validators are killed and when (default: random).")
   private Optional<Long> seed = Optional.empty();
 
   @Mixin private final HomesOption homes = new HomesOption();
@@ -50,7 +52,7 @@ public final class KillCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (kills < 1 || validators < KillPlan.FEWEST_VALIDATORS || blockInterval < 1) {
-      say("--kills: expected 1 or more; --validators: 4 or more; --block-interval-ms: 1 or more");
+      say("--kills and --block-interval-ms must be at least 1, and --validators at least 4.");
       return 2;
     }
     KillPlan plan =

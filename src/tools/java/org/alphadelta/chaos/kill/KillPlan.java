@@ -2,10 +2,7 @@ package org.alphadelta.chaos.kill;
 
 import java.nio.file.Path;
 
-/**
- * Parameters of a kill run: kills, validators, seed, block interval, and the directory of the
- * homes.
- */
+/** The parameters of a kill run. {@code directory} receives the homes and logs. */
 public record KillPlan(
     int kills, int validators, long seed, long blockIntervalMillis, Path directory) {
   static final int FEWEST_VALIDATORS = 4;
@@ -25,7 +22,7 @@ public record KillPlan(
     }
   }
 
-  /** The command line that repeats it, apart from this machine's scheduling. */
+  /** Returns the command line that repeats this run, apart from thread scheduling. */
   public String repeat() {
     return "./adn chaos kill --kills "
         + kills

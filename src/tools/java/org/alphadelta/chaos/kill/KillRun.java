@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.kill;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.core.Hash;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.harness.HomeAudit;
@@ -26,11 +25,11 @@ import org.alphadelta.harness.TransferLoad;
 import org.alphadelta.harness.Waiting;
 
 /**
- * Kills random validators of a running network under load, one or two at a time, and restarts each
- * at once; then checks the recorder and the disks. Often the next are killed while the last are
- * still starting, so that a quorum is missing again and again; from time to time all must return
- * and both chains advance at each of them. Only kills of validators that had answered since their
- * start are counted.
+ * Kills random validators of a network under load, one or two at a time, and restarts each at once.
+ * Afterwards it checks the recorded signatures and the disks.
+ *
+ * <p>The next kill often comes while earlier victims are still starting, so the network repeatedly
+ * loses its quorum. A kill counts only if the validator had responded since its start.
  */
 public final class KillRun {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
@@ -38,28 +37,28 @@ public final class KillRun {
   private static final int MOST_BLOCKS_BETWEEN = 3;
   private static final long TRANSFER_PAUSE_MILLIS = 100;
 
-  /** One in this many strikes kills two validators at once. */
+  /** One in this many rounds kills two validators at once. */
   private static final int PAIR_IN = 4;
 
-  /** One in this many strikes also kills a validator that is still starting. */
+  /** One in this many rounds also kills a validator that is still starting. */
   private static final int EARLY_IN = 6;
 
-  /** After this many kills all validators must be up and both chains advance. */
+  /** After this many kills, all validators must be running and both chains must advance. */
   private static final int PROOF_EVERY = 25;
 
   private final KillPlan plan;
-  private final Consumer<String> talk;
+  private final Consumer<String> log;
   private final Random random;
   private final ReportedBlocks reported = new ReportedBlocks();
   private final List<String> problems = new ArrayList<>();
-  private final Set<LiveMember> answering = new HashSet<>();
+  private final Set<LiveMember> responding = new HashSet<>();
   private int kills;
   private int earlyKills;
   private int resumptions;
 
-  public KillRun(KillPlan plan, Consumer<String> talk) {
+  public KillRun(KillPlan plan, Consumer<String> log) {
     this.plan = plan;
-    this.talk = talk;
+    this.log = log;
     this.random = new Random(plan.seed());
   }
 
@@ -89,7 +88,7 @@ public final class KillRun {
       transfers = load.accepted();
     }
     network.stop(network.members());
-    talk.accept("stopped; reading the homes");
+    log.accept("all nodes stopped; auditing their homes");
     HomeAudit audit =
         new HomeAudit(network.pair(), network.directory().resolve("audit"), Ed25519.verifier());
     audit.run(network.members(), reported, signatures);
@@ -124,20 +123,23 @@ public final class KillRun {
     recorder.listenTo(network.members());
     awaitTrue(
         "two blocks on both chains at all validators",
-        () -> network.members().stream().allMatch(m -> look(m, 2)));
-    talk.accept(network.members().size() + " validators agree; killing " + plan.kills());
+        () -> network.members().stream().allMatch(m -> poll(m, 2)));
+    log.accept(
+        network.members().size()
+            + " validators have reached consensus; planned kills: "
+            + plan.kills());
   }
 
   private void storm(LiveNetwork network, Recorder recorder) {
-    answering.addAll(network.members());
+    responding.addAll(network.members());
     int proven = 0;
     while (kills < plan.kills() && problems.isEmpty()) {
       strike(network);
-      noticeEnds(network);
+      reportExits(network);
       if (kills - proven >= PROOF_EVERY && kills < plan.kills() && problems.isEmpty()) {
         resumes(network, recorder);
         proven = kills;
-        talk.accept(
+        log.accept(
             kills
                 + " kills, alpha "
                 + reported.highest(ChainKind.ALPHA)
@@ -148,10 +150,10 @@ public final class KillRun {
   }
 
   private void strike(LiveNetwork network) {
-    awaitTrue("a validator that answers", () -> look(network) || anyOver(network));
-    List<LiveMember> running = shuffled(network.members().stream().filter(answering::contains));
+    awaitTrue("a validator that responds", () -> poll(network) || anyExited(network));
+    List<LiveMember> running = shuffled(network.members().stream().filter(responding::contains));
     List<LiveMember> starting =
-        shuffled(network.members().stream().filter(m -> !answering.contains(m)));
+        shuffled(network.members().stream().filter(m -> !responding.contains(m)));
     int most = random.nextInt(PAIR_IN) == 0 ? 2 : 1;
     List<LiveMember> victims = new ArrayList<>(running.subList(0, Math.min(most, running.size())));
     kills += victims.size();
@@ -160,9 +162,9 @@ public final class KillRun {
       earlyKills++;
     }
     victims.forEach(network::kill);
-    victims.forEach(answering::remove);
+    victims.forEach(responding::remove);
     victims.stream().filter(v -> problems.isEmpty()).forEach(network::start);
-    goOn(network, victims);
+    awaitProgress(network, victims);
   }
 
   private List<LiveMember> shuffled(Stream<LiveMember> some) {
@@ -171,34 +173,31 @@ public final class KillRun {
     return shuffled;
   }
 
-  /** Records which validators are up again; whether any is. */
-  private boolean look(LiveNetwork network) {
+  /** Records which validators respond again, and returns whether any does. */
+  private boolean poll(LiveNetwork network) {
     network.members().stream()
-        .filter(m -> !answering.contains(m))
-        .filter(m -> look(m, 0))
-        .forEach(answering::add);
-    return !answering.isEmpty();
+        .filter(m -> !responding.contains(m))
+        .filter(m -> poll(m, 0))
+        .forEach(responding::add);
+    return !responding.isEmpty();
   }
 
-  /**
-   * Waits until the killed validators are up, or until some blocks passed while they may still be
-   * starting.
-   */
-  private void goOn(LiveNetwork network, List<LiveMember> victims) {
+  /** Waits, at random, either until the killed validators respond or for a few blocks. */
+  private void awaitProgress(LiveNetwork network, List<LiveMember> victims) {
     ChainKind kind = random.nextBoolean() ? ChainKind.ALPHA : ChainKind.DELTA;
     long wanted = reported.highest(kind) + 1 + random.nextInt(MOST_BLOCKS_BETWEEN);
     if (random.nextInt(3) == 0) {
       awaitTrue(
-          "an answer of the killed",
-          () -> look(network) && answering.containsAll(victims) || anyOver(network));
+          "a response from the killed validators",
+          () -> poll(network) && responding.containsAll(victims) || anyExited(network));
     } else {
       awaitTrue(
-          kind + " block " + wanted, () -> reported.highest(kind) >= wanted || anyOver(network));
+          kind + " block " + wanted, () -> reported.highest(kind) >= wanted || anyExited(network));
     }
   }
 
-  /** Reports a node that ended although this run did not end it. */
-  private void noticeEnds(LiveNetwork network) {
+  /** Reports every node that exited unexpectedly. */
+  private void reportExits(LiveNetwork network) {
     for (LiveMember member : network.members()) {
       network
           .exitCode(member)
@@ -206,21 +205,21 @@ public final class KillRun {
               code ->
                   problems.add(
                       member.name()
-                          + " ended by itself with exit code "
+                          + " exited unexpectedly with exit code "
                           + code
                           + ", see "
                           + network.log(member)));
     }
   }
 
-  private static boolean anyOver(LiveNetwork network) {
+  private static boolean anyExited(LiveNetwork network) {
     return network.members().stream().anyMatch(m -> network.exitCode(m).isPresent());
   }
 
   private boolean resumes(LiveNetwork network, Recorder recorder) {
     awaitTrue(
-        "an answer of all validators",
-        () -> network.members().stream().allMatch(m -> look(m, 1)) || anyOver(network));
+        "a response from all validators",
+        () -> network.members().stream().allMatch(m -> poll(m, 1)) || anyExited(network));
     long alpha = reported.highest(ChainKind.ALPHA) + BLOCKS_AFTERWARDS;
     long delta = reported.highest(ChainKind.DELTA) + BLOCKS_AFTERWARDS;
     awaitTrue(
@@ -229,16 +228,17 @@ public final class KillRun {
             network.members().stream()
                     .allMatch(
                         m ->
-                            look(m, 1)
+                            poll(m, 1)
                                 && m.height(ChainKind.ALPHA) >= alpha
                                 && m.height(ChainKind.DELTA) >= delta)
-                || anyOver(network));
+                || anyExited(network));
     awaitTrue(
-        "the recorder at all validators", () -> recorder.connected() == network.members().size());
-    noticeEnds(network);
+        "the recorder's connection to all validators",
+        () -> recorder.connected() == network.members().size());
+    reportExits(network);
     if (problems.isEmpty()) {
       resumptions++;
-      answering.addAll(network.members());
+      responding.addAll(network.members());
     }
     return problems.isEmpty();
   }
@@ -247,7 +247,7 @@ public final class KillRun {
    * Queries a node, records the heads it reports, and returns whether both chains have reached the
    * height.
    */
-  private boolean look(LiveMember member, long height) {
+  private boolean poll(LiveMember member, long height) {
     return member
         .status()
         .filter(
@@ -263,10 +263,10 @@ public final class KillRun {
         .isPresent();
   }
 
-  private long head(LiveMember member, ChainKind kind, JsonNode chain) {
-    long height = chain.path("height").asLong(-1);
+  private long head(LiveMember member, ChainKind kind, ChainStatusJson chain) {
+    long height = chain.height();
     if (height >= 1) {
-      reported.report(kind, height, Hash.ofHex(chain.path("head_hash").asText()), member.name());
+      reported.report(kind, height, chain.headHash(), member.name());
     }
     return height;
   }
@@ -274,7 +274,13 @@ public final class KillRun {
   private void awaitTrue(String what, java.util.function.BooleanSupplier condition) {
     if (!Waiting.until(PATIENCE, condition)) {
       problems.add(
-          "found no " + what + " in " + PATIENCE.toSeconds() + " s after " + kills + " kills");
+          "timed out waiting for: "
+              + what
+              + " (after "
+              + PATIENCE.toSeconds()
+              + " s and "
+              + kills
+              + " kills)");
     }
   }
 }

@@ -9,9 +9,12 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.SignatureRegistry;
 
 /**
- * Result of a kill run. {@code kills} counts validators that had answered since their start, {@code
- * earlyKills} the others; {@code resumptions}: how often all validators returned and both chains
- * advanced at each. {@code problems} holds every violation, as a sentence.
+ * The result of a kill run.
+ *
+ * @param kills kills of validators that had responded since their start
+ * @param earlyKills kills of validators that were still starting
+ * @param resumptions how often all validators came back and both chains advanced on each
+ * @param problems one sentence per violation
  */
 public record KillVerdict(
     KillPlan plan,
@@ -36,7 +39,7 @@ public record KillVerdict(
     problems = List.copyOf(problems);
   }
 
-  /** Whether enough was observed and there is no problem. */
+  /** Returns whether enough was observed and no problem was found. */
   public boolean ok() {
     return kills >= plan.kills()
         && resumed

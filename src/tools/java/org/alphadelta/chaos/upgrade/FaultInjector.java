@@ -18,12 +18,12 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Hears every change of a file and every event of a node that it lives in. It writes each {@link
- * FaultPoint} to a file, or injects one fault at one of them: it ends the process, or lets the
- * operation fail until its mark is deleted.
+ * Intercepts every file change and journal event inside a node's process. Without a plan, it writes
+ * each {@link FaultPoint} to a file. With a plan, it injects one fault at one point: it halts the
+ * process, or fails the operation until the marker file is deleted.
  */
 final class FaultInjector {
-  /** As of a process that was killed. */
+  /** The exit code of a process that received SIGKILL. */
   static final int KILLED = 137;
 
   private static final Set<String> READING =
@@ -32,10 +32,10 @@ final class FaultInjector {
   private static final String PACKAGE = "org.alphadelta.";
   private static final String ANCHOR = "signing/journal.anchor";
 
-  /** A planned fault; its mark exists from the moment it is injected until its cause is gone. */
+  /** A planned fault. The marker file {@code mark} exists while the fault is active. */
   record Plan(InjectedFault fault, FaultPoint point, Path mark) {}
 
-  /** Where the parameter files are as they were before the fault with this mark. */
+  /** Returns the directory that receives the parameter files which this fault removes. */
   static Path backup(Path mark) {
     return mark.resolveSibling(mark.getFileName() + ".params");
   }
@@ -46,7 +46,7 @@ final class FaultInjector {
   private final Map<FaultPoint, Integer> counts = new HashMap<>();
   private final IntConsumer stepBegins;
 
-  /** Actors whose last point has not ended a step. */
+  /** The actors that are in the middle of a step. */
   private final Set<String> withinStep = new HashSet<>();
 
   private int passed;
@@ -54,10 +54,11 @@ final class FaultInjector {
   private volatile boolean persisting;
 
   /**
-   * An injector for one process.
+   * Creates the injector of one process.
    *
-   * @param points where points are written when there is no plan
-   * @param stepBegins told then, before the first point of an actor's step, how many were passed
+   * @param points the file that receives the points when there is no plan
+   * @param stepBegins called before each step of an actor when there is no plan, with the number of
+   *     points passed so far
    */
   FaultInjector(HomeLayout home, Path points, Optional<Plan> plan, IntConsumer stepBegins) {
     this.stepBegins = stepBegins;
@@ -68,7 +69,7 @@ final class FaultInjector {
 
   void before(String operation, Path path) {
     if (persisting && operation.equals("write") && place(path).equals(ANCHOR)) {
-      // The anchor follows an event as soon as it is durable.
+      // The journal anchor is written as soon as the event is durable.
       end();
     }
     point(operation, place(path)).ifPresent(point -> reached(point, path));
@@ -81,7 +82,7 @@ final class FaultInjector {
         .ifPresent(p -> end());
   }
 
-  /** An event is about to be persisted. */
+  /** Called just before an event is persisted. */
   void persist(String manifest) {
     point(FaultPoint.PERSIST, manifest).ifPresent(point -> reached(point, home.journal()));
   }
@@ -96,7 +97,7 @@ final class FaultInjector {
         : actor(operation).map(actor -> new FaultPoint(actor, operation, place, 0));
   }
 
-  /** The actor at work; empty for those whose operations come with every block. */
+  /** Returns the actor on the call stack, or empty for operations that occur with every block. */
   private static Optional<String> actor(String operation) {
     List<String> classes =
         StackWalker.getInstance()
@@ -127,7 +128,8 @@ final class FaultInjector {
     if (first) {
       injected = true;
       if (planned.fault().losesParameters()) {
-        // Before the mark: whoever sees that one knows which files have to come back.
+        // Move the files before writing the marker, so the backup is complete when the marker
+        // appears.
         parameters(planned.fault() == InjectedFault.PARAMETERS_DAMAGED, backup(planned.mark()));
       }
       note(planned.mark(), counted + "\n");
@@ -164,7 +166,7 @@ final class FaultInjector {
 
   private void parameters(boolean damaged, Path backup) {
     if (!Files.isDirectory(home.parameters())) {
-      return; // none was fetched yet
+      return; // No file has been fetched yet.
     }
     try (Stream<Path> files = Files.list(home.parameters())) {
       Files.createDirectories(backup);

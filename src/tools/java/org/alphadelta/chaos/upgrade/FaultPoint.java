@@ -6,19 +6,19 @@ import java.util.regex.Pattern;
 import org.alphadelta.actor.genesis.GenesisStore;
 
 /**
- * A moment at which a fault can be injected into a node: an actor is about to change a file or to
- * persist an event, for the n-th time since the process began.
+ * A point at which a fault can be injected: an actor is about to change a file or persist an event,
+ * for the n-th time since the process started.
  *
- * @param place a path in the home, or the manifest of an event; hashes and keys are {@code *}, so
- *     that it is the same in every network
+ * @param place a path in the home or an event's manifest, with hashes and keys replaced by {@code
+ *     *} so that it is the same in every network
  */
 public record FaultPoint(String actor, String operation, String place, int occurrence) {
-  /** The operation of an event; all others are methods of a disk. */
+  /** The operation of persisting an event. All other operations are disk methods. */
   static final String PERSIST = "persist";
 
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{8,}|[a-z0-9]{40,}");
 
-  /** What a disk does at this path, without the actor and the occurrence. */
+  /** Returns the path relative to the home, with hashes and keys replaced by {@code *}. */
   static String place(Path home, Path path) {
     Path inside = path.startsWith(home) ? home.relativize(path) : path;
     return HASH.matcher(inside.toString()).replaceAll("*");
@@ -28,7 +28,10 @@ public record FaultPoint(String actor, String operation, String place, int occur
     return operation.equals(PERSIST);
   }
 
-  /** A step ends with its event; one of the genesis store, which has none, with a durable file. */
+  /**
+   * Returns whether this point ends a step. The genesis store has no events, so its steps end with
+   * a durable file.
+   */
   boolean endsStep() {
     return isEvent()
         || (actor.equals(GenesisStore.class.getSimpleName()) && operation.equals("syncDirectory"));
@@ -38,7 +41,7 @@ public record FaultPoint(String actor, String operation, String place, int occur
     return new FaultPoint(actor, operation, place, other);
   }
 
-  /** The inverse of {@link #toString}. */
+  /** Parses the output of {@link #toString}. */
   static FaultPoint parse(String text) {
     List<String> parts = List.of(text.split(" ", -1));
     if (parts.size() != 4) {

@@ -15,22 +15,22 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * {@code adn start} with a {@link FaultInjector} between the node and its disk, and before its
- * journal. Its last argument is the home.
+ * Runs {@code adn start} with a {@link FaultInjector} in front of the node's disk and journal. The
+ * last argument must be the home.
  */
 public final class FaultyNode {
-  /** File that takes the points that the node passes, or the mark of the fault. */
+  /** System property: the file that receives the passed points, or the fault's marker file. */
   static final String FILE = "adn.chaos.file";
 
-  /** The fault; nothing fails without it. */
+  /** System property: the fault to inject. Without it, the points are only recorded. */
   static final String FAULT = "adn.chaos.fault";
 
-  /** The point at which it is injected. */
+  /** System property: the point at which to inject the fault. */
   static final String POINT = "adn.chaos.point";
 
   private FaultyNode() {}
 
-  /** Options of the JVM for a fault that lasts as long as its mark. */
+  /** Returns the JVM options for a fault that lasts as long as its marker file exists. */
   public static List<String> options(InjectedFault fault, FaultPoint point, Path mark) {
     return List.of(
         "-D" + FAULT + "=" + fault, "-D" + POINT + "=" + point, "-D" + FILE + "=" + mark);
@@ -69,7 +69,10 @@ public final class FaultyNode {
         context.actors());
   }
 
-  /** What an event belongs to is asked when it becomes a record, which is persisted at once. */
+  /**
+   * Hooks into the codec's subject function, which the journal calls just before it persists an
+   * event.
+   */
   private static <E extends Canonical> EventCodec<E> announced(
       EventCodec<E> codec, Consumer<String> before) {
     return new EventCodec<>(

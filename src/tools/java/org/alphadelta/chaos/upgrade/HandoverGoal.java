@@ -11,7 +11,10 @@ import org.alphadelta.home.Takeover;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
-/** The only validator has ended with exit code 20, and left a home that mainnet can take over. */
+/**
+ * Reached when the only validator has exited with code 20 and left a home that the mainnet build
+ * can take over.
+ */
 final class HandoverGoal extends TrialGoal {
   private final LiveNetwork network;
   private final LiveMember member;

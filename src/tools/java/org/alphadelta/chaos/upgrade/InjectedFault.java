@@ -3,7 +3,7 @@ package org.alphadelta.chaos.upgrade;
 import java.util.Locale;
 import java.util.Set;
 
-/** What happens to a node at a {@link FaultPoint}. */
+/** The faults that can be injected at a {@link FaultPoint}. */
 public enum InjectedFault {
   KILLED_BEFORE,
   KILLED_AFTER,
@@ -31,14 +31,14 @@ public enum InjectedFault {
     return this == PARAMETERS_GONE || this == PARAMETERS_DAMAGED;
   }
 
-  /** The operating system's words. */
+  /** Returns the operating system's error message for this fault. */
   String reason() {
     return switch (this) {
       case DISK_FULL -> "No space left on device";
       case PERMISSION_DENIED -> "permission denied";
       case SYNC_FAILED -> "Input/output error";
       case KILLED_BEFORE, KILLED_AFTER, PARAMETERS_GONE, PARAMETERS_DAMAGED ->
-          throw new IllegalStateException(label() + " fails no operation");
+          throw new IllegalStateException(label() + " does not fail a disk operation");
     };
   }
 

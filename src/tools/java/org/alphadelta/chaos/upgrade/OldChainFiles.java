@@ -15,7 +15,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 
-/** Every file of a pair that has ended, by its name in the pair's directory, with its hash. */
+/** The hashes of all files of a closed chain pair, by path relative to the pair's directory. */
 record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
   static OldChainFiles of(Path directory) {
     SortedMap<Path, Hash> hashes = new TreeMap<>();
@@ -34,7 +34,10 @@ record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
     return new OldChainFiles(directory, hashes);
   }
 
-  /** LevelDB reserves zeros behind its manifest and its log, and cuts them when it is closed. */
+  /**
+   * Reads a file without the zeros that LevelDB preallocates in its manifest and log and trims on
+   * close.
+   */
   private static Bytes content(Path file) throws IOException {
     byte[] content = Files.readAllBytes(file);
     boolean reserves = String.valueOf(file.getFileName()).matches("MANIFEST-[0-9]+|[0-9]+\\.log");
@@ -45,7 +48,7 @@ record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
     return Bytes.between(content, 0, end);
   }
 
-  /** The files that were changed, added or removed since. */
+  /** Returns the files that were changed, added or removed since this snapshot. */
   List<Path> changed() {
     SortedMap<Path, Hash> now = of(directory).hashes();
     return Stream.concat(hashes.keySet().stream(), now.keySet().stream())
@@ -56,8 +59,8 @@ record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
   }
 
   /**
-   * LevelDB may merge its tables after mere reading, and notes that; the blocks are compared
-   * anyway.
+   * Returns whether LevelDB logged a compaction, which reads alone can trigger. The blocks are
+   * compared separately.
    */
   private boolean wasCompacted(Path notes, SortedMap<Path, Hash> now) {
     try {

@@ -13,14 +13,14 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 
 /**
- * One validator that is its whole committee, killed with an open proposal. Nobody else remembers
- * its signatures, so that its home can be restored again and again.
+ * A network of one validator, killed while a proposal is open. No peer remembers its signatures, so
+ * its home can be restored repeatedly.
  */
 record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements AutoCloseable {
   /** The voting period in blocks, which is longer than all cases take together. */
   private static final int ENDLESS_VOTING = 500_000;
 
-  /** Returns when the validator could vote. */
+  /** Prepares a validator that is ready to vote. */
   static SingleValidatorUpgrade beforeVote(Path directory) throws IOException {
     ChainTiming timing = new ChainTiming(200, ENDLESS_VOTING);
     LiveNetwork network = LiveNetwork.found(directory, 1, timing);
@@ -34,7 +34,9 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
         });
   }
 
-  /** Returns when a validator of testnet has voted for mainnet, and its activation is near. */
+  /**
+   * Prepares a testnet validator that has voted for mainnet and is close to the activation height.
+   */
   static SingleValidatorUpgrade beforeHandover(Path directory) throws IOException {
     LiveNetwork network =
         LiveNetwork.found(
@@ -54,7 +56,7 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
         });
   }
 
-  /** A goal reads the home, and so is made when nothing runs. */
+  /** Runs the validator and kills it. The goal is created afterwards, because it reads the home. */
   private static SingleValidatorUpgrade killedAfter(
       LiveNetwork network, Function<LiveMember, Supplier<TrialGoal>> life) {
     Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-sole"));

@@ -7,13 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Copies of a node's home, one from the beginning of each step of a run without faults. Each is
- * named by the number of points that the node had passed.
- *
- * @param folder where they are
+ * Snapshots of a node's home, taken at the start of each step of a run without faults. Each is
+ * named after the number of points that the node had passed.
  */
 record StepHomes(Path folder) {
-  /** A process whose threads have all stopped shows the files that a kill would leave. */
+  /**
+   * Copies the home while all threads are suspended, which yields the files that a kill would
+   * leave.
+   */
   private static final String COPY_FROZEN =
       """
       kill -STOP "$1" || exit
@@ -22,10 +23,10 @@ record StepHomes(Path folder) {
       mkdir -p "${3%/*}" && cp -a "$2" "$3"
       """;
 
-  /** A saved home, and a point as a process that starts from it counts it. */
+  /** A snapshot, and a fault point whose occurrence is counted from that snapshot. */
   record Entry(Path home, FaultPoint point) {}
 
-  /** Those that belong to this file of points. */
+  /** Returns the snapshots that belong to this file of points. */
   static StepHomes beside(Path points) {
     return new StepHomes(points.resolveSibling(points.getFileName() + ".steps"));
   }
@@ -47,7 +48,7 @@ record StepHomes(Path folder) {
     }
   }
 
-  /** The beginning of the step in which a run with these points came to one of them. */
+  /** Returns the snapshot from the start of the step that contains this point. */
   Entry before(FaultPoint point, List<FaultPoint> passed) {
     int occurrence = 0;
     for (int i = passed.indexOf(point); i >= 0; i--) {
@@ -59,7 +60,7 @@ record StepHomes(Path folder) {
         return new Entry(after(i), point.at(occurrence));
       }
     }
-    throw new IllegalStateException("found no home before '" + point + "' in " + folder);
+    throw new IllegalStateException("no snapshot precedes '" + point + "' in " + folder);
   }
 
   private Path after(int passed) {

@@ -17,12 +17,12 @@ import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.HomeLayout;
 
-/** What a node must have reached after each case, seen from outside and in its home. */
+/** The state that a node must reach after each fault case, checked over REST and in its home. */
 public abstract class TrialGoal {
   private final LiveMember member;
   private final GenesisPairId source;
 
-  /** Blocks of the old chains before a case, with their certificates. */
+  /** The certified blocks of the source chains before the current case. */
   private Map<ChainKind, List<Bytes>> before;
 
   private final Path scratch;
@@ -34,27 +34,28 @@ public abstract class TrialGoal {
     this.before = oldBlocks();
   }
 
-  /** The home was restored: these are the blocks that it must keep. */
+  /** Records the blocks of the restored home, which the node must keep. */
   void begin() {
     before = oldBlocks();
   }
 
   /**
-   * Whether the node leaves the old chains, so that nothing may change their files after H and D.
+   * Returns whether the node leaves the source chains, whose files must not change after their last
+   * blocks.
    */
   boolean leavesOldChains() {
     return false;
   }
 
-  /** Does what an operator has to do for it; called again and again. */
+  /** Performs the operator's part in reaching the goal. Called on every poll. */
   void pursue() {}
 
   abstract boolean isReached();
 
-  /** What is wrong with a running node that has reached it. */
+  /** Describes a problem of a running node that has reached the goal, if any. */
   abstract Optional<String> wrong();
 
-  /** What is wrong with the home of a killed node. */
+  /** Describes a problem in the home of a killed node, if any. */
   public Optional<String> wrongOnDisk() {
     try {
       OperatorCommands.run(List.of("journal", "verify", "--home", member.home().toString()));
@@ -65,7 +66,7 @@ public abstract class TrialGoal {
     return before.entrySet().stream()
         .filter(old -> Collections.indexOfSubList(now.get(old.getKey()), old.getValue()) != 0)
         .findFirst()
-        .map(old -> "found other blocks of the old " + old.getKey() + " than before");
+        .map(old -> "stored blocks of the source chain " + old.getKey() + " have changed");
   }
 
   private Map<ChainKind, List<Bytes>> oldBlocks() {
@@ -73,7 +74,7 @@ public abstract class TrialGoal {
     for (ChainKind kind : ChainKind.values()) {
       Path files = new HomeLayout(member.home()).blocks(source, kind);
       List<Bytes> blocks = new ArrayList<>();
-      // A store is there once LevelDB has named its manifest.
+      // A store exists once LevelDB has written CURRENT.
       if (Files.exists(files.resolve("CURRENT"))) {
         VictimHome.delete(scratch);
         VictimHome.copy(files, scratch);

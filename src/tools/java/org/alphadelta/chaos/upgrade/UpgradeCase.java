@@ -2,31 +2,35 @@ package org.alphadelta.chaos.upgrade;
 
 import java.util.Locale;
 
-/** One way of a node to the new chain: where it begins, and what fails where. */
+/**
+ * One case of the crash matrix: the node's initial state, a fault, and the point at which it is
+ * injected.
+ */
 record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
-  /** What the node has on its disk before its first step. */
+  /** The state of the node's home at the start of the case. */
   enum Start {
     /** A validator that voted Yes and was killed a few blocks before the activation. */
     BEFORE_ACTIVATION,
 
-    /** Keys and pins of a newcomer, which meets the upgrade while it syncs. */
+    /** A joiner with only keys and a pin file, which encounters the upgrade while it syncs. */
     BEFORE_GENESIS,
 
     /** The only validator of a chain, whose operator is about to vote Yes. */
     BEFORE_VOTE,
-    /** The only validator of a testnet that it has voted to replace by mainnet. */
+    /** The only validator of a testnet, which has voted for the upgrade to mainnet. */
     BEFORE_HANDOVER
   }
 
-  /** Whether the node can reach its goal once the cause is gone. */
+  /** Returns whether the fault applies at this point and the node can recover from it. */
   boolean isPossible() {
-    // No peer has a file that is lost.
+    // A single validator has no peer from which to fetch a lost file.
     boolean alone = start == Start.BEFORE_VOTE || start == Start.BEFORE_HANDOVER;
     return fault.isPossibleAt(point) && !(alone && fault.losesParameters());
   }
 
   /**
-   * The upgrade outlives a disk that refuses it and is blocked; the store of its files tries again.
+   * Returns whether the node exits. After a disk error, the swap only blocks and the genesis store
+   * retries.
    */
   boolean endsTheNode() {
     return switch (fault) {
@@ -38,7 +42,7 @@ record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
     };
   }
 
-  /** The same in every run, so that a seed chooses the same cases. */
+  /** Returns a hash that is stable across runs, so that a seed always chooses the same cases. */
   long hash() {
     return toString().hashCode();
   }

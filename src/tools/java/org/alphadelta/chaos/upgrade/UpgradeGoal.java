@@ -1,17 +1,20 @@
 package org.alphadelta.chaos.upgrade;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 
-/** The end of an upgrade: the node runs its last pair, and has decided on each proposal once. */
+/**
+ * Reached when the node runs the expected chain pair and has journaled one decision per proposal.
+ */
 public final class UpgradeGoal extends TrialGoal {
   private final LiveMember member;
   private final GenesisPairId source;
 
-  /** The pair that it has to run in the end. */
+  /** The pair that the node must run in the end. */
   private final GenesisPairId last;
 
   public UpgradeGoal(LiveMember member, GenesisPairId source, GenesisPairId last, Path scratch) {
@@ -21,18 +24,18 @@ public final class UpgradeGoal extends TrialGoal {
     this.last = last;
   }
 
-  /** A newcomer has no upgrade to complete; it has decided on the proposal when it has synced. */
+  /** A joiner has no upgrade to complete, so its journaled decision is enough. */
   @Override
   public boolean isReached() {
     boolean journaled = last.equals(source) ? decisions() > 0 : member.hasUpgraded();
-    // After a restart the journal answers before the chains do.
+    // After a restart, the journal routes respond before the chain routes do.
     return journaled
         && proposals().isPresent()
         && member.ask("/network/alpha/height/latest").isPresent();
   }
 
-  private Optional<JsonNode> proposals() {
-    return member.ask("/v1/proposals?generation=" + source.generation());
+  private Optional<ProposalsJson> proposals() {
+    return member.ask("/v1/proposals?generation=" + source.generation(), ProposalsJson.class);
   }
 
   @Override
@@ -42,13 +45,12 @@ public final class UpgradeGoal extends TrialGoal {
 
   @Override
   public Optional<String> wrong() {
-    JsonNode pair = member.status().orElseThrow().path("pair");
-    if (!pair.path("alpha").asText().equals(last.alpha().hex())
-        || !pair.path("delta").asText().equals(last.delta().hex())) {
+    Optional<PairJson> pair = member.status().orElseThrow().pair();
+    if (!pair.equals(Optional.of(PairJson.of(last)))) {
       return Optional.of("found the pair " + pair + ", expected " + last);
     }
     int decisions = decisions();
-    int proposals = proposals().orElseThrow().path("proposals").size();
+    int proposals = proposals().orElseThrow().proposals().size();
     return decisions == proposals
         ? Optional.empty()
         : Optional.of(
@@ -60,9 +62,6 @@ public final class UpgradeGoal extends TrialGoal {
   }
 
   private int decisions() {
-    return member
-        .ask("/v1/journal/streams/ratifier/events?from=1&limit=100")
-        .map(page -> page.path("events").size())
-        .orElse(0);
+    return (int) member.events("ratifier").count();
   }
 }

@@ -23,30 +23,37 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 
 /**
- * The crash matrix of an upgrade: every fault at every point that a run without faults has passed.
+ * The crash matrix of an upgrade. It injects every fault at every point that a run without faults
+ * passes.
  */
 final class UpgradeMatrix {
-  /** What a node does again and again is failed twice. */
+  /** A repeated operation is failed only at its first two occurrences. */
   private static final int MOST_OCCURRENCES = 2;
 
-  /** A case is mostly two starts of a process, and a start keeps one processor busy. */
-  private final Semaphore places = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
+  /**
+   * Limits the parallel cases. A case is mostly two process starts, each of which occupies one
+   * core.
+   */
+  private final Semaphore cores = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
   private final Path directory;
   private final String matching;
-  private final Consumer<String> talk;
+  private final Consumer<String> log;
 
-  /** {@code matching}: part of the description of each case; empty for all. */
-  UpgradeMatrix(Path directory, String matching, Consumer<String> talk) {
+  /** Creates a matrix of the cases whose description contains {@code matching}. */
+  UpgradeMatrix(Path directory, String matching, Consumer<String> log) {
     this.directory = directory;
     this.matching = matching;
-    this.talk = talk;
+    this.log = log;
   }
 
-  /** Runs as many cases at most, chosen by the seed; one whose point is not reached is none. */
+  /**
+   * Runs up to {@code most} cases, chosen by the seed. A case whose point is not reached does not
+   * count.
+   */
   UpgradeMatrixResult run(long seed, int most) throws IOException {
     long began = System.nanoTime();
-    try (UpgradeNetwork network = UpgradeNetwork.found(directory.resolve("upgrade"), talk);
+    try (UpgradeNetwork network = UpgradeNetwork.found(directory.resolve("upgrade"), log);
         SingleValidatorUpgrade voting =
             SingleValidatorUpgrade.beforeVote(directory.resolve("vote"));
         SingleValidatorUpgrade leaving =
@@ -62,10 +69,10 @@ final class UpgradeMatrix {
             });
       }
       List<UpgradeCase> all =
-          inTurn(cases(sideBySide(trials, (start, trial) -> trial.points())), seed);
-      talk.accept(all.size() + " cases");
+          roundRobin(cases(inParallel(trials, (start, trial) -> trial.points())), seed);
+      log.accept(all.size() + " cases");
       UpgradeMatrixResult verdict = new UpgradeMatrixResult(all.size());
-      sideBySide(
+      inParallel(
               trials,
               (start, trial) ->
                   run(
@@ -79,14 +86,14 @@ final class UpgradeMatrix {
     }
   }
 
-  /** Runs cases of one node until so many have come to their points. */
+  /** Runs one node's cases until {@code most} of them have reached their points. */
   private Map<UpgradeCase, UpgradeTrial.Outcome> run(
       UpgradeTrial trial, List<UpgradeCase> cases, long most) {
     Map<UpgradeCase, UpgradeTrial.Outcome> outcomes = new LinkedHashMap<>();
     for (int i = 0; i < cases.size() && outcomes.size() < most; i++) {
       UpgradeCase one = cases.get(i);
-      UpgradeTrial.Outcome outcome = inPlace(() -> trial.run(one));
-      talk.accept(sentence(one, outcome));
+      UpgradeTrial.Outcome outcome = onFreeCore(() -> trial.run(one));
+      log.accept(sentence(one, outcome));
       if (outcome.reached() || outcome.problem().isPresent()) {
         outcomes.put(one, outcome);
       }
@@ -94,17 +101,19 @@ final class UpgradeMatrix {
     return outcomes;
   }
 
-  private <T> T inPlace(Supplier<T> work) {
-    places.acquireUninterruptibly();
+  private <T> T onFreeCore(Supplier<T> work) {
+    cores.acquireUninterruptibly();
     try {
       return work.get();
     } finally {
-      places.release();
+      cores.release();
     }
   }
 
-  /** Each node has a thread, so that none waits for a case of another one while a place is free. */
-  private static <T> Map<UpgradeCase.Start, T> sideBySide(
+  /**
+   * Runs the work for each node on its own thread, so that no core idles while a case is waiting.
+   */
+  private static <T> Map<UpgradeCase.Start, T> inParallel(
       Map<UpgradeCase.Start, UpgradeTrial> trials,
       BiFunction<UpgradeCase.Start, UpgradeTrial, T> work) {
     Map<UpgradeCase.Start, CompletableFuture<T>> begun = new EnumMap<>(UpgradeCase.Start.class);
@@ -120,22 +129,24 @@ final class UpgradeMatrix {
   }
 
   /**
-   * The starts take turns, and so do the faults of each, in an order by the seed: a few cases have
-   * the rare faults too. Not shuffled: actors come to their points in another order each time.
+   * Orders the cases round-robin over initial states and faults, so that a short run includes rare
+   * faults. It sorts by a seeded hash instead of shuffling, because the input order varies between
+   * runs.
    */
-  static List<UpgradeCase> inTurn(List<UpgradeCase> all, long seed) {
+  static List<UpgradeCase> roundRobin(List<UpgradeCase> all, long seed) {
     List<UpgradeCase> bySeed =
         all.stream()
             .sorted(Comparator.comparingLong(one -> new Random(seed ^ one.hash()).nextLong()))
             .toList();
-    List<UpgradeCase> byFault = inTurn(bySeed, one -> List.of(one.start(), one.fault()));
-    return inTurn(
+    List<UpgradeCase> byFault = roundRobin(bySeed, one -> List.of(one.start(), one.fault()));
+    return roundRobin(
         byFault.stream().sorted(Comparator.comparing(UpgradeCase::start)).toList(),
         UpgradeCase::start);
   }
 
-  /** The first of each group, then the second of each; otherwise in the given order. */
-  private static List<UpgradeCase> inTurn(List<UpgradeCase> cases, Function<UpgradeCase, ?> group) {
+  /** Interleaves the groups round-robin, keeping the order within each group. */
+  private static List<UpgradeCase> roundRobin(
+      List<UpgradeCase> cases, Function<UpgradeCase, ?> group) {
     Map<Object, Integer> turns = new HashMap<>();
     Map<UpgradeCase, Integer> turn = new HashMap<>();
     cases.forEach(one -> turn.put(one, turns.merge(group.apply(one), 1, Integer::sum)));
@@ -161,7 +172,10 @@ final class UpgradeMatrix {
     return cases;
   }
 
-  /** A new step that no run comes to would have no case. The first has no event of its own. */
+  /**
+   * Fails if no run passes some upgrade step, which would then be untested. The first step has no
+   * event.
+   */
   static void requireEveryStep(List<FaultPoint> passed) {
     List<UpgradeStep> missing =
         Stream.of(UpgradeStep.values())
@@ -175,7 +189,7 @@ final class UpgradeMatrix {
                                     && point.place().startsWith("succession." + step + ".")))
             .toList();
     if (!missing.isEmpty()) {
-      throw new IllegalStateException("found no run that passes the steps " + missing);
+      throw new IllegalStateException("no run passes the upgrade steps " + missing);
     }
   }
 
@@ -188,6 +202,6 @@ final class UpgradeMatrix {
         outcome
             .problem()
             .map(what -> "FAILED " + what)
-            .orElse(one + ": " + how + (outcome.fromFirstHome() ? ", from the first home" : "")));
+            .orElse(one + ": " + how + (outcome.fromFirstHome() ? ", from the initial home" : "")));
   }
 }

@@ -16,8 +16,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "upgrade",
     description =
-        "Lets a validator fail at every step of an upgrade, and checks that it completes it once"
-            + " the cause is gone.",
+        "Inject faults at every step of an upgrade, and check that the validator "
+            + "recovers and completes it.",
     mixinStandardHelpOptions = true)
 public final class UpgradeMatrixCommand implements Callable<Integer> {
   private static final String ALL = "all";
@@ -27,17 +27,17 @@ public final class UpgradeMatrixCommand implements Callable<Integer> {
   @Option(
       names = "--cases",
       paramLabel = "N|all",
-      description = "How many, chosen by the seed (default: ${DEFAULT-VALUE}).",
+      description = "Number of cases to run, chosen by the seed (default: ${DEFAULT-VALUE}).",
       defaultValue = "40")
   private String cases = "";
 
-  @Option(names = "--seed", description = "Chooses the cases (default: any).")
+  @Option(names = "--seed", description = "Seed that chooses the cases (default: random).")
   private Optional<Long> seed = Optional.empty();
 
   @Option(
       names = "--matching",
       paramLabel = "TEXT",
-      description = "Only cases whose description contains this, as a failure shows it.",
+      description = "Run only the cases whose printed description contains this text.",
       defaultValue = "")
   private String matching = "";
 
@@ -48,7 +48,7 @@ public final class UpgradeMatrixCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (!cases.equals(ALL) && !cases.matches("[1-9][0-9]{0,8}")) {
-      say("--cases: found '" + cases + "', expected a number from 1 or 'all'");
+      say("--cases: found '" + cases + "', expected a positive number or 'all'");
       return 2;
     }
     int most = cases.equals(ALL) ? Integer.MAX_VALUE : Integer.parseInt(cases);

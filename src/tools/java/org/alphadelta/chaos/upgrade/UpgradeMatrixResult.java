@@ -17,7 +17,7 @@ final class UpgradeMatrixResult {
   private double seconds;
   private double slowestSeconds;
 
-  /** {@code available}: how many cases there are. */
+  /** Creates an empty result for a matrix of {@code available} cases. */
   UpgradeMatrixResult(int available) {
     this.available = available;
   }
@@ -63,7 +63,7 @@ final class UpgradeMatrixResult {
         + Math.round(seconds)
         + " s, "
         + blocked
-        + " blocked for a while, "
+        + " temporarily blocked, "
         + failures.size()
         + " failed";
   }

@@ -16,9 +16,9 @@ import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Four validators that all approve an upgrade. One, the victim, is killed shortly before the
- * activation height; the others complete the upgrade and go on running all chains, so that the
- * victim's home can be restored and take the same way again and again.
+ * Four validators that all approve an upgrade. The victim is killed shortly before the activation
+ * height. The others complete the upgrade and keep serving all chains, so the victim can repeat the
+ * upgrade from a restored home.
  */
 final class UpgradeNetwork implements AutoCloseable {
   private static final int VALIDATORS = 4;
@@ -31,11 +31,12 @@ final class UpgradeNetwork implements AutoCloseable {
   }
 
   /** Returns when the victim is stopped before the activation and all others have upgraded. */
-  static UpgradeNetwork found(Path directory, Consumer<String> talk) throws IOException {
+  static UpgradeNetwork found(Path directory, Consumer<String> log) throws IOException {
     LiveNetwork network = LiveNetwork.found(directory, VALIDATORS, ChainTiming.ON_DEMAND);
     Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
     try {
-      // It is restarted after its upgrade, and leaves all the classes that each case will load.
+      // This node is restarted after its upgrade, so its class-data archive has all classes that
+      // the cases load.
       LiveMember archivist = network.proposer(1);
       network.startArchivist(archivist);
       network.members().stream()
@@ -52,7 +53,7 @@ final class UpgradeNetwork implements AutoCloseable {
               ChainTiming.ON_DEMAND,
               network.members(),
               ChainTiming.ON_DEMAND.options(NetworkId.DEVNET));
-      talk.accept("approving " + upgrade.id() + " at Alpha height " + upgrade.activation());
+      log.accept("approving " + upgrade.id() + " at Alpha height " + upgrade.activation());
       upgrade.approve(network.members());
       UpgradeNetwork approved = new UpgradeNetwork(network, upgrade);
       approved.leaveTheVictimBehind();
@@ -79,19 +80,22 @@ final class UpgradeNetwork implements AutoCloseable {
     upgrade.pacemaker().runTo(0);
   }
 
-  /** Its turn on the new chains comes after the blocks that an upgrade needs. */
+  /**
+   * Returns the validator that proposes last on the target chains, so the others can upgrade
+   * without it.
+   */
   private LiveMember victim() {
     return network.proposer(0);
   }
 
-  /** Prepares the node that goes through the cases with this start. */
+  /** Prepares the node that runs the cases with this initial state. */
   UpgradeTrial trial(UpgradeCase.Start start) throws IOException {
     LiveMember node =
         switch (start) {
           case BEFORE_ACTIVATION -> victim();
           case BEFORE_GENESIS -> newcomer();
           case BEFORE_VOTE, BEFORE_HANDOVER ->
-              throw new IllegalArgumentException("not of this network: " + start);
+              throw new IllegalArgumentException("this network has no node for " + start);
         };
     GenesisPairId last =
         switch (start) {
@@ -102,7 +106,9 @@ final class UpgradeNetwork implements AutoCloseable {
     return new UpgradeTrial(network, node, new UpgradeGoal(node, network.pair(), last, scratch));
   }
 
-  /** It stays on the old chain, and so meets the upgrade in its blocks. */
+  /**
+   * Creates a joiner that stays on the source chains, so it encounters the upgrade in their blocks.
+   */
   private LiveMember newcomer() throws IOException {
     LiveMember newcomer = network.newcomer("newcomer");
     Files.writeString(

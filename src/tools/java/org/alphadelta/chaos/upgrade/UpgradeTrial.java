@@ -20,16 +20,16 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Lets a node take its way to a goal again and again: its home is restored as it was one step
- * before, one fault is injected, its cause is removed, and the node must reach the same goal.
+ * Runs the fault cases of one node. Each case restores the home from the start of a step, injects
+ * one fault, removes its cause, and checks that the node reaches its goal.
  */
 final class UpgradeTrial {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
   private static final Duration LATE_POINTS = Duration.ofSeconds(5);
   private static final Duration ENDING = Duration.ofSeconds(30);
 
-  /** A look reads pages of the journal, which costs a node that has just started its processor. */
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
+  /** Each poll reads journal pages, which takes CPU time from a starting node. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private static final String BLOCKED = "blocked";
 
@@ -38,17 +38,17 @@ final class UpgradeTrial {
   private final Path firstHome;
   private final TrialGoal goal;
 
-  /** Where the node writes the points that it passes, or that its fault was injected. */
+  /** The file to which the node writes the points that it passes, or the marker of its fault. */
   private final Path file;
 
   /** The points of the run without faults, in their order. */
   private List<FaultPoint> passed = List.of();
 
   /**
-   * How a case ended; no problem means that it is ok.
+   * The outcome of a case, which passed if there is no problem.
    *
-   * @param reached whether the node came to the point; a late one may lie behind the goal
-   * @param fromFirstHome whether it had to come the whole way for that
+   * @param reached whether the node reached the point, which may lie beyond the goal
+   * @param fromFirstHome whether the node started from its initial home instead of a snapshot
    */
   record Outcome(
       boolean reached,
@@ -66,7 +66,10 @@ final class UpgradeTrial {
     this.file = network.directory().resolve(node.name() + ".fault");
   }
 
-  /** The points that the node passes when nothing fails; its home is saved before each step. */
+  /**
+   * Runs the node without faults and returns the points that it passes. Saves its home before each
+   * step.
+   */
   synchronized List<FaultPoint> points() {
     begin(firstHome, List.of("-D" + FaultyNode.FILE + "=" + file));
     require("node that reaches its goal", goal::isReached);
@@ -79,10 +82,10 @@ final class UpgradeTrial {
     }
   }
 
-  /** One case at a time: all run in the same place. */
+  /** Runs a case. Cases run one at a time, because they share the node's home. */
   synchronized Outcome run(UpgradeCase one) {
     Outcome outcome = run(one, StepHomes.beside(file).before(one.point(), passed));
-    // What a node does only on its way, and not after a restart, has to fail too.
+    // Some points are not passed after a restart, so try again from the initial home.
     return outcome.reached() || outcome.problem().isPresent()
         ? outcome
         : run(one, new StepHomes.Entry(firstHome, one.point()));
@@ -97,7 +100,7 @@ final class UpgradeTrial {
       begin(entry.home(), FaultyNode.options(one.fault(), entry.point(), file));
       reached = comesToThePoint();
       if (!reached) {
-        // The point may still come, in the middle of the checks.
+        // Skip the checks, because the fault could still strike during them.
         return new Outcome(
             false,
             entry.home().equals(firstHome),
@@ -122,7 +125,10 @@ final class UpgradeTrial {
         (System.nanoTime() - began) / 1e9);
   }
 
-  /** Whether each file that a fault has taken is back; {@code journal verify} reads them later. */
+  /**
+   * Returns whether every removed parameter file is back. {@code journal verify} checks the content
+   * later.
+   */
   private boolean hasItsParameters() {
     Path taken = FaultInjector.backup(file);
     Path folder = new HomeLayout(node.home()).parameters();
@@ -151,17 +157,20 @@ final class UpgradeTrial {
   private boolean comesToThePoint() {
     require("node that reaches the point", () -> Files.exists(file) || goal.isReached() || ended());
     if (ended() && !Files.exists(file)) {
-      throw new IllegalStateException("found a node that ended before it came to the point");
+      throw new IllegalStateException("the node exited before it reached the fault point");
     }
     Waiting.until(LATE_POINTS, () -> Files.exists(file) || isGone());
     return Files.exists(file);
   }
 
-  /** Removes the cause of the fault once it shows; whether the upgrade was blocked by it. */
+  /**
+   * Removes the cause of the fault once it takes effect, and returns whether it blocked the
+   * upgrade.
+   */
   private boolean fail(UpgradeCase one) {
-    require("end, blocked upgrade or goal", () -> ended() || blocked() || goal.isReached());
+    require("exit, blocked upgrade or goal", () -> ended() || blocked() || goal.isReached());
     if (one.endsTheNode() && !blocked()) {
-      // A node may show its goal in the moment before the fault ends it.
+      // A node may report its goal just before the fault stops it.
       Waiting.until(ENDING, () -> isGone() || blocked());
     }
     boolean blocked = !ended() && blocked();
@@ -180,11 +189,11 @@ final class UpgradeTrial {
   }
 
   /**
-   * Blocks up to H and D arrive while an upgrade is blocked. After them no byte may change, neither
-   * when the step fails again nor when it succeeds.
+   * Resumes a blocked upgrade after the source chains have closed. Their files must not change,
+   * whether the step fails again or succeeds.
    */
   private void resumeBesideOldChains() {
-    require("end of the old chains", () -> node.has("succession", "source-closed"));
+    require("close of the source chains", () -> node.has("succession", "source-closed"));
     // A restored journal has that event before Delta is open, and LevelDB writes when it opens.
     require("archived Delta", this::hasArchivedDelta);
     OldChainFiles files = OldChainFiles.of(new HomeLayout(node.home()).pair(network.pair()));
@@ -194,20 +203,20 @@ final class UpgradeTrial {
     require("node that reaches its goal", goal::isReached);
     List<Path> changed = files.changed();
     if (!changed.isEmpty()) {
-      throw new IllegalStateException("found changed files of the old chains: " + changed);
+      throw new IllegalStateException("files of the closed source chains have changed: " + changed);
     }
   }
 
   private boolean hasArchivedDelta() {
     return node.status()
         .flatMap(status -> LiveMember.chain(status, ChainKind.DELTA))
-        .filter(delta -> delta.path("activity").asText().equals("archived"))
+        .filter(delta -> delta.activity().equals("archived"))
         .isPresent();
   }
 
-  /** Refused until the admin port is open, and when the upgrade has gone on by itself. */
+  /** Runs {@code adn upgrade retry} until the node accepts it or is no longer blocked. */
   private void retry() {
-    require("retry that the node takes", () -> isRetried() || !blocked());
+    require("accepted retry", () -> isRetried() || !blocked());
   }
 
   private boolean isRetried() {
@@ -236,13 +245,13 @@ final class UpgradeTrial {
   }
 
   private void require(String what, BooleanSupplier condition) {
-    if (!Waiting.until(PATIENCE, LOOK_AGAIN, () -> pursued(condition))) {
+    if (!Waiting.until(PATIENCE, POLL_INTERVAL, () -> pursued(condition))) {
       throw new IllegalStateException(
-          "found no "
+          "timed out waiting for: "
               + what
-              + " in "
+              + " (after "
               + PATIENCE.toSeconds()
-              + " s; the upgrade is '"
+              + " s); the upgrade step is '"
               + node.upgradeStep()
               + "', see "
               + network.log(node));
@@ -258,7 +267,7 @@ final class UpgradeTrial {
     return network.exitCode(node).isPresent();
   }
 
-  /** Before its goal; that of a handover is an end. */
+  /** Returns whether the node exited for any reason other than a handover. */
   private boolean ended() {
     return network.exitCode(node).filter(code -> code != ExitCode.OTHER_BUILD).isPresent();
   }

@@ -3,11 +3,15 @@ package org.alphadelta.chaos.upgrade;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.JournalApi.EventJson;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.OperatorCommands;
 
-/** A validator's Yes and its readiness are on the chain, each decided and signed once. */
+/**
+ * Reached when a validator's Yes vote and readiness attestation are on the chain, each journaled
+ * exactly once.
+ */
 final class VoteGoal extends TrialGoal {
   private static final String STREAM = "governor";
   private static final List<String> ONCE =
@@ -22,7 +26,7 @@ final class VoteGoal extends TrialGoal {
     this.proposal = proposal;
   }
 
-  /** An operator votes again as long as the node has not taken the vote. */
+  /** Repeats the vote until the node has accepted it, as an operator would. */
   @Override
   void pursue() {
     if (member.status().isEmpty() || member.has(STREAM, "vote-cast")) {
@@ -33,7 +37,7 @@ final class VoteGoal extends TrialGoal {
           List.of(
               "proposal", "vote", proposal, "yes", "--home", member.home().toString(), "--yes"));
     } catch (IllegalStateException unanswered) {
-      // The node may end at any moment, or not be ready yet.
+      // The node may exit at any moment, or may not be ready yet.
     }
   }
 
@@ -44,11 +48,7 @@ final class VoteGoal extends TrialGoal {
 
   @Override
   Optional<String> wrong() {
-    List<String> events =
-        member
-            .ask("/v1/journal/streams/" + STREAM + "/events?from=1&limit=500")
-            .orElseThrow()
-            .findValuesAsText("manifest");
+    List<String> events = member.events(STREAM).map(EventJson::manifest).toList();
     return ONCE.stream()
         .filter(one -> events.stream().filter(event -> event.contains(one)).count() != 1)
         .findFirst()
