@@ -102,7 +102,7 @@ class ProcessesTest {
     assertThat(processes.lost()).isEmpty();
     assertThatThrownBy(() -> processes.awaitEnd("v2", Duration.ofMillis(100)))
         .isInstanceOf(MissionFailed.class)
-        .hasMessageContaining("found it running");
+        .hasMessageContaining("still running");
     processes.close();
   }
 

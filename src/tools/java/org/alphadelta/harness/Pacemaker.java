@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
@@ -104,7 +106,7 @@ public final class Pacemaker implements AutoCloseable {
    */
   private boolean tick(NodeHttpClient node) {
     try {
-      JsonNode account =
+      JsonNode json =
           node.get(
               "/%s/program/%s/mapping/account/%s?generation=%s"
                   .formatted(
@@ -112,7 +114,8 @@ public final class Pacemaker implements AutoCloseable {
                       Mappings.program(chain.kind()),
                       new Address(chain.network(), KEY.publicKey()),
                       chain.generation()));
-      long height = account.path("height").asLong();
+      var account = Json.readEntry(json.toString(), AccountJson.class);
+      long height = account.height();
       reached.accumulateAndGet(height, Math::max);
       if (height >= limit) {
         return false;
@@ -121,7 +124,7 @@ public final class Pacemaker implements AutoCloseable {
           new Transaction(
               chain,
               KEY.publicKey(),
-              account.at("/value/next_sequence").asLong(),
+              account.value().map(AccountJson::nextSequence).orElse(0L),
               new Payload.TransferPublic(KEY.publicKey(), 1));
       node.post(
           "/network/transaction/broadcast",
