@@ -1,5 +1,7 @@
 package org.alphadelta.app;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -45,12 +47,9 @@ final class PortCheck {
       socket.bind(address);
     } catch (IOException e) {
       throw OperatorError.usage(
-          key.key()
-              + ": cannot listen on "
-              + ListenAddress.text(host, port)
-              + " ("
-              + e.getMessage()
-              + "). Choose a free port and an address of this machine.");
+          lenientFormat(
+              "%s: cannot listen on %s (%s). Choose a free port and an address of this machine.",
+              key.key(), ListenAddress.text(host, port), e.getMessage()));
     }
   }
 }

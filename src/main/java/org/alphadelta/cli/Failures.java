@@ -14,7 +14,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -85,11 +84,6 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
       case IOException io -> told(io, io);
       default -> new OperatorError(ExitCode.FAILURE, "unexpected failure: " + failure);
     };
-  }
-
-  /** Returns the error (exit code 10) for a home that another process has locked. */
-  public static OperatorError inUse(HomeLock.InUse use) {
-    return OperatorError.of(ExitCode.SAFETY_STOP, use);
   }
 
   /** Fails with exit code 3 if there is a rejection. {@code subject} names the input checked. */

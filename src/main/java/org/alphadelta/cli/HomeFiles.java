@@ -1,5 +1,7 @@
 package org.alphadelta.cli;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -93,15 +95,9 @@ public final class HomeFiles {
     if (!build.kind().runs(network)) {
       throw new OperatorError(
           ExitCode.WRONG_BUILD,
-          "refused by this build ("
-              + build.kind()
-              + "): it runs "
-              + build.kind().networks()
-              + ", but not "
-              + network
-              + ". Use a build for "
-              + network
-              + ".");
+          lenientFormat(
+              "refused by this build (%s): it runs %s, but not %s. Use a build for %s.",
+              build.kind(), build.kind().networks(), network, network));
     }
   }
 
@@ -113,12 +109,10 @@ public final class HomeFiles {
     Pins pins = PinFile.read(config.home().pinFile());
     if (pins.network() != config.network()) {
       throw OperatorError.usage(
-          config.home().pinFile()
-              + " is a pin file for "
-              + pins.network()
-              + ", but this home is configured for "
-              + config.network()
-              + ". Replace the pin file, or correct adn.network.");
+          lenientFormat(
+              "%s is a pin file for %s, but this home is configured for %s. Replace the pin file,"
+                  + " or correct adn.network.",
+              config.home().pinFile(), pins.network(), config.network()));
     }
     return pins;
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.cli;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,12 +22,9 @@ public final class InputFile {
       case Decoded.Ok<T>(T value) -> value;
       case Decoded.Malformed<T>(var rejection) ->
           throw OperatorError.no(
-              file
-                  + " is damaged or is not a "
-                  + codec.type()
-                  + " file ("
-                  + rejection.sentence()
-                  + ").");
+              lenientFormat(
+                  "%s is damaged or is not a %s file (%s).",
+                  file, codec.type(), rejection.sentence()));
     };
   }
 
@@ -42,10 +41,9 @@ public final class InputFile {
       byte[] content = in.readNBytes(limit + 1);
       if (content.length > limit) {
         throw OperatorError.no(
-            file
-                + " is larger than the limit of "
-                + limit
-                + " bytes. Check that it is the right file.");
+            lenientFormat(
+                "%s is larger than the limit of %s bytes. Check that it is the right file.",
+                file, limit));
       }
       return Bytes.of(content);
     }

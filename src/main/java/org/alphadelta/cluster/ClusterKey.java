@@ -1,5 +1,7 @@
 package org.alphadelta.cluster;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -72,12 +74,9 @@ public final class ClusterKey {
   static void require(Seat seat, HomeLayout home, PublicKey own) {
     if (!seat.clusterKey().equals(own.hex())) {
       throw OperatorError.usage(
-          file(home)
-              + " holds key "
-              + own.hex()
-              + ", but the other machines use "
-              + seat.clusterKey()
-              + ". Copy the file from one of them.");
+          lenientFormat(
+              "%s holds key %s, but the other machines use %s. Copy the file from one of them.",
+              file(home), own.hex(), seat.clusterKey()));
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.cluster;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -105,10 +107,9 @@ public record ClusterSettings(
     if (!points.isEmpty()) {
       if (discovery.isPresent()) {
         throw OperatorError.usage(
-            ClusterKeys.DNS_NAME.key()
-                + " and "
-                + ClusterKeys.CONTACT_POINTS.key()
-                + " are both set. Use only one of them.");
+            lenientFormat(
+                "%s and %s are both set. Use only one of them.",
+                ClusterKeys.DNS_NAME.key(), ClusterKeys.CONTACT_POINTS.key()));
       }
       discovery = Optional.of(new MembershipSettings.Configured(points));
     }
@@ -132,10 +133,9 @@ public record ClusterSettings(
       return InetAddress.getByName(host);
     } catch (UnknownHostException e) {
       throw OperatorError.usage(
-          ClusterKeys.HOST.key()
-              + ": cannot resolve "
-              + host
-              + ". Use an address of this machine.");
+          lenientFormat(
+              "%s: cannot resolve %s. Use an address of this machine.",
+              ClusterKeys.HOST.key(), host));
     }
   }
 

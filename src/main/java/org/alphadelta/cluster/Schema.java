@@ -1,5 +1,7 @@
 package org.alphadelta.cluster;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Properties;
@@ -53,15 +55,10 @@ public final class Schema {
       throw new Database(owner).failure(e);
     } catch (FlywayException e) {
       throw OperatorError.usage(
-          "cannot migrate the schema of database "
-              + owner.database()
-              + ": '"
-              + reason(e)
-              + "'. It must have version "
-              + VERSION
-              + " or earlier, and role "
-              + owner.user()
-              + " must be allowed to change it.");
+          lenientFormat(
+              "cannot migrate the schema of database %s: '%s'. It must have version %s or earlier,"
+                  + " and role %s must be allowed to change it.",
+              owner.database(), reason(e), VERSION, owner.user()));
     }
   }
 

@@ -14,10 +14,6 @@ public final class ConfigException extends Exception {
     this.problems = List.copyOf(problems);
   }
 
-  public List<ConfigProblem> problems() {
-    return problems;
-  }
-
   /** Returns one line for each error. */
   public List<String> lines() {
     return problems.stream().map(ConfigProblem::sentence).toList();

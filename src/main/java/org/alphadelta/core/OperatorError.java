@@ -37,11 +37,6 @@ public final class OperatorError extends RuntimeException {
     return new OperatorError(ExitCode.USAGE, sentence(what, found, expected));
   }
 
-  /** Returns a failed check (exit code 3) of the form {@code what: found ..., expected ...}. */
-  public static OperatorError no(String what, String found, String expected) {
-    return new OperatorError(ExitCode.NO, sentence(what, found, expected));
-  }
-
   public static OperatorError of(int exitCode, Rejection rejection) {
     return new OperatorError(exitCode, rejection.sentence());
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.genesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
@@ -22,9 +24,7 @@ public record AccountsRoot(Hash root, long count) implements Canonical {
           AccountsRoot::new);
 
   public AccountsRoot {
-    if (count < 1) {
-      throw new IllegalArgumentException("found " + count + " accounts, expected at least one");
-    }
+    checkArgument(count >= 1, "found %s accounts, expected at least one", count);
   }
 
   @Override

@@ -202,10 +202,6 @@ public final class AttestationTally {
     verifier.expect(attestations.stream().filter(this::isNews).toList(), SignedAttestation::verify);
   }
 
-  public Pins pins() {
-    return pins;
-  }
-
   /** Returns the evidence against each governor that attested twice and so no longer counts. */
   public SortedMap<PublicKey, DoubleAttestation> conflicts() {
     return Collections.unmodifiableSortedMap(conflicts);

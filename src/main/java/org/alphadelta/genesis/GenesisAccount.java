@@ -1,5 +1,7 @@
 package org.alphadelta.genesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.codec.Canonical;
@@ -18,9 +20,7 @@ public record GenesisAccount(PublicKey owner, long balance) implements Canonical
           GenesisAccount::new);
 
   public GenesisAccount {
-    if (balance < 0) {
-      throw new IllegalArgumentException("a balance must not be negative, found " + balance);
-    }
+    checkArgument(balance >= 0, "a balance must not be negative, found %s", balance);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.alphadelta.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -71,11 +73,9 @@ public record GenesisParameters(
     accounts = List.copyOf(accounts);
     if (stored.isPresent() && !accounts.isEmpty()) {
       throw new IllegalArgumentException(
-          "found "
-              + accounts.size()
-              + " listed accounts as well as "
-              + stored.get()
-              + ", expected either a list or a root");
+          lenientFormat(
+              "found %s listed accounts as well as %s, expected either a list or a root",
+              accounts.size(), stored.get()));
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import org.alphadelta.core.Hash;
@@ -80,13 +82,10 @@ final class GenesisRejections {
     Attestation second = evidence.second().attestation();
     return Rejection.of(
         "attestation-conflicting",
-        "Governor "
-            + second.governor().brief()
-            + " signed two different attestations, for "
-            + evidence.first().attestation().pair()
-            + " and for "
-            + second.pair()
-            + ". It no longer counts.");
+        lenientFormat(
+            "Governor %s signed two different attestations, for %s and for %s. It no longer"
+                + " counts.",
+            second.governor().brief(), evidence.first().attestation().pair(), second.pair()));
   }
 
   /** Rejects an upgrade certificate in which a field does not have its required value. */

@@ -1,5 +1,7 @@
 package org.alphadelta.genesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.Bytes;
@@ -35,15 +37,12 @@ public record Manifest(long size, List<Hash> chunks) implements Canonical {
 
   public Manifest {
     chunks = List.copyOf(chunks);
-    if (size < 1 || size > MAX_SIZE || chunks.size() != (size + CHUNK_BYTES - 1) / CHUNK_BYTES) {
-      throw new IllegalArgumentException(
-          "a manifest of "
-              + size
-              + " bytes must list one hash per "
-              + CHUNK_BYTES
-              + " bytes, found "
-              + chunks.size());
-    }
+    checkArgument(
+        size >= 1 && size <= MAX_SIZE && chunks.size() == (size + CHUNK_BYTES - 1) / CHUNK_BYTES,
+        "a manifest of %s bytes must list one hash per %s bytes, found %s",
+        size,
+        CHUNK_BYTES,
+        chunks.size());
   }
 
   public static Manifest of(Bytes content) {

@@ -1,5 +1,7 @@
 package org.alphadelta.genesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.core.PublicKey;
@@ -13,9 +15,7 @@ import org.alphadelta.core.chain.NetworkId;
  */
 public record Pins(NetworkId network, int generation, SortedSet<PublicKey> governors) {
   public Pins {
-    if (governors.isEmpty()) {
-      throw new IllegalArgumentException("a pin file must name at least one governor");
-    }
+    checkArgument(!governors.isEmpty(), "a pin file must name at least one governor");
     governors = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(governors));
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -73,12 +75,9 @@ public sealed interface Succession {
      * blocks.
      */
     public String sentence() {
-      return "two valid upgrade certificates of "
-          + UpgradeCertificates.source(one)
-          + " contradict each other: blocks "
-          + one.activation().hash()
-          + " and "
-          + other.activation().hash();
+      return lenientFormat(
+          "two valid upgrade certificates of %s contradict each other: blocks %s and %s",
+          UpgradeCertificates.source(one), one.activation().hash(), other.activation().hash());
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.governance;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -50,10 +52,7 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
 
     private static Rule of(String name, long need, long have, boolean ok) {
       Rule rule = new Rule(name, need, have);
-      if (rule.ok() != ok) {
-        throw new IllegalArgumentException(
-            name + ": " + have + " of " + need + " contradicts ok=" + ok);
-      }
+      checkArgument(rule.ok() == ok, "%s: %s of %s contradicts ok=%s", name, have, need, ok);
       return rule;
     }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.governance;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -69,11 +71,10 @@ public final class GovernanceRejections {
   static Rejection tooEarly(long height, long deltaMinAlphaBlocks) {
     return Rejection.of(
         TOO_EARLY,
-        "The chain is at height "
-            + height
-            + " and accepts proposals only above height "
-            + deltaMinAlphaBlocks
-            + " (delta_min_alpha_blocks). Try again then.");
+        lenientFormat(
+            "The chain is at height %s and accepts proposals only above height %s"
+                + " (delta_min_alpha_blocks). Try again then.",
+            height, deltaMinAlphaBlocks));
   }
 
   static Rejection wrongSource(NetworkId source, NetworkId chain) {
@@ -84,17 +85,9 @@ public final class GovernanceRejections {
       NetworkId source, int generation, NetworkId target, int targetGeneration) {
     return Rejection.of(
         "forbidden-target",
-        "An upgrade from "
-            + source
-            + " g"
-            + generation
-            + " to "
-            + target
-            + " g"
-            + targetGeneration
-            + " is not allowed. Allowed targets: "
-            + Progression.allowed(source, generation)
-            + ".");
+        lenientFormat(
+            "An upgrade from %s g%s to %s g%s is not allowed. Allowed targets: %s.",
+            source, generation, target, targetGeneration, Progression.allowed(source, generation)));
   }
 
   /** Rejects a height or period that is out of range. {@code what} is its name. */
@@ -128,13 +121,10 @@ public final class GovernanceRejections {
   static Rejection canNeverPass(Approval.Rule rule) {
     return Rejection.of(
         "can-never-pass",
-        "The proposal cannot pass even if every member votes Yes: it reaches "
-            + rule.name()
-            + " "
-            + rule.have()
-            + " but needs "
-            + rule.need()
-            + ". Change the target committee or the minimums.");
+        lenientFormat(
+            "The proposal cannot pass even if every member votes Yes: it reaches %s %s but needs"
+                + " %s. Change the target committee or the minimums.",
+            rule.name(), rule.have(), rule.need()));
   }
 
   static Rejection proposalExists(Hash id, ProposalStatus status) {
@@ -146,22 +136,19 @@ public final class GovernanceRejections {
   static Rejection openProposal(PublicKey proposer, Hash open) {
     return Rejection.of(
         OPEN_PROPOSAL,
-        "Proposer "
-            + proposer.brief()
-            + " already has the open proposal "
-            + open
-            + ". Withdraw it or wait until it closes.");
+        lenientFormat(
+            "Proposer %s already has the open proposal %s. Withdraw it or wait until it closes.",
+            proposer.brief(), open));
   }
 
   /** Rejects a proposal that comes too soon after the proposer's previous proposal closed. */
   static Rejection pausing(long height, long notBefore) {
     return Rejection.of(
         PAUSING,
-        "The proposer's previous proposal closed too recently. Submit again at height "
-            + notBefore
-            + " or later; the chain is at height "
-            + height
-            + ".");
+        lenientFormat(
+            "The proposer's previous proposal closed too recently. Submit again at height %s or"
+                + " later; the chain is at height %s.",
+            notBefore, height));
   }
 
   // Rejections of a vote, a readiness attestation or a withdrawal on an open proposal.
@@ -169,11 +156,8 @@ public final class GovernanceRejections {
   static Rejection votingOver(long height, long votingEnds) {
     return Rejection.of(
         VOTING_OVER,
-        "Voting ended at height "
-            + votingEnds
-            + ", and the chain is now at height "
-            + height
-            + ".");
+        lenientFormat(
+            "Voting ended at height %s, and the chain is now at height %s.", votingEnds, height));
   }
 
   static Rejection yesIsFinal(Ballot ballot) {
@@ -193,11 +177,9 @@ public final class GovernanceRejections {
   static Rejection notTheProposer(PublicKey key, PublicKey proposer) {
     return Rejection.of(
         "not-the-proposer",
-        "Only the proposer "
-            + proposer.hex()
-            + " can withdraw this proposal, but the sender is "
-            + key.hex()
-            + ".");
+        lenientFormat(
+            "Only the proposer %s can withdraw this proposal, but the sender is %s.",
+            proposer.hex(), key.hex()));
   }
 
   static Rejection readinessWithoutYes(PublicKey key) {
@@ -209,21 +191,17 @@ public final class GovernanceRejections {
   static Rejection frozen(long height, long freeze) {
     return Rejection.of(
         FROZEN,
-        "Readiness was accepted until the freeze height "
-            + freeze
-            + ", and the chain is now at height "
-            + height
-            + ".");
+        lenientFormat(
+            "Readiness was accepted until the freeze height %s, and the chain is now at height %s.",
+            freeze, height));
   }
 
   static Rejection alreadyAttested(PublicKey key, long height) {
     return Rejection.of(
         ALREADY_ATTESTED,
-        "Validator "
-            + key.brief()
-            + " already attested readiness for this proposal at height "
-            + height
-            + ".");
+        lenientFormat(
+            "Validator %s already attested readiness for this proposal at height %s.",
+            key.brief(), height));
   }
 
   // Reasons why this node refuses to sign a transaction that the chain would accept.
@@ -231,11 +209,10 @@ public final class GovernanceRejections {
   static Rejection parametersNotPinned(ChainKind kind, Cid cid) {
     return Rejection.of(
         PARAMETERS_NOT_PINNED,
-        "This node has no copy of the "
-            + kind
-            + " parameter file "
-            + cid
-            + ". It requests the file from its peers; vote again once it has arrived.");
+        lenientFormat(
+            "This node has no copy of the %s parameter file %s. It requests the file from its"
+                + " peers; vote again once it has arrived.",
+            kind, cid));
   }
 
   static Rejection genesisNotRebuilt(Hash proposal) {
@@ -260,10 +237,9 @@ public final class GovernanceRejections {
   static Rejection alreadyDecided(Hash proposal, String decision) {
     return Rejection.of(
         ALREADY_DECIDED,
-        "This validator has already sent its decision ("
-            + decision
-            + ") on proposal "
-            + proposal
-            + ". Wait for a block to include it.");
+        lenientFormat(
+            "This validator has already sent its decision (%s) on proposal %s. Wait for a block to"
+                + " include it.",
+            decision, proposal));
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.governance;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -179,12 +181,8 @@ public final class GovernanceState {
 
   @Override
   public String toString() {
-    return "governance: "
-        + proposals.size()
-        + " proposals, "
-        + votes.size()
-        + " votes, "
-        + readiness.size()
-        + " readiness";
+    return lenientFormat(
+        "governance: %s proposals, %s votes, %s readiness",
+        proposals.size(), votes.size(), readiness.size());
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.governance;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
@@ -75,16 +77,15 @@ public record ProposalTerms(
           ProposalTerms::new);
 
   public ProposalTerms {
-    if (targetGeneration < 0
-        || activationHeight < 0
-        || deltaMinAlphaBlocks < 0
-        || minGovernorValidators < 0
-        || minPublicValidators < 0) {
-      throw new IllegalArgumentException(
-          "the generation, heights and minimums of a proposal must not be negative; its "
-              + "activation height is "
-              + activationHeight);
-    }
+    checkArgument(
+        targetGeneration >= 0
+            && activationHeight >= 0
+            && deltaMinAlphaBlocks >= 0
+            && minGovernorValidators >= 0
+            && minPublicValidators >= 0,
+        "the generation, heights and minimums of a proposal must not be negative; its activation"
+            + " height is %s",
+        activationHeight);
   }
 
   /**

@@ -1,5 +1,7 @@
 package org.alphadelta.home;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -135,12 +137,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   private static String noLine(Pins pinned, GenesisPairId pair) {
-    return "no chain of upgrade certificates leads from the pinned governors of "
-        + pinned.network()
-        + " g"
-        + pinned.generation()
-        + " to "
-        + pair;
+    return lenientFormat(
+        "no chain of upgrade certificates leads from the pinned governors of %s g%s to %s",
+        pinned.network(), pinned.generation(), pair);
   }
 
   private StoreDamage unproven(String what) {
@@ -184,10 +183,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
       throw new StoreDamage(
           home.attestation(id.network().number(), id.generation(), key.publicKey()),
           0,
-          "this governor has already attested "
-              + refused.earlier().attestation().pair()
-              + " and must not attest "
-              + id);
+          lenientFormat(
+              "this governor has already attested %s and must not attest %s",
+              refused.earlier().attestation().pair(), id));
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.core.Hash;
 
 /** A difference between a journal stream and its position in the {@link JournalAnchor}. */
@@ -12,12 +14,10 @@ public sealed interface AnchorMismatch {
   record RolledBack(String stream, long last, long anchored) implements AnchorMismatch {
     @Override
     public String sentence() {
-      return "the journal was rolled back: stream "
-          + stream
-          + " ends at "
-          + last
-          + ", but signing/journal.anchor says that it had reached "
-          + anchored;
+      return lenientFormat(
+          "the journal was rolled back: stream %s ends at %s, but signing/journal.anchor says that"
+              + " it had reached %s",
+          stream, last, anchored);
     }
   }
 
@@ -26,14 +26,9 @@ public sealed interface AnchorMismatch {
       implements AnchorMismatch {
     @Override
     public String sentence() {
-      return "the journal was rewritten: "
-          + stream
-          + " "
-          + sequence
-          + " has link "
-          + found.brief()
-          + ", but signing/journal.anchor has "
-          + anchored.brief();
+      return lenientFormat(
+          "the journal was rewritten: %s %s has link %s, but signing/journal.anchor has %s",
+          stream, sequence, found.brief(), anchored.brief());
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Evidence;
@@ -32,16 +34,13 @@ final class EvidenceCodecs {
 
   private static String sentence(Offence offence, Names names) {
     Evidence evidence = offence.evidence();
-    return "Validator "
-        + names.of(evidence.offender())
-        + " "
-        + action(evidence)
-        + " at height "
-        + evidence.height()
-        + ", round "
-        + evidence.round()
-        + offence.chain().map(chain -> " of " + chain).orElse("")
-        + ".";
+    return lenientFormat(
+        "Validator %s %s at height %s, round %s%s.",
+        names.of(evidence.offender()),
+        action(evidence),
+        evidence.height(),
+        evidence.round(),
+        offence.chain().map(chain -> " of " + chain).orElse(""));
   }
 
   private static String action(Evidence evidence) {
@@ -51,11 +50,8 @@ final class EvidenceCodecs {
       case DepartedSignature e ->
           "voted on " + e.chain().kind() + ", which it left after height " + e.lastHeight() + ",";
       case DepartedProposal e ->
-          "proposed on "
-              + e.chain().kind()
-              + ", which it left after height "
-              + e.lastHeight()
-              + ",";
+          lenientFormat(
+              "proposed on %s, which it left after height %s,", e.chain().kind(), e.lastHeight());
     };
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisEvent.AttestedTwice;
@@ -24,13 +26,9 @@ final class GenesisCodecs {
                   GenesisAccepted.class,
                   GenesisAccepted.CODEC,
                   e ->
-                      "Accepted the genesis of "
-                          + e.pair()
-                          + ", attested by "
-                          + e.attestations().size()
-                          + " of "
-                          + e.pinned()
-                          + " pinned governors."),
+                      lenientFormat(
+                          "Accepted the genesis of %s, attested by %s of %s pinned governors.",
+                          e.pair(), e.attestations().size(), e.pinned())),
               new EventCodec<>(
                   "genesis.attested.1",
                   GenesisAttested.class,
@@ -41,23 +39,19 @@ final class GenesisCodecs {
                   AttestedTwice.class,
                   AttestedTwice.CODEC,
                   (e, names) ->
-                      "Governor "
-                          + names.on(e.pair().network()).of(e.evidence().offender())
-                          + " attested both "
-                          + e.pair()
-                          + " and "
-                          + e.evidence().second().attestation().pair()
-                          + "; neither attestation counts."),
+                      lenientFormat(
+                          "Governor %s attested both %s and %s; neither attestation counts.",
+                          names.on(e.pair().network()).of(e.evidence().offender()),
+                          e.pair(),
+                          e.evidence().second().attestation().pair())),
               new EventCodec<>(
                   "genesis.cache-quarantined.1",
                   CacheQuarantined.class,
                   CacheQuarantined.CODEC,
                   e ->
-                      "The cached genesis of "
-                          + e.pair()
-                          + " was moved to quarantine: "
-                          + e.reason()
-                          + ".")));
+                      lenientFormat(
+                          "The cached genesis of %s was moved to quarantine: %s.",
+                          e.pair(), e.reason()))));
 
   private GenesisCodecs() {}
 }

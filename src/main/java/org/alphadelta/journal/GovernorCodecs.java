@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.governance.BallotCount;
@@ -30,69 +32,54 @@ final class GovernorCodecs {
                   VoteRecorded.class,
                   VoteRecorded.CODEC,
                   (e, names) ->
-                      "Block "
-                          + e.cast().height()
-                          + " recorded the vote "
-                          + e.cast().ballot()
-                          + " by "
-                          + e.role()
-                          + " "
-                          + names.on(e.chain()).of(e.voter())
-                          + " on proposal "
-                          + e.proposal().brief()
-                          + "."),
+                      lenientFormat(
+                          "Block %s recorded the vote %s by %s %s on proposal %s.",
+                          e.cast().height(),
+                          e.cast().ballot(),
+                          e.role(),
+                          names.on(e.chain()).of(e.voter()),
+                          e.proposal().brief())),
               new EventCodec<>(
                   "governor.readiness-recorded.1",
                   ReadinessRecorded.class,
                   ReadinessRecorded.CODEC,
                   (e, names) ->
-                      "Block "
-                          + e.readiness().height()
-                          + " recorded that "
-                          + names.on(e.chain()).of(e.voter())
-                          + " computed alpha "
-                          + e.readiness().alpha().brief()
-                          + " and delta "
-                          + e.readiness().delta().brief()
-                          + " for proposal "
-                          + e.proposal().brief()
-                          + "."),
+                      lenientFormat(
+                          "Block %s recorded that %s computed alpha %s and delta %s for proposal"
+                              + " %s.",
+                          e.readiness().height(),
+                          names.on(e.chain()).of(e.voter()),
+                          e.readiness().alpha().brief(),
+                          e.readiness().delta().brief(),
+                          e.proposal().brief())),
               new EventCodec<>(
                   "governor.tally-recorded.1",
                   TallyRecorded.class,
                   TallyRecorded.CODEC,
                   e ->
-                      "At height "
-                          + e.height()
-                          + " proposal "
-                          + e.proposal().brief()
-                          + " has these votes: governors "
-                          + count(e.governors())
-                          + "; public validators "
-                          + count(e.publics())
-                          + "."),
+                      lenientFormat(
+                          "At height %s proposal %s has these votes: governors %s; public"
+                              + " validators %s.",
+                          e.height(),
+                          e.proposal().brief(),
+                          count(e.governors()),
+                          count(e.publics()))),
               new EventCodec<>(
                   "governor.status-recorded.1",
                   StatusRecorded.class,
                   StatusRecorded.CODEC,
                   e ->
-                      "At height "
-                          + e.height()
-                          + " proposal "
-                          + e.proposal().brief()
-                          + " became "
-                          + e.status()
-                          + "."),
+                      lenientFormat(
+                          "At height %s proposal %s became %s.",
+                          e.height(), e.proposal().brief(), e.status())),
               new EventCodec<>(
                   "governor.parameters-pinned.1",
                   ParametersPinned.class,
                   ParametersPinned.CODEC,
                   e ->
-                      "Parameter file "
-                          + e.cid()
-                          + " of "
-                          + e.size()
-                          + " bytes was verified and stored."),
+                      lenientFormat(
+                          "Parameter file %s of %s bytes was verified and stored.",
+                          e.cid(), e.size())),
               new EventCodec<>(
                   "governor.genesis-rebuilt.1",
                   GenesisRebuilt.class,
@@ -112,23 +99,18 @@ final class GovernorCodecs {
                   VoteCast.class,
                   VoteCast.CODEC,
                   e ->
-                      "This validator voted "
-                          + e.ballot()
-                          + " on proposal "
-                          + e.proposal().brief()
-                          + "."),
+                      lenientFormat(
+                          "This validator voted %s on proposal %s.",
+                          e.ballot(), e.proposal().brief())),
               new EventCodec<>(
                   "governor.readiness-attested.1",
                   ReadinessAttested.class,
                   ReadinessAttested.CODEC,
                   e ->
-                      "This validator attested that it is ready for proposal "
-                          + e.proposal().brief()
-                          + ": alpha "
-                          + e.alpha().brief()
-                          + ", delta "
-                          + e.delta().brief()
-                          + ".")));
+                      lenientFormat(
+                          "This validator attested that it is ready for proposal %s: alpha %s,"
+                              + " delta %s.",
+                          e.proposal().brief(), e.alpha().brief(), e.delta().brief()))));
 
   private GovernorCodecs() {}
 
@@ -151,21 +133,16 @@ final class GovernorCodecs {
   }
 
   private static String sentence(ProposalRecorded event, Names names) {
-    return "Block "
-        + event.proposal().createdAtHeight()
-        + " recorded proposal "
-        + event.proposal().id().brief()
-        + " by "
-        + names.on(event.chain()).of(event.proposal().proposer())
-        + ": upgrade to "
-        + event.proposal().terms().targetNetwork()
-        + " generation "
-        + event.proposal().terms().targetGeneration()
-        + " at height "
-        + event.proposal().terms().activationHeight()
-        + ", with voting until height "
-        + event.proposal().votingEndsHeight()
-        + ".";
+    return lenientFormat(
+        "Block %s recorded proposal %s by %s: upgrade to %s generation %s at height %s, with"
+            + " voting until height %s.",
+        event.proposal().createdAtHeight(),
+        event.proposal().id().brief(),
+        names.on(event.chain()).of(event.proposal().proposer()),
+        event.proposal().terms().targetNetwork(),
+        event.proposal().terms().targetGeneration(),
+        event.proposal().terms().activationHeight(),
+        event.proposal().votingEndsHeight());
   }
 
   static String count(BallotCount count) {

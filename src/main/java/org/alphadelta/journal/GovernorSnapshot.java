@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.Bytes;
@@ -43,9 +45,7 @@ public record GovernorSnapshot(
    * @throws IllegalArgumentException if the values are not a snapshot of this version
    */
   public static GovernorSnapshot decode(List<Bytes> values) {
-    if (values.isEmpty()) {
-      throw new IllegalArgumentException("the snapshot is empty");
-    }
+    checkArgument(!values.isEmpty(), "the snapshot is empty");
     List<JournalRecord> newest = new ArrayList<>();
     GovernorState state = GovernorState.EMPTY;
     for (Bytes value : values.subList(1, values.size())) {

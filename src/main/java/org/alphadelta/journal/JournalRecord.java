@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,25 +62,20 @@ public record JournalRecord(
       new NamePattern("[a-z][a-z0-9.-]{0,79}\\.[1-9][0-9]{0,3}");
 
   public JournalRecord {
-    if (!STREAM.matches(stream) || sequence < 1 || timeMillis < 0) {
-      throw new IllegalArgumentException(
-          "a record needs a valid stream name, a positive sequence number and a "
-              + "non-negative time, found '"
-              + stream
-              + "', "
-              + sequence
-              + ", "
-              + timeMillis);
-    }
-    if (!MANIFEST.matches(manifest) || payload.length() > MAX_PAYLOAD) {
-      throw new IllegalArgumentException(
-          "a record needs a manifest of the form 'name.version' and at most "
-              + MAX_PAYLOAD
-              + " bytes, found '"
-              + manifest
-              + "' with "
-              + payload.length());
-    }
+    checkArgument(
+        STREAM.matches(stream) && sequence >= 1 && timeMillis >= 0,
+        "a record needs a valid stream name, a positive sequence number and a non-negative time,"
+            + " found '%s', %s, %s",
+        stream,
+        sequence,
+        timeMillis);
+    checkArgument(
+        MANIFEST.matches(manifest) && payload.length() <= MAX_PAYLOAD,
+        "a record needs a manifest of the form 'name.version' and at most %s bytes, found '%s'"
+            + " with %s",
+        MAX_PAYLOAD,
+        manifest,
+        payload.length());
   }
 
   /** Returns the record's stream and sequence number. */

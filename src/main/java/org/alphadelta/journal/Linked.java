@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.core.codec.Canonical;
 
 /**
@@ -10,11 +12,9 @@ public record Linked<E extends Canonical>(JournalRecord record, E event) {
   public Linked {
     if (!record.payload().equals(event.canonical())) {
       throw new IllegalArgumentException(
-          record.stream()
-              + " "
-              + record.sequence()
-              + ": the payload does not encode the event "
-              + event);
+          lenientFormat(
+              "%s %s: the payload does not encode the event %s",
+              record.stream(), record.sequence(), event));
     }
   }
 

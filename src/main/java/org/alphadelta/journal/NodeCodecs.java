@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import org.alphadelta.journal.NodeEvent.JournalBegan;
 import org.alphadelta.journal.NodeEvent.NodeStarted;
@@ -30,16 +32,13 @@ final class NodeCodecs {
               NodeStarted.class,
               NodeStarted.CODEC,
               e ->
-                  "Started version "
-                      + e.version()
-                      + " ("
-                      + e.build()
-                      + ") with configuration "
-                      + e.configuration().brief()
-                      + ". Previous run: "
-                      + e.lastEnd()
-                      + String.join("", e.recovered().stream().map(line -> "; " + line).toList())
-                      + "."),
+                  lenientFormat(
+                      "Started version %s (%s) with configuration %s. Previous run: %s%s.",
+                      e.version(),
+                      e.build(),
+                      e.configuration().brief(),
+                      e.lastEnd(),
+                      String.join("", e.recovered().stream().map(line -> "; " + line).toList()))),
           new EventCodec<>(
               "node.stopped.1",
               NodeStopped.class,
@@ -50,59 +49,41 @@ final class NodeCodecs {
               SignStateCreated.class,
               SignStateCreated.CODEC,
               (e, names) ->
-                  "Key "
-                      + names.on(e.chain().network()).of(e.key())
-                      + " may sign on "
-                      + e.chain()
-                      + "."),
+                  lenientFormat(
+                      "Key %s may sign on %s.",
+                      names.on(e.chain().network()).of(e.key()), e.chain())),
           new EventCodec<>(
               "node.sign-state-raised.1",
               SignStateRaised.class,
               SignStateRaised.CODEC,
               (e, names) ->
-                  "The operator barred key "
-                      + names.on(e.chain().network()).of(e.key())
-                      + " from signing on "
-                      + e.chain()
-                      + " up to height "
-                      + e.height()
-                      + "."),
+                  lenientFormat(
+                      "The operator barred key %s from signing on %s up to height %s.",
+                      names.on(e.chain().network()).of(e.key()), e.chain(), e.height())),
           new EventCodec<>(
               "node.sign-state-ended.1",
               SignStateEnded.class,
               SignStateEnded.CODEC,
               (e, names) ->
-                  "Key "
-                      + names.on(e.chain().network()).of(e.key())
-                      + " will never sign above height "
-                      + e.lastHeight()
-                      + " of "
-                      + e.chain()
-                      + "."),
+                  lenientFormat(
+                      "Key %s will never sign above height %s of %s.",
+                      names.on(e.chain().network()).of(e.key()), e.lastHeight(), e.chain())),
           new EventCodec<>(
               "node.seat-taken.1",
               SeatTaken.class,
               SeatTaken.CODEC,
               e ->
-                  "Machine "
-                      + e.machine()
-                      + " took the seat at epoch "
-                      + e.epoch()
-                      + ": "
-                      + e.reason()
-                      + "."),
+                  lenientFormat(
+                      "Machine %s took the seat at epoch %s: %s.",
+                      e.machine(), e.epoch(), e.reason())),
           new EventCodec<>(
               "node.seat-lost.1",
               SeatLost.class,
               SeatLost.CODEC,
               e ->
-                  "Machine "
-                      + e.machine()
-                      + " lost the seat of epoch "
-                      + e.epoch()
-                      + ": "
-                      + e.reason()
-                      + "."));
+                  lenientFormat(
+                      "Machine %s lost the seat of epoch %s: %s.",
+                      e.machine(), e.epoch(), e.reason())));
 
   private NodeCodecs() {}
 

@@ -1,5 +1,7 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -21,13 +23,11 @@ public record Account(long balance, long nextSequence) implements Canonical {
   public static final Account EMPTY = new Account(0, 0);
 
   public Account {
-    if (balance < 0 || nextSequence < 0) {
-      throw new IllegalArgumentException(
-          "an account's balance and sequence number must not be negative, found "
-              + balance
-              + ", "
-              + nextSequence);
-    }
+    checkArgument(
+        balance >= 0 && nextSequence >= 0,
+        "an account's balance and sequence number must not be negative, found %s, %s",
+        balance,
+        nextSequence);
   }
 
   @Override

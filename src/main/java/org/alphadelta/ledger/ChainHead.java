@@ -1,5 +1,7 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
@@ -59,12 +61,9 @@ public record ChainHead(
     ChainState state = store.state();
     if (!state.root().equals(header.stateRoot())) {
       throw new IllegalArgumentException(
-          "the block store is damaged: expected state root "
-              + header.stateRoot()
-              + " at height "
-              + header.height()
-              + ", found "
-              + state.root());
+          lenientFormat(
+              "the block store is damaged: expected state root %s at height %s, found %s",
+              header.stateRoot(), header.height(), state.root()));
     }
     return new ChainHead(
         origin,

@@ -1,5 +1,7 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -14,14 +16,10 @@ public record ChainOrigin(
   public ChainOrigin {
     if (!genesis.committee().equals(founders.hash()) || !genesis.stateRoot().equals(state.root())) {
       throw new IllegalArgumentException(
-          "the genesis header does not match its content: expected committee "
-              + genesis.committee()
-              + " and state "
-              + genesis.stateRoot()
-              + ", found "
-              + founders.hash()
-              + " and "
-              + state.root());
+          lenientFormat(
+              "the genesis header does not match its content: expected committee %s and state %s,"
+                  + " found %s and %s",
+              genesis.committee(), genesis.stateRoot(), founders.hash(), state.root()));
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -90,9 +92,7 @@ public final class ChainState {
   /** Returns the same state, backed by these stored trees. */
   public ChainState in(List<StateTree> stored) {
     ChainState same = new ChainState(network, kind, stored, governance);
-    if (!same.equals(this)) {
-      throw new IllegalStateException("found " + same + " in the store, expected " + this);
-    }
+    checkState(same.equals(this), "found %s in the store, expected %s", same, this);
     return same;
   }
 
@@ -188,9 +188,8 @@ public final class ChainState {
   }
 
   private void putGovernance(GovernanceState next, Map<String, SortedMap<Bytes, Bytes>> changes) {
-    if (kind != ChainKind.ALPHA) {
-      throw new IllegalStateException("only Alpha has governance state, but it changed on " + kind);
-    }
+    checkState(
+        kind == ChainKind.ALPHA, "only Alpha has governance state, but it changed on %s", kind);
     put(governance.proposals(), next.proposals(), id -> Mappings.proposal(kind, id), changes);
     Function<VoteKey, StateKey> ballot = key -> Mappings.ballot(network, kind, key);
     put(governance.votes(), next.votes(), ballot, changes);

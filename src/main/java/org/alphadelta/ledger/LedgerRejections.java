@@ -1,5 +1,7 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -51,23 +53,19 @@ public final class LedgerRejections {
   static Rejection insufficientBalance(long balance, long amount, long fee) {
     return Rejection.of(
         INSUFFICIENT_BALANCE,
-        "The sender's available balance "
-            + balance
-            + " does not cover amount "
-            + amount
-            + " plus fee "
-            + fee
-            + ". Send less, or fund the account first.");
+        lenientFormat(
+            "The sender's available balance %s does not cover amount %s plus fee %s. Send less, or"
+                + " fund the account first.",
+            balance, amount, fee));
   }
 
   static Rejection balanceOverflow(long balance, long amount) {
     return Rejection.of(
         "balance-overflow",
-        "Adding "
-            + amount
-            + " to the recipient's balance "
-            + balance
-            + " would exceed the maximum of 2^63 - 1. Send less.");
+        lenientFormat(
+            "Adding %s to the recipient's balance %s would exceed the maximum of 2^63 - 1. Send"
+                + " less.",
+            amount, balance));
   }
 
   static Rejection sequenceExhausted(PublicKey sender) {
@@ -83,13 +81,9 @@ public final class LedgerRejections {
   public static Rejection poolFull(String what, int waiting, int most) {
     return Rejection.of(
         MEMPOOL_FULL,
-        "The mempool holds "
-            + waiting
-            + " "
-            + what
-            + ", and its limit is "
-            + most
-            + ". Try again after the next block.");
+        lenientFormat(
+            "The mempool holds %s %s, and its limit is %s. Try again after the next block.",
+            waiting, what, most));
   }
 
   public static Rejection sequenceTaken(long sequence) {
@@ -166,11 +160,10 @@ public final class LedgerRejections {
   static Rejection anchorPassesActivation(long anchor, long activation) {
     return Rejection.of(
         "anchor-passes-activation",
-        "The Delta block is anchored at Alpha height "
-            + anchor
-            + ", but a block anchored exactly at the activation height "
-            + activation
-            + " must be final first.");
+        lenientFormat(
+            "The Delta block is anchored at Alpha height %s, but a block anchored exactly at the"
+                + " activation height %s must be final first.",
+            anchor, activation));
   }
 
   /** Rejects a first Delta block that is anchored below {@code delta_min_alpha_blocks}. */
@@ -199,13 +192,9 @@ public final class LedgerRejections {
   static Rejection departedSigner(PublicKey key, long height, long lastHeight) {
     return Rejection.of(
         "departed-signer",
-        "The certificate at height "
-            + height
-            + " is signed by "
-            + key.hex()
-            + ", which left the chain after height "
-            + lastHeight
-            + ".");
+        lenientFormat(
+            "The certificate at height %s is signed by %s, which left the chain after height %s.",
+            height, key.hex(), lastHeight));
   }
 
   /** Rejects a block whose certificate is valid but whose transactions do not match its header. */

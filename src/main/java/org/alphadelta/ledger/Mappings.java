@@ -1,5 +1,7 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,9 +103,7 @@ public final class Mappings {
   /** Parses a key of the form {@code proposal-id:address}. */
   static VoteKey voteKey(NetworkId network, String text) {
     int colon = text.indexOf(':');
-    if (colon < 0) {
-      throw new IllegalArgumentException("found '" + text + "', expected <proposal>:<address>");
-    }
+    checkArgument(colon >= 0, "found '%s', expected <proposal>:<address>", text);
     return new VoteKey(
         Hash.ofHex(text.substring(0, colon)),
         Address.parse(network, text.substring(colon + 1)).key());

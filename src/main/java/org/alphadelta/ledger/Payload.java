@@ -1,5 +1,7 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -43,10 +45,7 @@ public sealed interface Payload extends Canonical {
             TransferPublic::new);
 
     public TransferPublic {
-      if (amount < 1) {
-        throw new IllegalArgumentException(
-            "a transfer must move at least 1 credit, found " + amount);
-      }
+      checkArgument(amount >= 1, "a transfer must move at least 1 credit, found %s", amount);
       if (memo.length() > MAX_MEMO_BYTES) {
         throw new IllegalArgumentException(
             "a memo may have at most " + MAX_MEMO_BYTES + " bytes, found " + memo.length());

@@ -1,5 +1,7 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.Certificates;
@@ -65,10 +67,9 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
             && Block.transactionRoot(block.block().transactions()).equals(header.transactionRoot());
     if (!belongs) {
       return wrong(
-          "block "
-              + header.height()
-              + " has the wrong next committee or transactions for "
-              + header.chain());
+          lenientFormat(
+              "block %s has the wrong next committee or transactions for %s",
+              header.height(), header.chain()));
     }
     Claim claim = new Claim(header, block.certificate(), trees);
     return split
@@ -94,11 +95,10 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
             && claim.certificate().value().equals(header.hash());
     if (!belongs) {
       return wrong(
-          "block "
-              + header.height()
-              + " does not match the expected chain, committee or certificate; it claims to "
-              + "be on "
-              + header.chain());
+          lenientFormat(
+              "block %s does not match the expected chain, committee or certificate; it claims to"
+                  + " be on %s",
+              header.height(), header.chain()));
     }
     boolean led =
         claim.trees().size() == Mappings.of(chain.kind()).size()

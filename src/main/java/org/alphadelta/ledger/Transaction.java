@@ -1,5 +1,7 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -28,10 +30,7 @@ public record Transaction(ChainId chain, PublicKey sender, long sequence, Payloa
           Transaction::new);
 
   public Transaction {
-    if (sequence < 0) {
-      throw new IllegalArgumentException(
-          "a sequence number must not be negative, found " + sequence);
-    }
+    checkArgument(sequence >= 0, "a sequence number must not be negative, found %s", sequence);
   }
 
   /**

@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.List;
 
 /** Range checks shared by the constructors of peer messages. */
@@ -12,8 +14,6 @@ final class Bounds {
   }
 
   static void require(boolean holds, String what, long found) {
-    if (!holds) {
-      throw new IllegalArgumentException(what + " is out of range, found " + found);
-    }
+    checkArgument(holds, "%s is out of range, found %s", what, found);
   }
 }

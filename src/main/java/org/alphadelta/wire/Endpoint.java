@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.NetworkId;
@@ -29,9 +31,7 @@ public record Endpoint(
           Endpoint::new);
 
   public Endpoint {
-    if (serial < 0) {
-      throw new IllegalArgumentException("a serial number must not be negative, found " + serial);
-    }
+    checkArgument(serial >= 0, "a serial number must not be negative, found %s", serial);
   }
 
   public Bytes signingBytes() {

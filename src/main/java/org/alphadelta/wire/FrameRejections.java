@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.core.Rejection;
 
 /** Creates the rejections of frames. After any of them, the rest of the stream is not read. */
@@ -39,12 +41,9 @@ final class FrameRejections {
   static Rejection unasked(FrameKind kind, long length, int most) {
     return Rejection.of(
         "frame-unasked",
-        "The peer sent an unsolicited "
-            + kind
-            + " frame of "
-            + length
-            + " bytes; the limit without a request is "
-            + most
-            + " bytes.");
+        lenientFormat(
+            "The peer sent an unsolicited %s frame of %s bytes; the limit without a request is %s"
+                + " bytes.",
+            kind, length, most));
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.Optional;
 
 /**
@@ -14,13 +16,11 @@ import java.util.Optional;
 record FrameSize(
     int unasked, int member, int answer, Optional<FrameHandling> question, int answers) {
   FrameSize {
-    if (unasked > Limits.UNASKED_BYTES) {
-      throw new IllegalArgumentException(
-          "an unsolicited frame may have at most "
-              + Limits.UNASKED_BYTES
-              + " bytes, found "
-              + unasked);
-    }
+    checkArgument(
+        unasked <= Limits.UNASKED_BYTES,
+        "an unsolicited frame may have at most %s bytes, found %s",
+        Limits.UNASKED_BYTES,
+        unasked);
   }
 
   /** Returns the limits for a frame that any peer may send without a request. */

@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.core.Bytes;
 
 /**
@@ -22,12 +24,9 @@ public final class Frames {
     FrameKind kind = message.frameKind();
     if (content.length > kind.cap()) {
       throw new IllegalStateException(
-          "a frame of kind "
-              + kind
-              + " may have at most "
-              + kind.cap()
-              + " bytes, but this one has "
-              + content.length);
+          lenientFormat(
+              "a frame of kind %s may have at most %s bytes, but this one has %s",
+              kind, kind.cap(), content.length));
     }
     byte[] frame = new byte[LENGTH_BYTES + content.length];
     for (int i = 0; i < LENGTH_BYTES; i++) {

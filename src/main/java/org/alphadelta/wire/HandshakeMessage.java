@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -84,13 +86,11 @@ public sealed interface HandshakeMessage extends WireMessage
     public Refusal {
       Text.require("refusal", found, Text.MAX_SENTENCE);
       Text.require("refusal", expected, Text.MAX_SENTENCE);
-      if (certificates.size() > Limits.MAX_CERTIFICATES) {
-        throw new IllegalArgumentException(
-            "a refusal may have at most "
-                + Limits.MAX_CERTIFICATES
-                + " certificates, found "
-                + certificates.size());
-      }
+      checkArgument(
+          certificates.size() <= Limits.MAX_CERTIFICATES,
+          "a refusal may have at most %s certificates, found %s",
+          Limits.MAX_CERTIFICATES,
+          certificates.size());
       certificates = List.copyOf(certificates);
     }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -51,13 +53,11 @@ public record Hello(
   public static final int NEWEST_PROTOCOL = 1;
 
   public Hello {
-    if (protocolMin < 1 || protocolMax < protocolMin) {
-      throw new IllegalArgumentException(
-          "protocol versions must be a range starting at 1 or above, found "
-              + protocolMin
-              + " to "
-              + protocolMax);
-    }
+    checkArgument(
+        protocolMin >= 1 && protocolMax >= protocolMin,
+        "protocol versions must be a range starting at 1 or above, found %s to %s",
+        protocolMin,
+        protocolMax);
     if (nonce.length() != NONCE_BYTES) {
       throw new IllegalArgumentException(
           "a nonce must have " + NONCE_BYTES + " bytes, found " + nonce.length());

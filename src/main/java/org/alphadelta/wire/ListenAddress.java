@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.net.InetAddresses;
 import java.net.InetSocketAddress;
 import java.util.Locale;
@@ -57,16 +59,12 @@ public record ListenAddress(String host, int port) implements Canonical {
   private static final Pattern TEXT = Pattern.compile("(\\[[^\\[\\]]*]|[^:\\[\\]]*):([0-9]{1,5})");
 
   public ListenAddress {
-    if (!hostOf(host).filter(host::equals).isPresent()) {
-      throw new IllegalArgumentException(
-          "a host must be a lower-case name or an IP address in its shortest form; this "
-              + "host of "
-              + host.length()
-              + " characters is neither");
-    }
-    if (port < 1 || port > 65535) {
-      throw new IllegalArgumentException("a port must be from 1 to 65535, found " + port);
-    }
+    checkArgument(
+        hostOf(host).filter(host::equals).isPresent(),
+        "a host must be a lower-case name or an IP address in its shortest form; this host of %s"
+            + " characters is neither",
+        host.length());
+    checkArgument(port >= 1 && port <= 65535, "a port must be from 1 to 65535, found %s", port);
   }
 
   /** Parses {@code host:port}, or returns empty if the text is malformed. */

@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 /** Limits the text in peer messages to short, printable ASCII, so that it is safe to log. */
 public final class Text {
   public static final int MAX_SENTENCE = 256;
@@ -23,16 +25,12 @@ public final class Text {
    * @throws IllegalArgumentException if it is too long or not printable ASCII
    */
   static void require(String what, String text, int most) {
-    if (text.length() > most || !text.chars().allMatch(Text::isPrintable)) {
-      throw new IllegalArgumentException(
-          "found a "
-              + what
-              + " of "
-              + text.length()
-              + " characters, expected at most "
-              + most
-              + " printable ASCII characters");
-    }
+    checkArgument(
+        text.length() <= most && text.chars().allMatch(Text::isPrintable),
+        "found a %s of %s characters, expected at most %s printable ASCII characters",
+        what,
+        text.length(),
+        most);
   }
 
   private static boolean isPrintable(int c) {

@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -30,9 +32,8 @@ public sealed interface Wanted extends Canonical {
 
   private static Wanted of(
       NetworkId network, int generation, Optional<Hash> alpha, Optional<Hash> delta) {
-    if (alpha.isPresent() != delta.isPresent()) {
-      throw new IllegalArgumentException("found one genesis hash, expected both or none");
-    }
+    checkArgument(
+        alpha.isPresent() == delta.isPresent(), "found one genesis hash, expected both or none");
     return alpha.isEmpty()
         ? new Unknown(network, generation)
         : new Pair(
@@ -86,10 +87,7 @@ public sealed interface Wanted extends Canonical {
     private static final Hash NO_GENESIS = new Hash(Bytes.of(new byte[Hash.LENGTH]));
 
     public Unknown {
-      if (generation < 0) {
-        throw new IllegalArgumentException(
-            "a generation must not be negative, found " + generation);
-      }
+      checkArgument(generation >= 0, "a generation must not be negative, found %s", generation);
     }
 
     @Override

@@ -38,10 +38,6 @@ record BenchHeight(Committee committee) {
                 .toList()));
   }
 
-  int validators() {
-    return committee.size();
-  }
-
   Driver driver() {
     return Driver.of(new Driver.Setup(HEIGHT, committee, Proposers.ROTATING, Optional.empty()));
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.bench;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -151,11 +153,9 @@ final class JournalBench extends Benchmark {
       GovernorRecorder.Recovered done = run.recovered();
       if (done.journal().chain().sequence() != (long) proposals * RecordedProposal.EVENTS) {
         throw new IllegalStateException(
-            "recovery ended at "
-                + done.journal().chain()
-                + ", which does not match the "
-                + proposals
-                + " proposals that were written");
+            lenientFormat(
+                "recovery ended at %s, which does not match the %s proposals that were written",
+                done.journal().chain(), proposals));
       }
       return new Recovery(done.nanos() / NANOS, done.state());
     }

@@ -1,5 +1,7 @@
 package org.alphadelta.bench;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
@@ -193,11 +195,9 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
       } catch (IOException e) {
         if (attempt == MOST_DIALS) {
           throw new IOException(
-              member.name()
-                  + " did not accept a connection in "
-                  + attempt
-                  + " attempts: "
-                  + e.getMessage(),
+              lenientFormat(
+                  "%s did not accept a connection in %s attempts: %s",
+                  member.name(), attempt, e.getMessage()),
               e);
         }
       }

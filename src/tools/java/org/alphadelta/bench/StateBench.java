@@ -1,5 +1,7 @@
 package org.alphadelta.bench;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -124,16 +126,17 @@ final class StateBench extends Benchmark {
     long begin = clock.nanos();
     for (int i = 0; i < PROOFS; i++) {
       PublicKey owner = BenchChain.key(random.nextInt(count));
-      if (!state
-          .prove(
-              new StateKey(
-                  Mappings.program(state.kind()),
-                  Mappings.ACCOUNT,
-                  new Address(state.network(), owner).toString()))
-          .orElseThrow()
-          .verify(state.root())) {
-        throw new IllegalStateException("the state proof does not verify for account " + owner);
-      }
+      checkState(
+          state
+              .prove(
+                  new StateKey(
+                      Mappings.program(state.kind()),
+                      Mappings.ACCOUNT,
+                      new Address(state.network(), owner).toString()))
+              .orElseThrow()
+              .verify(state.root()),
+          "the state proof does not verify for account %s",
+          owner);
     }
     return (clock.nanos() - begin) / 1e3 / PROOFS;
   }

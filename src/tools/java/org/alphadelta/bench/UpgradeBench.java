@@ -1,5 +1,7 @@
 package org.alphadelta.bench;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -157,11 +159,9 @@ final class UpgradeBench implements Callable<Integer> {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "timed out after "
-                        + patienceSeconds
-                        + " s while waiting for "
-                        + what
-                        + ". Use --patience to wait longer."));
+                    lenientFormat(
+                        "timed out after %s s while waiting for %s. Use --patience to wait longer.",
+                        patienceSeconds, what)));
   }
 
   private void log(String line) {

@@ -1,5 +1,7 @@
 package org.alphadelta.swap;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -77,13 +79,11 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
 
   public Obstacle {
     for (String text : List.of(subject, found, expected)) {
-      if (text.length() > MAX_CHARACTERS) {
-        throw new IllegalArgumentException(
-            "an obstacle's text can have at most "
-                + MAX_CHARACTERS
-                + " characters, found "
-                + text.length());
-      }
+      checkArgument(
+          text.length() <= MAX_CHARACTERS,
+          "an obstacle's text can have at most %s characters, found %s",
+          MAX_CHARACTERS,
+          text.length());
     }
   }
 

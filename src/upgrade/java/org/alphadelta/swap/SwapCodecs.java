@@ -1,5 +1,7 @@
 package org.alphadelta.swap;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodec;
@@ -28,39 +30,31 @@ public final class SwapCodecs {
                   Preflighted.class,
                   Preflighted.CODEC,
                   e ->
-                      "Both genesis blocks of proposal "
-                          + e.proposal().brief()
-                          + " were rebuilt and match. The upgrade to "
-                          + e.target()
-                          + " is due at height "
-                          + e.activationHeight()
-                          + "."),
+                      lenientFormat(
+                          "Both genesis blocks of proposal %s were rebuilt and match. The upgrade"
+                              + " to %s is due at height %s.",
+                          e.proposal().brief(), e.target(), e.activationHeight())),
               new EventCodec<>(
                   "succession.activated.1",
                   Activated.class,
                   Activated.CODEC,
                   e ->
-                      "Block "
-                          + e.block().brief()
-                          + " at height "
-                          + e.height()
-                          + " of "
-                          + e.source()
-                          + " activated proposal "
-                          + e.proposal().brief()
-                          + ", proven by a certificate with "
-                          + e.certificate().yesVotes().size()
-                          + " YES votes."),
+                      lenientFormat(
+                          "Block %s at height %s of %s activated proposal %s, proven by a"
+                              + " certificate with %s YES votes.",
+                          e.block().brief(),
+                          e.height(),
+                          e.source(),
+                          e.proposal().brief(),
+                          e.certificate().yesVotes().size())),
               new EventCodec<>(
                   "succession.alpha-genesis-verified.1",
                   AlphaGenesisVerified.class,
                   AlphaGenesisVerified.CODEC,
                   e ->
-                      "The new Alpha genesis "
-                          + e.alpha().brief()
-                          + " was rebuilt and matches proposal "
-                          + e.proposal().brief()
-                          + "."),
+                      lenientFormat(
+                          "The new Alpha genesis %s was rebuilt and matches proposal %s.",
+                          e.alpha().brief(), e.proposal().brief())),
               new EventCodec<>(
                   "succession.alpha-started.1",
                   AlphaStarted.class,
@@ -74,11 +68,10 @@ public final class SwapCodecs {
                   AlphaStable.class,
                   AlphaStable.CODEC,
                   e ->
-                      "The new Alpha finalized height "
-                          + e.height()
-                          + ", block "
-                          + e.head().brief()
-                          + ", which is enough to start Delta."),
+                      lenientFormat(
+                          "The new Alpha finalized height %s, block %s, which is enough to start"
+                              + " Delta.",
+                          e.height(), e.head().brief())),
               new EventCodec<>(
                   "succession.delta-genesis-verified.1",
                   DeltaGenesisVerified.class,
@@ -97,45 +90,36 @@ public final class SwapCodecs {
                   Completed.class,
                   Completed.CODEC,
                   e ->
-                      "The new Delta executed height "
-                          + e.height()
-                          + ", block "
-                          + e.block().brief()
-                          + ". The upgrade of proposal "
-                          + e.proposal().brief()
-                          + " is complete."),
+                      lenientFormat(
+                          "The new Delta executed height %s, block %s. The upgrade of proposal %s"
+                              + " is complete.",
+                          e.height(), e.block().brief(), e.proposal().brief())),
               new EventCodec<>(
                   "succession.source-closed.1",
                   SourceClosed.class,
                   SourceClosed.CODEC,
                   e ->
-                      "The old Delta closed with block "
-                          + e.block().brief()
-                          + " at height "
-                          + e.height()
-                          + "."),
+                      lenientFormat(
+                          "The old Delta closed with block %s at height %s.",
+                          e.block().brief(), e.height())),
               new EventCodec<>(
                   "succession.blocked.1",
                   Blocked.class,
                   Blocked.CODEC,
                   e ->
-                      "The upgrade of proposal "
-                          + e.proposal().brief()
-                          + " is blocked: "
-                          + e.obstacle().sentence()
-                          + "."),
+                      lenientFormat(
+                          "The upgrade of proposal %s is blocked: %s.",
+                          e.proposal().brief(), e.obstacle().sentence())),
               new EventCodec<>(
                   "succession.resumed.1",
                   Resumed.class,
                   Resumed.CODEC,
                   e ->
-                      "The upgrade of proposal "
-                          + e.proposal().brief()
-                          + " resumed "
-                          + UpgradeStatusText.of(e.occasion())
-                          + ". It had been blocked by "
-                          + e.obstacle().sentence()
-                          + "."),
+                      lenientFormat(
+                          "The upgrade of proposal %s resumed %s. It had been blocked by %s.",
+                          e.proposal().brief(),
+                          UpgradeStatusText.of(e.occasion()),
+                          e.obstacle().sentence())),
               new EventCodec<>(
                   "succession.dropped.1",
                   Dropped.class,

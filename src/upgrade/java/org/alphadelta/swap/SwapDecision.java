@@ -1,5 +1,7 @@
 package org.alphadelta.swap;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
@@ -32,10 +34,9 @@ public sealed interface SwapDecision {
 
     @Override
     public String expected() {
-      return first.proposal()
-          + " in block "
-          + first.activation().hash()
-          + ", which was accepted earlier";
+      return lenientFormat(
+          "%s in block %s, which was accepted earlier",
+          first.proposal(), first.activation().hash());
     }
   }
 
@@ -47,11 +48,10 @@ public sealed interface SwapDecision {
     return new Refused(
         Rejection.of(
             "no-own-yes",
-            "the certificate of proposal "
-                + proposal
-                + " has no YES from "
-                + self
-                + ", so this node stays on the source chain"));
+            lenientFormat(
+                "the certificate of proposal %s has no YES from %s, so this node stays on the"
+                    + " source chain",
+                proposal, self)));
   }
 
   static SwapDecision of(ChainSwapEvent event) {

@@ -1,5 +1,7 @@
 package org.alphadelta.swap;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeProtocol.Occasion;
 
@@ -27,27 +29,22 @@ public final class UpgradeStatusText {
     return switch (upgrade.step()) {
       case ANNOUNCED -> "The proposal is known but has not been checked yet.";
       case PREFLIGHTED ->
-          "Both genesis blocks match the proposal; "
-              + target
-              + " is due at height "
-              + upgrade.activationHeight()
-              + " if the chain approves.";
+          lenientFormat(
+              "Both genesis blocks match the proposal; %s is due at height %s if the chain"
+                  + " approves.",
+              target, upgrade.activationHeight());
       case ACTIVATED ->
-          "The chain approved the upgrade at height "
-              + upgrade.activationHeight()
-              + "; rebuilding the genesis of "
-              + target
-              + ".";
+          lenientFormat(
+              "The chain approved the upgrade at height %s; rebuilding the genesis of %s.",
+              upgrade.activationHeight(), target);
       case ALPHA_GENESIS_VERIFIED ->
           upgrade.isHandover() && !upgrade.sourceClosed()
               ? "The genesis of " + target + " is verified; waiting for the old Delta to close."
               : "The genesis of " + target + " is verified; preparing its directory.";
       case ALPHA_STARTED ->
-          "Alpha of "
-              + target
-              + " is running; Delta starts after Alpha height "
-              + upgrade.terms().deltaMinAlphaBlocks()
-              + ".";
+          lenientFormat(
+              "Alpha of %s is running; Delta starts after Alpha height %s.",
+              target, upgrade.terms().deltaMinAlphaBlocks());
       case ALPHA_STABLE -> "Alpha of " + target + " is stable; checking Delta's genesis.";
       case DELTA_GENESIS_VERIFIED -> "Delta's genesis is verified; starting Delta.";
       case DELTA_STARTED -> "Delta of " + target + " is running; waiting for its first block.";

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.chain;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
@@ -54,13 +56,9 @@ public record Liveness(long idleMillis, boolean late, int committee, List<Missin
 
   /** Returns the warning for the status and the log. */
   public String warning(GenesisPairId pair, ChainKind kind, long height) {
-    return kind
-        + " g"
-        + pair.generation()
-        + " is stalled at height "
-        + height
-        + ": "
-        + sentence(pair.network());
+    return lenientFormat(
+        "%s g%s is stalled at height %s: %s",
+        kind, pair.generation(), height, sentence(pair.network()));
   }
 
   /**

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,11 +69,9 @@ final class GenesisAcceptance {
       case GenesisCache.Damaged damaged ->
           new Damaged(
               damaged.reason(),
-              "genesis.cache was damaged ("
-                  + damaged.reason()
-                  + "); moved to "
-                  + damaged.quarantined()
-                  + " and fetched again");
+              lenientFormat(
+                  "genesis.cache was damaged (%s); moved to %s and fetched again",
+                  damaged.reason(), damaged.quarantined()));
       case GenesisCache.Valid valid when succession.joins(valid.genesis().pair()) ->
           new Usable(GenesisCandidate.ofCache(valid.genesis(), succession.check(), state));
       case GenesisCache.Valid earlier ->

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -61,11 +63,9 @@ final class GenesisSearch {
   /** A peer sent a chunk that does not match the attested hash, and was disconnected. */
   record WrongChunk(PeerConnection from, Rejection why) implements Found {
     String sentence() {
-      return from.address()
-          + " ("
-          + from.nodeKey().brief()
-          + ") sent invalid data and will not be asked again: "
-          + why.sentence();
+      return lenientFormat(
+          "%s (%s) sent invalid data and will not be asked again: %s",
+          from.address(), from.nodeKey().brief(), why.sentence());
     }
   }
 
@@ -237,10 +237,9 @@ final class GenesisSearch {
     Optional<GenesisPairId> certified = line.newest();
     if (certified.isPresent() && !certified.get().equals(agreed.pair())) {
       return new Contradicted(
-          "the governors attest "
-              + agreed.pair()
-              + ", but upgrade certificates lead to "
-              + certified.get());
+          lenientFormat(
+              "the governors attest %s, but upgrade certificates lead to %s",
+              agreed.pair(), certified.get()));
     }
     Optional<HeapShortage> shortage = HeapShortage.of(agreed.size(), heapBytes);
     if (shortage.isPresent()) {

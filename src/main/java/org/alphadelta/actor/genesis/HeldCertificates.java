@@ -1,5 +1,7 @@
 package org.alphadelta.actor.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -121,10 +123,8 @@ final class HeldCertificates {
     return UpgradeCertificates.contradiction(held)
         .map(
             both ->
-                both.sentence()
-                    + "; both are kept, in "
-                    + files.path(both.one())
-                    + " and "
-                    + files.path(both.other()));
+                lenientFormat(
+                    "%s; both are kept, in %s and %s",
+                    both.sentence(), files.path(both.one()), files.path(both.other())));
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.node;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,15 +65,12 @@ final class DeferredUpgradeCommands {
     if (waiting.contains(order)) {
       return;
     }
-    if (waiting.size() >= MAX_WAITING) {
-      throw new IllegalStateException(
-          "Cannot defer the upgrade instruction "
-              + order
-              + " behind "
-              + waiting
-              + ": the queue holds at most "
-              + MAX_WAITING);
-    }
+    checkState(
+        waiting.size() < MAX_WAITING,
+        "Cannot defer the upgrade instruction %s behind %s: the queue holds at most %s",
+        order,
+        waiting,
+        MAX_WAITING);
     waiting.add(order);
   }
 

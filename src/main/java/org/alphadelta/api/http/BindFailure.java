@@ -1,5 +1,7 @@
 package org.alphadelta.api.http;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.net.BindException;
 import org.alphadelta.wire.ListenAddress;
 
@@ -12,11 +14,9 @@ public final class BindFailure extends RuntimeException {
 
   public BindFailure(String host, int port, Throwable cause) {
     super(
-        "cannot listen on "
-            + ListenAddress.text(host, port)
-            + ": "
-            + reason(cause)
-            + ". Choose a free port and an address of this machine.",
+        lenientFormat(
+            "cannot listen on %s: %s. Choose a free port and an address of this machine.",
+            ListenAddress.text(host, port), reason(cause)),
         cause);
   }
 

@@ -43,10 +43,6 @@ public final class RouteTable {
     record NotFound() implements Found {}
   }
 
-  List<Operation> endpoints() {
-    return operations;
-  }
-
   Found find(String method, List<String> segments) {
     TreeSet<String> allowed = new TreeSet<>();
     for (int i = 0; i < operations.size(); i++) {

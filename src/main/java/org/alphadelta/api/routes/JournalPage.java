@@ -1,5 +1,7 @@
 package org.alphadelta.api.routes;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.node.NodePort;
@@ -27,11 +29,9 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
         .with("from", "The first sequence number to return. Default: 1.")
         .with(
             "limit",
-            "The maximum number of records, up to "
-                + MAX_RECORDS
-                + ". Default: "
-                + DEFAULT_RECORDS
-                + ".");
+            lenientFormat(
+                "The maximum number of records, up to %s. Default: %s.",
+                MAX_RECORDS, DEFAULT_RECORDS));
   }
 
   /** Reads the requested page. Fails with a 404 problem if the stream does not exist. */

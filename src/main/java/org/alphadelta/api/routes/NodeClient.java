@@ -1,5 +1,7 @@
 package org.alphadelta.api.routes;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -47,11 +49,8 @@ public final class NodeClient {
       return Problem.of(
               Status.NOT_FOUND, "unknown-height", found, "a height from 1 to " + view.height())
           .withDetail(
-              "Block "
-                  + height
-                  + " does not exist yet. The chain is at height "
-                  + view.height()
-                  + ".")
+              lenientFormat(
+                  "Block %s does not exist yet. The chain is at height %s.", height, view.height()))
           .exception();
     }
     return Problem.of(Status.NOT_FOUND, kind + "-not-kept", found, "a more recent height")

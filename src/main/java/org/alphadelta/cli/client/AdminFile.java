@@ -1,5 +1,7 @@
 package org.alphadelta.cli.client;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -63,11 +65,9 @@ public record AdminFile(int port, String token, @Json.Numeric long pid, Optional
   static OperatorError notRunning(Home home) {
     return new OperatorError(
         ExitCode.UNREACHABLE,
-        "node unreachable: no node is running in "
-            + home
-            + ". Start it with 'adn start --home "
-            + home
-            + "'.");
+        lenientFormat(
+            "node unreachable: no node is running in %s. Start it with 'adn start --home %s'.",
+            home, home));
   }
 
   private static AdminFile read(Path file) throws IOException {

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.client;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
@@ -35,18 +37,10 @@ public record CertifiedHeader(Header claimed, CommitCertificate certificate) {
         || certificate.height() != height
         || !certificate.value().equals(claimed.hash())) {
       throw OperatorError.no(
-          source
-              + ": the commit certificate is for block "
-              + certificate.value()
-              + " at height "
-              + certificate.height()
-              + ", but must be for block "
-              + claimed.hash()
-              + " at height "
-              + height
-              + " of "
-              + chain
-              + ".");
+          lenientFormat(
+              "%s: the commit certificate is for block %s at height %s, but must be for block %s"
+                  + " at height %s of %s.",
+              source, certificate.value(), certificate.height(), claimed.hash(), height, chain));
     }
     Optional<Rejection> uncertified =
         Certificates.verify(
@@ -54,10 +48,9 @@ public record CertifiedHeader(Header claimed, CommitCertificate certificate) {
     uncertified.ifPresent(
         rejection -> {
           throw OperatorError.no(
-              source
-                  + ": the block's commit certificate is invalid ("
-                  + rejection.sentence()
-                  + ").");
+              lenientFormat(
+                  "%s: the block's commit certificate is invalid (%s).",
+                  source, rejection.sentence()));
         });
     return claimed;
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.client;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
@@ -46,11 +48,9 @@ public final class CertifiedState {
     Header header = header(json.height());
     if (!proof.verify(header.stateRoot())) {
       throw no(
-          "the proof does not match the state root of block "
-              + header.height()
-              + " ("
-              + header.stateRoot()
-              + ").");
+          lenientFormat(
+              "the proof does not match the state root of block %s (%s).",
+              header.height(), header.stateRoot()));
     }
     return proof.value().orElseThrow(() -> no("the state has no entry " + at + ". Check the id."));
   }
@@ -74,11 +74,10 @@ public final class CertifiedState {
     if (activation.upgrade().isEmpty()
         || !CertifiedHeader.handsOver(activation, remaining, later)) {
       throw no(
-          "block "
-              + height
-              + " has committee "
-              + later.committee()
-              + ", which is neither the genesis committee nor the committee named by an upgrade.");
+          lenientFormat(
+              "block %s has committee %s, which is neither the genesis committee nor the committee"
+                  + " named by an upgrade.",
+              height, later.committee()));
     }
     return remaining;
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.client;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,20 +79,16 @@ public final class RemoteGenesis {
           case AttestationTally.Result.Agreed agreed -> "they attest " + agreed.pair();
           case AttestationTally.Result.Short tooFew -> "attestations: " + tooFew.words();
           case AttestationTally.Result.Disputed disputed ->
-              "they disagree, so no genesis can get more than "
-                  + disputed.have()
-                  + " of "
-                  + disputed.needed()
-                  + " needed";
+              lenientFormat(
+                  "they disagree, so no genesis can get more than %s of %s needed",
+                  disputed.have(), disputed.needed());
         };
     if (!found.isEmpty()) {
       throw OperatorError.no(
-          node
-              + ": the pinned governors do not confirm "
-              + pair.id()
-              + " ("
-              + found
-              + "). Check the pin file, or try another node.");
+          lenientFormat(
+              "%s: the pinned governors do not confirm %s (%s). Check the pin file, or try another"
+                  + " node.",
+              node, pair.id(), found));
     }
   }
 
@@ -100,11 +98,9 @@ public final class RemoteGenesis {
       case Decoded.Ok<T>(T value) -> value;
       case Decoded.Malformed<T>(var rejection) ->
           throw OperatorError.no(
-              "The node's response does not contain a valid "
-                  + codec.type()
-                  + " ("
-                  + rejection.sentence()
-                  + ").");
+              lenientFormat(
+                  "The node's response does not contain a valid %s (%s).",
+                  codec.type(), rejection.sentence()));
     };
   }
 

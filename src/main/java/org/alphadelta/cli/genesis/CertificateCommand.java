@@ -1,5 +1,7 @@
 package org.alphadelta.cli.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -155,12 +157,9 @@ public final class CertificateCommand extends CommandGroup {
       for (UpgradeCertificate certificate : line.certificates()) {
         GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
         lines.add(
-            "verified: the upgrade at height "
-                + certificate.activation().height()
-                + " of "
-                + certificate.source().chain()
-                + " led to "
-                + target);
+            lenientFormat(
+                "verified: the upgrade at height %s of %s led to %s",
+                certificate.activation().height(), certificate.source().chain(), target));
         upgrades.add(new Upgrade(certificate.proposal(), target.toString()));
       }
       print(lines, new Report(true, upgrades));
@@ -186,10 +185,9 @@ public final class CertificateCommand extends CommandGroup {
       case Decoded.Ok<UpgradeCertificate>(UpgradeCertificate value) -> value;
       case Decoded.Malformed<UpgradeCertificate>(var rejection) ->
           throw OperatorError.no(
-              file
-                  + " is damaged or is not an upgrade certificate ("
-                  + rejection.sentence()
-                  + ").");
+              lenientFormat(
+                  "%s is damaged or is not an upgrade certificate (%s).",
+                  file, rejection.sentence()));
     };
   }
 }

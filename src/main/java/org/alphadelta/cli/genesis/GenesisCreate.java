@@ -1,5 +1,7 @@
 package org.alphadelta.cli.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -229,20 +231,16 @@ final class GenesisCreate extends AdnCommand {
   private PublicKey key(String option, Address address) {
     if (address.network() != network.id()) {
       throw OperatorError.usage(
-          option
-              + ": the address is for "
-              + address.network()
-              + ", but --network is "
-              + network.id()
-              + ".");
+          lenientFormat(
+              "%s: the address is for %s, but --network is %s.",
+              option, address.network(), network.id()));
     }
     if (!Ed25519.isValid(address.key())) {
       throw OperatorError.usage(
-          option
-              + ": "
-              + address
-              + " does not contain a valid Ed25519 key. Use the address that 'adn keys list' "
-              + "shows.");
+          lenientFormat(
+              "%s: %s does not contain a valid Ed25519 key. Use the address that 'adn keys list'"
+                  + " shows.",
+              option, address));
     }
     return address.key();
   }

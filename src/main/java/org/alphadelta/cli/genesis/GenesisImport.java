@@ -1,5 +1,7 @@
 package org.alphadelta.cli.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,12 +82,9 @@ final class GenesisImport extends ContextCommand {
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
     if (pair.id().network() != config.network()) {
       throw OperatorError.no(
-          file
-              + " is a genesis of "
-              + pair.id().network()
-              + ", but this home is configured for "
-              + config.network()
-              + ".");
+          lenientFormat(
+              "%s is a genesis of %s, but this home is configured for %s.",
+              file, pair.id().network(), config.network()));
     }
     Failures.requireValid(file, GenesisGenerator.check(pair, pins));
     Optional<KeyPair> validator =
@@ -137,10 +136,9 @@ final class GenesisImport extends ContextCommand {
           case GenesisCache.Damaged damaged -> {
             shell()
                 .say(
-                    "genesis.cache is damaged and was moved to "
-                        + damaged.quarantined()
-                        + ": "
-                        + damaged.reason());
+                    lenientFormat(
+                        "genesis.cache is damaged and was moved to %s: %s",
+                        damaged.quarantined(), damaged.reason()));
             yield Optional.empty();
           }
         };
@@ -148,12 +146,9 @@ final class GenesisImport extends ContextCommand {
         current.or(() -> cached).filter(found -> !found.equals(pair.id()));
     if (other.isPresent()) {
       throw OperatorError.no(
-          layout.home()
-              + " already has the genesis "
-              + other.get()
-              + ". To import "
-              + pair.id()
-              + ", use a new home.");
+          lenientFormat(
+              "%s already has the genesis %s. To import %s, use a new home.",
+              layout.home(), other.get(), pair.id()));
     }
   }
 
@@ -165,11 +160,10 @@ final class GenesisImport extends ContextCommand {
       if (!state.exists() && new ChainDirectory(disk, layout, pair.id()).exists()) {
         throw new OperatorError(
             ExitCode.SAFETY_STOP,
-            "The signing state "
-                + state.path()
-                + " is missing, although "
-                + layout.chain(pair.id(), kind)
-                + " exists. The disk may have been restored from a backup; see docs/damage.md.");
+            lenientFormat(
+                "The signing state %s is missing, although %s exists. The disk may have been"
+                    + " restored from a backup; see docs/damage.md.",
+                state.path(), layout.chain(pair.id(), kind)));
       }
       state.ensure();
       state.close();
@@ -199,11 +193,10 @@ final class GenesisImport extends ContextCommand {
   private static OperatorError attestedOther(SignedAttestation earlier, GenesisPair pair) {
     return new OperatorError(
         ExitCode.SAFETY_STOP,
-        "Refusing to attest "
-            + pair.id()
-            + ": this governor has already attested "
-            + earlier.attestation().pair()
-            + ". A governor may attest only one genesis per network and generation.");
+        lenientFormat(
+            "Refusing to attest %s: this governor has already attested %s. A governor may attest"
+                + " only one genesis per network and generation.",
+            pair.id(), earlier.attestation().pair()));
   }
 
   private void printResult(

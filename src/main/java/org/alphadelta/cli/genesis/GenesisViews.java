@@ -1,5 +1,7 @@
 package org.alphadelta.cli.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.net.URI;
@@ -93,12 +95,9 @@ public final class GenesisViews {
       case GenesisCache.Valid(CachedGenesis genesis) -> Optional.of(genesis.pair());
       case GenesisCache.Damaged damaged ->
           throw OperatorError.no(
-              layout.genesisCache()
-                  + " is damaged ("
-                  + damaged.reason()
-                  + ") and was moved to "
-                  + damaged.quarantined()
-                  + ". Import the genesis again.");
+              lenientFormat(
+                  "%s is damaged (%s) and was moved to %s. Import the genesis again.",
+                  layout.genesisCache(), damaged.reason(), damaged.quarantined()));
     };
   }
 
@@ -205,11 +204,10 @@ public final class GenesisViews {
       if (!missing.isEmpty()) {
         throw new OperatorError(
             ExitCode.CANNOT_TELL,
-            "Cannot verify the accounts of "
-                + file
-                + ": no state directory next to it contains "
-                + missing.getFirst()
-                + ". All other checks passed.");
+            lenientFormat(
+                "Cannot verify the accounts of %s: no state directory next to it contains %s. All"
+                    + " other checks passed.",
+                file, missing.getFirst()));
       }
       record Report(@JsonUnwrapped Summary pair, boolean verified) {}
       print(

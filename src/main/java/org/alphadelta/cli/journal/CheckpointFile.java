@@ -1,5 +1,7 @@
 package org.alphadelta.cli.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,12 +58,10 @@ final class CheckpointFile {
         .orElseThrow(
             () ->
                 OperatorError.no(
-                    file
-                        + " has no checkpoint of stream "
-                        + stream
-                        + " signed by "
-                        + key
-                        + ". Create one with 'adn journal checkpoint'."));
+                    lenientFormat(
+                        "%s has no checkpoint of stream %s signed by %s. Create one with 'adn"
+                            + " journal checkpoint'.",
+                        file, stream, key)));
   }
 
   private static List<SignedNote> notes(Path file) throws IOException {

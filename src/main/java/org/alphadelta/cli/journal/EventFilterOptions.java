@@ -1,5 +1,7 @@
 package org.alphadelta.cli.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -59,10 +61,9 @@ final class EventFilterOptions {
     for (String type : wanted) {
       if (!kinds.contains(type)) {
         throw OperatorError.usage(
-            "--type: unknown event type '"
-                + type
-                + "'. The types are: "
-                + String.join(", ", kinds));
+            lenientFormat(
+                "--type: unknown event type '%s'. The types are: %s",
+                type, String.join(", ", kinds)));
       }
     }
     streams.forEach(stream -> require(journal, stream));
@@ -90,10 +91,9 @@ final class EventFilterOptions {
     List<String> known = journal.source().streams();
     if (!known.contains(stream) && !journal.isDamaged()) {
       throw OperatorError.no(
-          "The journal has no stream '"
-              + stream
-              + "'. Its streams are: "
-              + String.join(", ", known));
+          lenientFormat(
+              "The journal has no stream '%s'. Its streams are: %s",
+              stream, String.join(", ", known)));
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,11 +115,8 @@ final class JournalEvent extends JournalVerb {
     Path path = folder.resolve(file);
     if (file.contains("/") || !Files.isRegularFile(path)) {
       throw OperatorError.usage(
-          "--at-byte: '"
-              + text
-              + "' must have the form FILE:BYTE, where FILE is in "
-              + folder
-              + ".");
+          lenientFormat(
+              "--at-byte: '%s' must have the form FILE:BYTE, where FILE is in %s.", text, folder));
     }
     long offset = offset(text.substring(colon + 1), Files.size(path));
     EventLocator.Answer answer = EventLocator.of(folder, file, offset);

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -33,10 +35,9 @@ final class TypedIds {
       // Reported as a usage error below.
     }
     throw OperatorError.usage(
-        option
-            + ": '"
-            + text
-            + "' is not an event id. Give a stream and a number, such as 'governor 7'.");
+        lenientFormat(
+            "%s: '%s' is not an event id. Give a stream and a number, such as 'governor 7'.",
+            option, text));
   }
 
   /**
@@ -67,12 +68,9 @@ final class TypedIds {
     }
     if (found.size() > 1) {
       throw OperatorError.usage(
-          option
-              + ": the prefix matches both "
-              + found.first()
-              + " and "
-              + found.last()
-              + ". Give more digits.");
+          lenientFormat(
+              "%s: the prefix matches both %s and %s. Give more digits.",
+              option, found.first(), found.last()));
     }
     return found.first();
   }

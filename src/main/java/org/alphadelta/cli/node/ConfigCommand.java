@@ -1,5 +1,7 @@
 package org.alphadelta.cli.node;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.Map;
 import org.alphadelta.api.json.Json;
@@ -83,13 +85,9 @@ public final class ConfigCommand extends CommandGroup {
       record Report(boolean valid, NetworkId network, int generation, int governors) {}
       Report json = new Report(true, config.network(), pins.generation(), pins.governors().size());
       print(
-          "valid: "
-              + config.network()
-              + " g"
-              + pins.generation()
-              + ", "
-              + pins.governors().size()
-              + " pinned governors",
+          lenientFormat(
+              "valid: %s g%s, %s pinned governors",
+              config.network(), pins.generation(), pins.governors().size()),
           json);
       return ExitCode.DONE;
     }

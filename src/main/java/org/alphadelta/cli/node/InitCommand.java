@@ -1,5 +1,7 @@
 package org.alphadelta.cli.node;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -152,11 +154,9 @@ public final class InitCommand extends ContextCommand {
     if (!context.build().kind().runs(network.id())) {
       shell()
           .say(
-              "note: this build ("
-                  + context.build().kind()
-                  + ") cannot run "
-                  + network.id()
-                  + ". Start this home with a build that can.");
+              lenientFormat(
+                  "note: this build (%s) cannot run %s. Start this home with a build that can.",
+                  context.build().kind(), network.id()));
     }
     HomeFiles.privateDirectory(created.root());
     HomeFiles.privateDirectory(created.keys());
@@ -227,12 +227,9 @@ public final class InitCommand extends ContextCommand {
     Pins read = PinFile.read(pins.get());
     if (read.network() != network.id()) {
       throw OperatorError.usage(
-          pins.get()
-              + " is a pin file for "
-              + read.network()
-              + ", but --network is "
-              + network.id()
-              + ".");
+          lenientFormat(
+              "%s is a pin file for %s, but --network is %s.",
+              pins.get(), read.network(), network.id()));
     }
     return Optional.of(read);
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.node;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
@@ -99,11 +101,9 @@ public final class ProofCommand extends CommandGroup {
           hasNoBlock ? Trusted.genesis(pair.of(kind)) : Trusted.of(header(pair, kind, responses));
       if (!proof.verify(at.stateRoot())) {
         throw no(
-            "the proof does not match the state root of block "
-                + at.height()
-                + " ("
-                + at.stateRoot()
-                + ").");
+            lenientFormat(
+                "the proof does not match the state root of block %s (%s).",
+                at.height(), at.stateRoot()));
       }
       Optional<String> other = ShownProof.difference(proven, proof, at.stateRoot());
       if (other.isPresent()) {
@@ -145,13 +145,11 @@ public final class ProofCommand extends CommandGroup {
       if (blocks.size() == 1) {
         throw new OperatorError(
             ExitCode.CANNOT_TELL,
-            file
-                + ": block "
-                + claimed.height()
-                + " is certified by committee "
-                + claimed.committee().brief()
-                + ", which is not the genesis committee. Add that committee and the last block "
-                + "of the genesis committee to the file.");
+            lenientFormat(
+                "%s: block %s is certified by committee %s, which is not the genesis committee."
+                    + " Add that committee and the last block of the genesis committee to the"
+                    + " file.",
+                file, claimed.height(), claimed.committee().brief()));
       }
       Header last = certified(blocks.getFirst(), chain, pair.committee());
       return certified(blocks.getLast(), chain, remaining(last, claimed, responses));
@@ -162,13 +160,9 @@ public final class ProofCommand extends CommandGroup {
       Committee remaining = RemoteGenesis.decoded(canonical(named), Committee.CODEC);
       if (!CertifiedHeader.handsOver(last, remaining, later)) {
         throw no(
-            "committee "
-                + remaining.hash().brief()
-                + " is not the committee that blocks "
-                + last.height()
-                + " and "
-                + later.height()
-                + " name.");
+            lenientFormat(
+                "committee %s is not the committee that blocks %s and %s name.",
+                remaining.hash().brief(), last.height(), later.height()));
       }
       return remaining;
     }
@@ -233,12 +227,9 @@ public final class ProofCommand extends CommandGroup {
               at.height(),
               at.block());
       print(
-          "verified: "
-              + proof.at()
-              + " is "
-              + proof.value().map(Bytes::hex).orElse("absent")
-              + " after block "
-              + at.height(),
+          lenientFormat(
+              "verified: %s is %s after block %s",
+              proof.at(), proof.value().map(Bytes::hex).orElse("absent"), at.height()),
           json);
     }
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.node;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -217,22 +219,18 @@ public final class SignerCommand extends CommandGroup {
         SignRecord before = record(layout);
         if (raised.compareTo(before.watermark()) <= 0) {
           throw OperatorError.no(
-              "The watermark of "
-                  + before.chain()
-                  + " is already at "
-                  + SigningReport.position(before.watermark())
-                  + ". It can only be raised, so give a later position.");
+              lenientFormat(
+                  "The watermark of %s is already at %s. It can only be raised, so give a later"
+                      + " position.",
+                  before.chain(), SigningReport.position(before.watermark())));
         }
         shell()
             .confirm(
-                "The key "
-                    + before.key().brief()
-                    + " will refuse to sign up to "
-                    + SigningReport.position(raised)
-                    + " of "
-                    + before.chain()
-                    + ". This cannot be undone. If the chain needs this validator for a quorum "
-                    + "before that point, it will stall.",
+                lenientFormat(
+                    "The key %s will refuse to sign up to %s of %s. This cannot be undone. If the"
+                        + " chain needs this validator for a quorum before that point, it will"
+                        + " stall.",
+                    before.key().brief(), SigningReport.position(raised), before.chain()),
                 yes);
         FileSignState state =
             new FileSignState(new FileDisk(), layout, before.chain(), before.key());
@@ -288,13 +286,12 @@ public final class SignerCommand extends CommandGroup {
                   .toList();
       if (found.size() != 1) {
         throw OperatorError.no(
-            layout.signing()
-                + " has "
-                + found.size()
-                + " signing states for "
-                + wanted.map(hash -> chain + " " + hash.brief()).orElse(chain.label())
-                + ". Select one chain with --genesis; 'adn signer status -o json' lists the "
-                + "hashes.");
+            lenientFormat(
+                "%s has %s signing states for %s. Select one chain with --genesis; 'adn signer"
+                    + " status -o json' lists the hashes.",
+                layout.signing(),
+                found.size(),
+                wanted.map(hash -> chain + " " + hash.brief()).orElse(chain.label())));
       }
       return found.get(0);
     }

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.proposal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -151,12 +153,9 @@ final class ProposalFileCommands {
     private void requireKind(GenesisParameters parameters, ChainKind kind) {
       if (parameters.kind() != kind) {
         throw OperatorError.no(
-            params.resolve(kind + ".params")
-                + " contains the parameters of "
-                + parameters.kind()
-                + " instead of "
-                + kind
-                + ".");
+            lenientFormat(
+                "%s contains the parameters of %s instead of %s.",
+                params.resolve(kind + ".params"), parameters.kind(), kind));
       }
     }
 

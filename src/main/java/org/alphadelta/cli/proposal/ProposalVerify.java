@@ -1,5 +1,7 @@
 package org.alphadelta.cli.proposal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,26 +125,18 @@ final class ProposalVerify extends ContextCommand {
       return GenesisGenerator.pair(alpha, delta, Optional.of(source.id().alpha()));
     } catch (IllegalArgumentException e) {
       throw OperatorError.no(
-          "proposal "
-              + id.brief()
-              + ": its parameter files do not form a genesis pair ("
-              + e.getMessage()
-              + ").");
+          lenientFormat(
+              "proposal %s: its parameter files do not form a genesis pair (%s).",
+              id.brief(), e.getMessage()));
     }
   }
 
   private void requireHash(String chain, Hash rebuilt, Hash expected) {
     if (!rebuilt.equals(expected)) {
       throw OperatorError.no(
-          "proposal "
-              + id.brief()
-              + ": the rebuilt "
-              + chain
-              + " genesis has hash "
-              + rebuilt
-              + ", but the proposal expects "
-              + expected.hex()
-              + ".");
+          lenientFormat(
+              "proposal %s: the rebuilt %s genesis has hash %s, but the proposal expects %s.",
+              id.brief(), chain, rebuilt, expected.hex()));
     }
   }
 
@@ -169,12 +163,9 @@ final class ProposalVerify extends ContextCommand {
             .id(source.id().chain(ChainKind.ALPHA), proposal.proposer(), proposal.sequence());
     if (!computed.equals(id)) {
       throw OperatorError.no(
-          client
-              + " sent a proposal whose content hashes to "
-              + computed
-              + " instead of "
-              + id.hex()
-              + ".");
+          lenientFormat(
+              "%s sent a proposal whose content hashes to %s instead of %s.",
+              client, computed, id.hex()));
     }
     return proposal;
   }

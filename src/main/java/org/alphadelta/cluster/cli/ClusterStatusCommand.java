@@ -1,5 +1,7 @@
 package org.alphadelta.cluster.cli;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,11 +105,9 @@ final class ClusterStatusCommand extends DatabaseCommand {
     }
     if (unseen > 0) {
       lines.add(
-          "missing  "
-              + unseen
-              + " of the machines counted in "
-              + ClusterKeys.MACHINES.key()
-              + " never connected");
+          lenientFormat(
+              "missing  %s of the machines counted in %s never connected",
+              unseen, ClusterKeys.MACHINES.key()));
     }
     overview
         .settings()

@@ -22,10 +22,6 @@ public enum Purpose {
     this.tag = tag;
   }
 
-  public String tag() {
-    return tag;
-  }
-
   /** Returns the bytes to sign: the purpose tag, the chain id and then the content. */
   public Bytes signingBytes(ChainId chain, Bytes content) {
     return new CanonicalWriter().text(1, tag).message(2, chain).bytes(3, content).toBytes();

@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.explain;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -72,21 +74,17 @@ final class Downtime {
     Optional<Long> made = times.millis(decision);
     if (made.isPresent() && made.get() < started) {
       draft.say(
-          "Height "
-              + decision.height()
-              + " was decided while the node was down or catching up. The block is dated "
-              + Timeline.time(made.get())
-              + ", and the node received it after starting at "
-              + Timeline.time(started)
-              + ".",
+          lenientFormat(
+              "Height %s was decided while the node was down or catching up. The block is dated"
+                  + " %s, and the node received it after starting at %s.",
+              decision.height(), Timeline.time(made.get()), Timeline.time(started)),
           events);
     } else if (made.isEmpty() && followsStart) {
       draft.say(
-          "The node recorded the decision "
-              + (record.timeMillis() - started) / 1_000
-              + " s after that start. It may have been down at height "
-              + decision.height()
-              + ", but the block that would show this is not available.",
+          lenientFormat(
+              "The node recorded the decision %s s after that start. It may have been down at"
+                  + " height %s, but the block that would show this is not available.",
+              (record.timeMillis() - started) / 1_000, decision.height()),
           events);
     }
   }

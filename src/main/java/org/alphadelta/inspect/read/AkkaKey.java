@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.read;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.nio.ByteBuffer;
 
 /**
@@ -26,10 +28,8 @@ public record AkkaKey(int stream, long sequence, int mapping) {
   }
 
   public static AkkaKey of(byte[] key) {
-    if (key.length != BYTES) {
-      throw new IllegalArgumentException(
-          "found a journal key of " + key.length + " bytes, expected " + BYTES);
-    }
+    checkArgument(
+        key.length == BYTES, "found a journal key of %s bytes, expected %s", key.length, BYTES);
     ByteBuffer in = ByteBuffer.wrap(key);
     return new AkkaKey(in.getInt(), in.getLong(), in.getInt());
   }

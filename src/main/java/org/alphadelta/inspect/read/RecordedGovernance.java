@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.read;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -168,20 +170,16 @@ public final class RecordedGovernance {
                 objections.add(
                     new Objection(
                         approval.at(),
-                        "the proposal was approved although rule "
-                            + rule.name()
-                            + " counted "
-                            + rule.have()
-                            + " and needs "
-                            + rule.need())));
+                        lenientFormat(
+                            "the proposal was approved although rule %s counted %s and needs %s",
+                            rule.name(), rule.have(), rule.need()))));
     if (approval.event().height() != proposal.terms().activationHeight()) {
       objections.add(
           new Objection(
               approval.at(),
-              "the proposal was approved at height "
-                  + approval.event().height()
-                  + ", expected "
-                  + proposal.terms().activationHeight()));
+              lenientFormat(
+                  "the proposal was approved at height %s, expected %s",
+                  approval.event().height(), proposal.terms().activationHeight())));
     }
     approval
         .event()
@@ -264,11 +262,10 @@ public final class RecordedGovernance {
         objections.add(
             new Objection(
                 vote.at(),
-                "the recorded vote "
-                    + cast.cast().ballot()
-                    + " of "
-                    + cast.voter()
-                    + " contradicts the signed votes in the upgrade certificate"));
+                lenientFormat(
+                    "the recorded vote %s of %s contradicts the signed votes in the upgrade"
+                        + " certificate",
+                    cast.cast().ballot(), cast.voter())));
       }
     }
     if (complete && !signed.isEmpty()) {

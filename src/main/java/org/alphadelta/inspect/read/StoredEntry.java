@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.read;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.journal.AkkaEnvelope;
 import org.alphadelta.journal.JournalRecord;
@@ -26,11 +28,9 @@ public sealed interface StoredEntry {
     if (!read.holdsRecord()) {
       return new Unreadable(
           sequence,
-          "found an event of serializer "
-              + read.serializer()
-              + " with manifest '"
-              + read.manifest().utf8()
-              + "', expected a journal record");
+          lenientFormat(
+              "found an event of serializer %s with manifest '%s', expected a journal record",
+              read.serializer(), read.manifest().utf8()));
     }
     if (read.sequence() != sequence) {
       return new Unreadable(
@@ -41,11 +41,9 @@ public sealed interface StoredEntry {
       case Decoded.Ok<JournalRecord> ok when !ok.value().stream().equals(read.persistenceId()) ->
           new Unreadable(
               sequence,
-              "a record of stream "
-                  + ok.value().stream()
-                  + " is stored under the persistence id '"
-                  + read.persistenceId()
-                  + "'");
+              lenientFormat(
+                  "a record of stream %s is stored under the persistence id '%s'",
+                  ok.value().stream(), read.persistenceId()));
       case Decoded.Ok<JournalRecord> ok -> new Recorded(sequence, ok.value());
       case Decoded.Malformed<JournalRecord> malformed ->
           new Unreadable(sequence, malformed.rejection().sentence());

@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.verify;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -70,11 +72,9 @@ final class GenesisCheck implements SemanticCheck {
     }
     if (!Quorum.governance(governors.size(), event.pinned())) {
       wrong.accept(
-          "the genesis was accepted with attestations from only "
-              + governors.size()
-              + " of "
-              + event.pinned()
-              + " governors");
+          lenientFormat(
+              "the genesis was accepted with attestations from only %s of %s governors",
+              governors.size(), event.pinned()));
     }
   }
 
@@ -110,12 +110,9 @@ final class GenesisCheck implements SemanticCheck {
     GenesisPairId before = seen.putIfAbsent(pair.network() + " " + pair.generation(), pair);
     if (before != null && !before.equals(pair)) {
       wrong.accept(
-          "a second genesis is recorded for "
-              + pair.network()
-              + " generation "
-              + pair.generation()
-              + ": "
-              + pair);
+          lenientFormat(
+              "a second genesis is recorded for %s generation %s: %s",
+              pair.network(), pair.generation(), pair));
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.verify;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -89,12 +91,9 @@ final class GovernorCheck implements SemanticCheck {
           e.cast().height() >= proposal.createdAtHeight()
               && e.cast().height() <= proposal.votingEndsHeight(),
           wrong,
-          "found a vote at height "
-              + e.cast().height()
-              + ", expected "
-              + proposal.createdAtHeight()
-              + " to "
-              + proposal.votingEndsHeight());
+          lenientFormat(
+              "found a vote at height %s, expected %s to %s",
+              e.cast().height(), proposal.createdAtHeight(), proposal.votingEndsHeight()));
     }
     VoteRecorded before =
         votes.computeIfAbsent(e.proposal(), id -> new TreeMap<>()).put(e.voter(), e);
@@ -129,14 +128,9 @@ final class GovernorCheck implements SemanticCheck {
     require(
         e.governors().equals(governors) && e.publics().equals(publics),
         wrong,
-        "the tally is "
-            + e.governors()
-            + " and "
-            + e.publics()
-            + ", but the preceding votes add up to "
-            + governors
-            + " and "
-            + publics);
+        lenientFormat(
+            "the tally is %s and %s, but the preceding votes add up to %s and %s",
+            e.governors(), e.publics(), governors, publics));
   }
 
   private void status(StatusRecorded e, Consumer<String> wrong) {
@@ -224,10 +218,9 @@ final class GovernorCheck implements SemanticCheck {
     require(
         chain.equals(event.chain()),
         wrong,
-        "the event refers to chain "
-            + event.chain()
-            + ", but its proposal belongs to chain "
-            + chain);
+        lenientFormat(
+            "the event refers to chain %s, but its proposal belongs to chain %s",
+            event.chain(), chain));
     require(
         proposals.containsKey(proposal),
         wrong,

@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.verify;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -93,11 +95,10 @@ final class HomeComparison implements SemanticCheck {
     attested.retainAll(pins.governors());
     if (!Quorum.governance(attested.size(), pins.governors().size())) {
       wrong.accept(
-          "the genesis was accepted with attestations from only "
-              + attested.size()
-              + " of the "
-              + pins.governors().size()
-              + " governors in the pin file");
+          lenientFormat(
+              "the genesis was accepted with attestations from only %s of the %s governors in the"
+                  + " pin file",
+              attested.size(), pins.governors().size()));
     }
   }
 
@@ -261,12 +262,9 @@ final class HomeComparison implements SemanticCheck {
     } else if (!block.get().equals(claim.block())) {
       objections.wrong(
           claim.at(),
-          "the event refers to "
-              + name
-              + " "
-              + claim.block().brief()
-              + ", but this home has "
-              + block.get().brief());
+          lenientFormat(
+              "the event refers to %s %s, but this home has %s",
+              name, claim.block().brief(), block.get().brief()));
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.verify;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,28 +89,18 @@ final class RatifierCheck implements SemanticCheck {
     }
     if (recorded.status() != status || recorded.height() != height) {
       wrong.accept(
-          "the decision is "
-              + status
-              + " at height "
-              + height
-              + ", but stream governor records "
-              + recorded.status()
-              + " at "
-              + recorded.height());
+          lenientFormat(
+              "the decision is %s at height %s, but stream governor records %s at %s",
+              status, height, recorded.status(), recorded.height()));
     }
     TallyRecorded tally = tallies.get(proposal);
     BallotCount expectedGovernors = tally == null ? BallotCount.NONE : tally.governors();
     BallotCount expectedPublics = tally == null ? BallotCount.NONE : tally.publics();
     if (!governors.equals(expectedGovernors) || !publics.equals(expectedPublics)) {
       wrong.accept(
-          "the decision counts "
-              + governors
-              + " and "
-              + publics
-              + ", but the last tally in stream governor is "
-              + expectedGovernors
-              + " and "
-              + expectedPublics);
+          lenientFormat(
+              "the decision counts %s and %s, but the last tally in stream governor is %s and %s",
+              governors, publics, expectedGovernors, expectedPublics));
     }
   }
 }

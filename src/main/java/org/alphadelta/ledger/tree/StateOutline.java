@@ -1,5 +1,7 @@
 package org.alphadelta.ledger.tree;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.List;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
@@ -116,10 +118,8 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
       prefix[depth / Byte.SIZE] |= bit;
       StateNode one = node(depth + 1);
       prefix[depth / Byte.SIZE] &= (byte) ~bit;
-      if (entries - before < 2) {
-        throw new IllegalArgumentException(
-            "the state outline has a branch with fewer than two entries");
-      }
+      checkArgument(
+          entries - before >= 2, "the state outline has a branch with fewer than two entries");
       return Branch.of(zero, one);
     }
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.ledger.tree;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -33,16 +35,12 @@ public record StatePart(Hash prefix, int depth, int entries, Hash hash) implemen
 
   public StatePart {
     boolean empty = hash.equals(StateTree.EMPTY.root().hash());
-    if (depth < 0 || depth > MAX_DEPTH || entries < 0 || empty != (entries == 0)) {
-      throw new IllegalArgumentException(
-          "inconsistent state part: hash "
-              + hash
-              + " at depth "
-              + depth
-              + " with "
-              + entries
-              + " entries");
-    }
+    checkArgument(
+        depth >= 0 && depth <= MAX_DEPTH && entries >= 0 && empty == (entries == 0),
+        "inconsistent state part: hash %s at depth %s with %s entries",
+        hash,
+        depth,
+        entries);
   }
 
   /** The result of verifying a chunk: the subtree built from its entries, or a rejection. */

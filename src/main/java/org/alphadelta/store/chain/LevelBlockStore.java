@@ -1,5 +1,7 @@
 package org.alphadelta.store.chain;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -68,11 +70,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     if (present.isPresent()) {
       if (!Arrays.equals(present.get(), genesis.bytes().toArray())) {
         throw new IllegalStateException(
-            database.directory()
-                + " belongs to genesis "
-                + Bytes.of(present.get())
-                + ", expected "
-                + genesis);
+            lenientFormat(
+                "%s belongs to genesis %s, expected %s",
+                database.directory(), Bytes.of(present.get()), genesis));
       }
     } else {
       found(origin);
@@ -240,18 +240,15 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         || !header.previous().equals(parent)
         || !header.nextCommittee().equals(next.hash())) {
       throw new IllegalStateException(
-          "the block does not extend the stored chain: found height "
-              + header.height()
-              + " with parent "
-              + header.previous()
-              + " and next committee "
-              + next.hash()
-              + ", expected "
-              + (height + 1)
-              + " with parent "
-              + parent
-              + " and next committee "
-              + header.nextCommittee());
+          lenientFormat(
+              "the block does not extend the stored chain: found height %s with parent %s and next"
+                  + " committee %s, expected %s with parent %s and next committee %s",
+              header.height(),
+              header.previous(),
+              next.hash(),
+              height + 1,
+              parent,
+              header.nextCommittee()));
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.store.chain;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 /**
  * How much history a chain's store keeps.
  *
@@ -11,15 +13,12 @@ public record Retention(long states, long blocks, long snapshots) {
   public static final Retention STANDARD = new Retention(1_000, 0, 0);
 
   public Retention {
-    if (states < 1 || blocks < 0 || snapshots < 0) {
-      throw new IllegalArgumentException(
-          "invalid retention: "
-              + states
-              + " states, "
-              + blocks
-              + " blocks, snapshot interval "
-              + snapshots);
-    }
+    checkArgument(
+        states >= 1 && blocks >= 0 && snapshots >= 0,
+        "invalid retention: %s states, %s blocks, snapshot interval %s",
+        states,
+        blocks,
+        snapshots);
   }
 
   /**

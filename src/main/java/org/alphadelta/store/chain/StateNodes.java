@@ -1,5 +1,7 @@
 package org.alphadelta.store.chain;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -128,12 +130,9 @@ final class StateNodes {
     }
     if (!read.hash().equals(expected.hash())) {
       throw new IllegalArgumentException(
-          "state node "
-              + expected.number()
-              + " has hash "
-              + read.hash()
-              + ", expected "
-              + expected.hash());
+          lenientFormat(
+              "state node %s has hash %s, expected %s",
+              expected.number(), read.hash(), expected.hash()));
     }
     return read;
   }

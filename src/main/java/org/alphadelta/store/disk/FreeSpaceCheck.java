@@ -1,5 +1,7 @@
 package org.alphadelta.store.disk;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -37,13 +39,8 @@ public record FreeSpaceCheck(Path home, int warnBelowMib) {
     return left >= mib
         ? Optional.empty()
         : Optional.of(
-            "the disk of "
-                + home
-                + " "
-                + what
-                + ": found "
-                + left
-                + " MiB free, expected at least "
-                + mib);
+            lenientFormat(
+                "the disk of %s %s: found %s MiB free, expected at least %s",
+                home, what, left, mib));
   }
 }

@@ -76,11 +76,6 @@ public final class SlotFile implements AutoCloseable {
     return current.content();
   }
 
-  /** Returns the sequence number of the current value, starting at 1. */
-  long sequence() {
-    return current.sequence();
-  }
-
   /**
    * Replaces the value, durably. After a failure all later calls are refused, because the content
    * on disk is unknown.

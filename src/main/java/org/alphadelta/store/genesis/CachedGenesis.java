@@ -1,5 +1,7 @@
 package org.alphadelta.store.genesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +18,11 @@ import org.alphadelta.wire.Limits;
 public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestations) {
   public CachedGenesis {
     attestations = List.copyOf(attestations);
-    if (attestations.size() > Limits.MAX_ATTESTATIONS) {
-      throw new IllegalArgumentException(
-          "a genesis pair can have at most "
-              + Limits.MAX_ATTESTATIONS
-              + " attestations, found "
-              + attestations.size());
-    }
+    checkArgument(
+        attestations.size() <= Limits.MAX_ATTESTATIONS,
+        "a genesis pair can have at most %s attestations, found %s",
+        Limits.MAX_ATTESTATIONS,
+        attestations.size());
   }
 
   /**
@@ -61,9 +61,7 @@ public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestatio
       parts.add(form.slice(at, at + length));
       at += length;
     }
-    if (parts.isEmpty()) {
-      throw new IllegalArgumentException("the genesis cache is empty");
-    }
+    checkArgument(!parts.isEmpty(), "the genesis cache is empty");
     return new CachedGenesis(
         GenesisPair.CODEC.decode(parts.get(0)).orThrow(),
         parts.stream().skip(1).map(p -> SignedAttestation.CODEC.decode(p).orThrow()).toList());

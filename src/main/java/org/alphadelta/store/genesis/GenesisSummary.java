@@ -1,5 +1,7 @@
 package org.alphadelta.store.genesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
@@ -60,10 +62,8 @@ public record GenesisSummary(GenesisPairId pair, Committee committee) {
   }
 
   private static void requireEnd(long found, long expected) {
-    if (found != expected) {
-      throw new IllegalArgumentException(
-          "a genesis field ends at byte " + found + ", expected " + expected);
-    }
+    checkArgument(
+        found == expected, "a genesis field ends at byte %s, expected %s", found, expected);
   }
 
   /** Decodes the committee from the fields that precede the accounts. */

@@ -1,5 +1,8 @@
 package org.alphadelta.store.genesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,25 +64,19 @@ public final class ParameterStore {
         return new Found(content);
       }
       fault =
-          "found "
-              + size
-              + " bytes with content id "
-              + Cid.ofContent(content)
-              + ", expected "
-              + cid;
+          lenientFormat(
+              "found %s bytes with content id %s, expected %s", size, Cid.ofContent(content), cid);
     }
     return new Damaged(fault, new Quarantine(disk, home).take(path));
   }
 
   /** Stores a file durably under its content id, unless it is already stored. */
   public Cid write(Bytes content) {
-    if (content.length() > Limits.PARAMETERS_BYTES) {
-      throw new IllegalArgumentException(
-          "a parameter file can have at most "
-              + Limits.PARAMETERS_BYTES
-              + " bytes, found "
-              + content.length());
-    }
+    checkArgument(
+        content.length() <= Limits.PARAMETERS_BYTES,
+        "a parameter file can have at most %s bytes, found %s",
+        Limits.PARAMETERS_BYTES,
+        content.length());
     Cid cid = Cid.ofContent(content);
     synchronized (ONE_AT_A_TIME) {
       if (!(checked(cid) instanceof Found)) {

@@ -1,5 +1,7 @@
 package org.alphadelta.store.leveldb;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
@@ -25,9 +27,7 @@ record LevelBatch(long sequence, long count) {
    * @throws IllegalArgumentException if the batch is too short
    */
   static LevelBatch of(byte[] batch) {
-    if (batch.length < HEADER) {
-      throw new IllegalArgumentException("a write batch is too short: " + batch.length + " bytes");
-    }
+    checkArgument(batch.length >= HEADER, "a write batch is too short: %s bytes", batch.length);
     ByteBuffer header = ByteBuffer.wrap(batch).order(ByteOrder.LITTLE_ENDIAN);
     return new LevelBatch(header.getLong(), Integer.toUnsignedLong(header.getInt()));
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.store.leveldb;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -61,10 +63,7 @@ public final class LevelDatabase implements AutoCloseable {
   public <T> T commit(Function<WriteBatch, T> filling) {
     return whileOpen(
         () -> {
-          if (failed) {
-            throw new IllegalStateException(
-                directory + " refuses writes because an earlier write failed");
-          }
+          checkState(!failed, "%s refuses writes because an earlier write failed", directory);
           failed = true;
           try (WriteBatch batch = db.createWriteBatch()) {
             T written = filling.apply(batch);
@@ -100,9 +99,7 @@ public final class LevelDatabase implements AutoCloseable {
   private <T> T whileOpen(Supplier<T> use) {
     closing.readLock().lock();
     try {
-      if (closed) {
-        throw new IllegalStateException(directory + " is closed");
-      }
+      checkState(!closed, "%s is closed", directory);
       return use.get();
     } catch (DBException e) {
       throw new IllegalStateException("LevelDB in " + directory + ": " + e.getMessage(), e);

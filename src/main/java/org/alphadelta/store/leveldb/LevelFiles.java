@@ -1,5 +1,8 @@
 package org.alphadelta.store.leveldb;
 
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -144,10 +147,9 @@ public final class LevelFiles {
       found.damaged(
           first,
           0,
-          "the logs end at change number "
-              + last
-              + ", but the manifest says that they had reached "
-              + live.lastSequence());
+          lenientFormat(
+              "the logs end at change number %s, but the manifest says that they had reached %s",
+              last, live.lastSequence()));
     }
   }
 
@@ -170,9 +172,7 @@ public final class LevelFiles {
 
   private void take(Path path, long block, byte[] key, byte[] value) {
     int end = key.length - LevelManifest.KEY_TRAILER;
-    if (end < 0) {
-      throw new IllegalArgumentException("a LevelDB key is too short: " + key.length + " bytes");
-    }
+    checkArgument(end >= 0, "a LevelDB key is too short: %s bytes", key.length);
     long trailer = ByteBuffer.wrap(key).order(ByteOrder.LITTLE_ENDIAN).getLong(end);
     long sequence = trailer >>> Byte.SIZE;
     last = Math.max(last, sequence);
@@ -201,10 +201,9 @@ public final class LevelFiles {
       boolean follows = exact ? batch.sequence() == last + 1 : batch.sequence() <= last + 1;
       if (!follows && !found.hasDamages()) {
         String what =
-            "writes are missing or out of order: found change number "
-                + batch.sequence()
-                + ", expected "
-                + (last + 1);
+            lenientFormat(
+                "writes are missing or out of order: found change number %s, expected %s",
+                batch.sequence(), last + 1);
         found.damaged(path, offset, what);
       }
       begun = true;

@@ -1,5 +1,7 @@
 package org.alphadelta.store.leveldb;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -46,10 +48,6 @@ final class LevelInputFile implements AutoCloseable {
     } catch (IOException e) {
       throw new DiskFailure("read", path, e);
     }
-  }
-
-  Path path() {
-    return path;
   }
 
   long size() {
@@ -122,15 +120,12 @@ final class LevelInputFile implements AutoCloseable {
    */
   private int load(long from, int length) {
     if (from < start || from + length > start + filled) {
-      if (from < 0 || from + length > size) {
-        throw new IllegalArgumentException(
-            "the file has only "
-                + size
-                + " bytes, too few to read "
-                + length
-                + " bytes from offset "
-                + from);
-      }
+      checkArgument(
+          from >= 0 && from + length <= size,
+          "the file has only %s bytes, too few to read %s bytes from offset %s",
+          size,
+          length,
+          from);
       long begin = Math.max(0, from - BEHIND);
       int wanted = (int) Math.min(BUFFER, size - begin);
       filled = 0;

@@ -1,5 +1,7 @@
 package org.alphadelta.store.leveldb;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -86,9 +88,7 @@ final class LevelManifest {
 
   private static Bytes key(LevelInput in) {
     byte[] key = in.prefixed();
-    if (key.length < KEY_TRAILER) {
-      throw new IllegalArgumentException("a LevelDB key is too short: " + key.length + " bytes");
-    }
+    checkArgument(key.length >= KEY_TRAILER, "a LevelDB key is too short: %s bytes", key.length);
     return Bytes.between(key, 0, key.length - KEY_TRAILER);
   }
 }

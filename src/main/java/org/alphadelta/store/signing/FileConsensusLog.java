@@ -1,5 +1,7 @@
 package org.alphadelta.store.signing;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -60,11 +62,9 @@ public final class FileConsensusLog implements ConsensusLog {
    */
   public record TornTail(Path file, long offset, long bytes) {
     public String sentence() {
-      return file
-          + ": removed an incomplete write of "
-          + bytes
-          + " bytes that a crash left at byte "
-          + offset;
+      return lenientFormat(
+          "%s: removed an incomplete write of %s bytes that a crash left at byte %s",
+          file, bytes, offset);
     }
   }
 

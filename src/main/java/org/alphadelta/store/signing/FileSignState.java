@@ -1,5 +1,7 @@
 package org.alphadelta.store.signing;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -142,14 +144,9 @@ public final class FileSignState implements SignState {
       throw new StoreDamage(
           path,
           0,
-          "found the signing state of "
-              + record.chain()
-              + " and key "
-              + record.key().brief()
-              + ", expected "
-              + chain
-              + " and key "
-              + key.brief());
+          lenientFormat(
+              "found the signing state of %s and key %s, expected %s and key %s",
+              record.chain(), record.key().brief(), chain, key.brief()));
     }
     return record;
   }

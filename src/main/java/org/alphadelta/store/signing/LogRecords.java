@@ -1,5 +1,7 @@
 package org.alphadelta.store.signing;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -96,13 +98,11 @@ final class LogRecords {
   }
 
   private static Bytes form(int mark, Bytes seed, long synced, byte kind, Bytes content) {
-    if (content.length() > MAX_CONTENT) {
-      throw new IllegalStateException(
-          "a log record can hold at most "
-              + MAX_CONTENT
-              + " bytes, but the entry has "
-              + content.length());
-    }
+    checkState(
+        content.length() <= MAX_CONTENT,
+        "a log record can hold at most %s bytes, but the entry has %s",
+        MAX_CONTENT,
+        content.length());
     ByteBuffer record = ByteBuffer.allocate(FRAME + content.length());
     record.putInt(mark).putInt(0).putInt(content.length()).putLong(synced).put(kind);
     record.put(content.toArray());

@@ -1,5 +1,7 @@
 package org.alphadelta.store.signing;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -161,11 +163,10 @@ public final class SigningCheck {
                       throw new StoreDamage(
                           home.signState(record.chain(), record.key()),
                           0,
-                          "the signing state ends at "
-                              + record.watermark()
-                              + ", but block "
-                              + newest
-                              + " holds a later or different signature of this key; was an older copy restored?");
+                          lenientFormat(
+                              "the signing state ends at %s, but block %s holds a later or"
+                                  + " different signature of this key; was an older copy restored?",
+                              record.watermark(), newest));
                     });
       }
     }
@@ -182,12 +183,11 @@ public final class SigningCheck {
       throw new StoreDamage(
           end.file(),
           end.offset(),
-          "the block store ends at height "
-              + stored
-              + ", but consensus had already started height "
-              + begun
-              + "; move this chain's directory away and run 'adn signer watermark raise' "
-              + "above that height, so that the node fetches the blocks again");
+          lenientFormat(
+              "the block store ends at height %s, but consensus had already started height %s;"
+                  + " move this chain's directory away and run 'adn signer watermark raise' above"
+                  + " that height, so that the node fetches the blocks again",
+              stored, begun));
     }
   }
 
@@ -254,10 +254,9 @@ public final class SigningCheck {
         throw new StoreDamage(
             path,
             0,
-            "the consensus log holds messages that key "
-                + record.key().brief()
-                + " did not sign for "
-                + record.chain());
+            lenientFormat(
+                "the consensus log holds messages that key %s did not sign for %s",
+                record.key().brief(), record.chain()));
       }
     }
   }
@@ -275,11 +274,10 @@ public final class SigningCheck {
               throw new StoreDamage(
                   home.signState(record.chain(), record.key()),
                   0,
-                  "the signing state ends at "
-                      + record.watermark()
-                      + ", but the consensus log holds a signature at "
-                      + position
-                      + "; was an older copy restored?");
+                  lenientFormat(
+                      "the signing state ends at %s, but the consensus log holds a signature at"
+                          + " %s; was an older copy restored?",
+                      record.watermark(), position));
             });
   }
 
@@ -293,12 +291,10 @@ public final class SigningCheck {
       throw new StoreDamage(
           path,
           0,
-          "the consensus log holds only "
-              + found
-              + " of the "
-              + record.ordinal()
-              + " messages that this validator signed at height "
-              + record.watermark().height());
+          lenientFormat(
+              "the consensus log holds only %s of the %s messages that this validator signed at"
+                  + " height %s",
+              found, record.ordinal(), record.watermark().height()));
     }
   }
 

@@ -1,5 +1,8 @@
 package org.alphadelta.chaos.flood;
 
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,27 +20,22 @@ public record FloodPlan(
 
   public FloodPlan {
     kinds = List.copyOf(kinds);
-    if (kinds.isEmpty() || seconds < 1 || blockIntervalMillis < 1) {
-      throw new IllegalArgumentException(
-          "a flood needs at least one kind, one second and a block interval of 1 ms, "
-              + "but got "
-              + kinds
-              + ", "
-              + seconds
-              + ", "
-              + blockIntervalMillis);
-    }
+    checkArgument(
+        !kinds.isEmpty() && seconds >= 1 && blockIntervalMillis >= 1,
+        "a flood needs at least one kind, one second and a block interval of 1 ms, but got %s, %s,"
+            + " %s",
+        kinds,
+        seconds,
+        blockIntervalMillis);
   }
 
   /** Returns the command line that repeats this run. */
   String repeat() {
-    return "./adn chaos flood --kind "
-        + kinds.stream().map(FloodKind::toString).collect(Collectors.joining(","))
-        + " --seconds "
-        + seconds
-        + " --seed "
-        + seed
-        + " --block-interval-ms "
-        + blockIntervalMillis;
+    return lenientFormat(
+        "./adn chaos flood --kind %s --seconds %s --seed %s --block-interval-ms %s",
+        kinds.stream().map(FloodKind::toString).collect(Collectors.joining(",")),
+        seconds,
+        seed,
+        blockIntervalMillis);
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,15 +33,9 @@ record EventText(SimWorld world) {
       case ConsensusMessage.ValueResponse m -> "block " + block(m.height(), m.value());
       case ConsensusMessage.HeightQuery m -> "query for height " + m.height();
       case ConsensusMessage.HeightAnswer m ->
-          "response for height "
-              + m.height()
-              + ": "
-              + m.proposals().size()
-              + " proposals, "
-              + m.votes().size()
-              + " votes, "
-              + m.polkas().size()
-              + " polkas";
+          lenientFormat(
+              "response for height %s: %s proposals, %s votes, %s polkas",
+              m.height(), m.proposals().size(), m.votes().size(), m.polkas().size());
     };
   }
 
@@ -57,23 +53,21 @@ record EventText(SimWorld world) {
   }
 
   private String proposal(BlockProposal p) {
-    return "proposal "
-        + at(p.height(), p.round())
-        + " "
-        + p.value().brief()
-        + p.validRound().map(round -> " valid since round " + round).orElse("")
-        + " by "
-        + name(p.proposer());
+    return lenientFormat(
+        "proposal %s %s%s by %s",
+        at(p.height(), p.round()),
+        p.value().brief(),
+        p.validRound().map(round -> " valid since round " + round).orElse(""),
+        name(p.proposer()));
   }
 
   private String vote(Vote v) {
-    return lower(v.type())
-        + " "
-        + at(v.height(), v.round())
-        + " "
-        + v.value().map(Hash::brief).orElse("nil")
-        + " by "
-        + name(v.validator());
+    return lenientFormat(
+        "%s %s %s by %s",
+        lower(v.type()),
+        at(v.height(), v.round()),
+        v.value().map(Hash::brief).orElse("nil"),
+        name(v.validator()));
   }
 
   private String polka(PolkaCertificate c) {

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -260,10 +262,7 @@ public final class FaultyDisk implements Disk {
    * operation, if one is scheduled.
    */
   private Optional<Crash> enter(String operation, Path file, long bytes) {
-    if (dead) {
-      throw new IllegalStateException(
-          "the disk was used after its process crashed: " + operation + " " + file);
-    }
+    checkState(!dead, "the disk was used after its process crashed: %s %s", operation, file);
     operations++;
     if (bytes > freeBytes) {
       throw new DiskFailure(operation, file, "No space left on device");

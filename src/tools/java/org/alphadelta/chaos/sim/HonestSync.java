@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -134,12 +136,9 @@ final class HonestSync {
   private void close(int peer, Rejection rejection) {
     if (!world.byzantine(peer)) {
       world.observer.violation(
-          "node "
-              + index
-              + " rejected a block from honest node "
-              + peer
-              + ": "
-              + rejection.sentence());
+          lenientFormat(
+              "node %s rejected a block from honest node %s: %s",
+              index, peer, rejection.sentence()));
     }
     sync.left(peer);
     process.later(CLOSED_MILLIS, () -> linked(peer));

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -124,14 +126,9 @@ final class LivenessOracle {
     return certificate.round() <= bound
         ? Optional.empty()
         : Optional.of(
-            "node "
-                + node.index()
-                + " decided height "
-                + certificate.height()
-                + " in round "
-                + certificate.round()
-                + ", expected at most "
-                + bound);
+            lenientFormat(
+                "node %s decided height %s in round %s, expected at most %s",
+                node.index(), certificate.height(), certificate.round(), bound));
   }
 
   private Committee committee(long height) {

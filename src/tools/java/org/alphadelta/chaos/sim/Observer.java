@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -157,14 +159,9 @@ public final class Observer {
         Optional.ofNullable(blocks.putIfAbsent(height, block.certificate().value()));
     if (before.filter(b -> !b.equals(block.certificate().value())).isPresent()) {
       violation(
-          "conflicting blocks at height "
-              + height
-              + ": "
-              + before.get().brief()
-              + " and "
-              + block.certificate().value().brief()
-              + " at node "
-              + node);
+          lenientFormat(
+              "conflicting blocks at height %s: %s and %s at node %s",
+              height, before.get().brief(), block.certificate().value().brief(), node));
     }
     oracle
         .judge(block)
@@ -200,10 +197,9 @@ public final class Observer {
           .value()
           .equals(blocks.getOrDefault(block.certificate().height(), block.certificate().value()))) {
         violation(
-            "node "
-                + node
-                + " recovered a block that differs from the decided one at height "
-                + block.certificate().height());
+            lenientFormat(
+                "node %s recovered a block that differs from the decided one at height %s",
+                node, block.certificate().height()));
       }
     }
     if (found.size() > before) {
@@ -216,14 +212,9 @@ public final class Observer {
   public void onEvidence(int node, Evidence evidence) {
     if (honest.contains(evidence.offender())) {
       violation(
-          "node "
-              + node
-              + " has evidence against honest validator "
-              + evidence.offender().brief()
-              + " at "
-              + evidence.height()
-              + "/"
-              + evidence.round());
+          lenientFormat(
+              "node %s has evidence against honest validator %s at %s/%s",
+              node, evidence.offender().brief(), evidence.height(), evidence.round()));
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,12 +94,9 @@ final class SplitOracle {
   private void accuse(PublicKey author, boolean wrong, String does) {
     if (wrong) {
       violations.add(
-          author.brief()
-              + " "
-              + does
-              + " a delta block anchored above activation height "
-              + activation
-              + " before the closing block");
+          lenientFormat(
+              "%s %s a delta block anchored above activation height %s before the closing block",
+              author.brief(), does, activation));
     }
   }
 
@@ -122,19 +121,17 @@ final class SplitOracle {
     boolean names = block.block().header().upgrade().isPresent();
     if (names && (approved || alphaSeen != activation)) {
       violations.add(
-          "alpha activates an upgrade at height "
-              + alphaSeen
-              + ", expected only at height "
-              + activation);
+          lenientFormat(
+              "alpha activates an upgrade at height %s, expected only at height %s",
+              alphaSeen, activation));
     }
     approved = approved || names;
     Committee next = approved ? stayers() : founders;
     if (!block.block().header().nextCommittee().equals(next.hash())) {
       violations.add(
-          "alpha block "
-              + alphaSeen
-              + " has the wrong next committee; expected one of size "
-              + next.size());
+          lenientFormat(
+              "alpha block %s has the wrong next committee; expected one of size %s",
+              alphaSeen, next.size()));
     }
   }
 
@@ -143,29 +140,22 @@ final class SplitOracle {
     long anchor = block.block().header().anchor().orElseThrow().height();
     if (anchor < anchored) {
       violations.add(
-          "delta block "
-              + deltaSeen
-              + " is anchored at "
-              + anchor
-              + ", below the previous anchor "
-              + anchored);
+          lenientFormat(
+              "delta block %s is anchored at %s, below the previous anchor %s",
+              deltaSeen, anchor, anchored));
     }
     if (approved && anchored < activation && anchor > activation) {
       violations.add(
-          "delta block "
-              + deltaSeen
-              + " skips activation height "
-              + activation
-              + " with anchor "
-              + anchor);
+          lenientFormat(
+              "delta block %s skips activation height %s with anchor %s",
+              deltaSeen, activation, anchor));
     }
     if (approved && anchored < activation && anchor == activation) {
       if (closing.isPresent()) {
         violations.add(
-            "delta block "
-                + deltaSeen
-                + " is a second closing block after block "
-                + closing.getAsLong());
+            lenientFormat(
+                "delta block %s is a second closing block after block %s",
+                deltaSeen, closing.getAsLong()));
       }
       closing = OptionalLong.of(deltaSeen);
     }
@@ -180,12 +170,9 @@ final class SplitOracle {
             .count();
     if (nonMembers > 0) {
       violations.add(
-          chain
-              + " "
-              + block.block().height()
-              + " is signed by "
-              + nonMembers
-              + " departed validators");
+          lenientFormat(
+              "%s %s is signed by %s departed validators",
+              chain, block.block().height(), nonMembers));
     }
   }
 
@@ -218,10 +205,9 @@ final class SplitOracle {
     }
     if (stayers().isEmpty() && (alphaSeen != activation || deltaSeen != last)) {
       violations.add(
-          "no validator remained, but alpha and delta continued to heights "
-              + alphaSeen
-              + ", "
-              + deltaSeen);
+          lenientFormat(
+              "no validator remained, but alpha and delta continued to heights %s, %s",
+              alphaSeen, deltaSeen));
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -186,16 +188,8 @@ record SplitPlan(
   }
 
   String describe() {
-    return faults.describe()
-        + ", activation "
-        + activation
-        + ", remaining validators "
-        + stayers
-        + ", restored node "
-        + restored
-        + ", handover "
-        + handover
-        + ", replays "
-        + replays;
+    return lenientFormat(
+        "%s, activation %s, remaining validators %s, restored node %s, handover %s, replays %s",
+        faults.describe(), activation, stayers, restored, handover, replays);
   }
 }

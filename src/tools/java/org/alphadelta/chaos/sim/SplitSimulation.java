@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -111,11 +113,8 @@ final class SplitSimulation implements Listener {
     for (SimWorld world : worlds.all()) {
       heights.add(world.label() + " " + operators.chains(world).map(HonestChain::height).toList());
     }
-    return plan.describe()
-        + ", closing block "
-        + oracle.closing()
-        + ", "
-        + String.join(", ", heights);
+    return lenientFormat(
+        "%s, closing block %s, %s", plan.describe(), oracle.closing(), String.join(", ", heights));
   }
 
   private boolean clean() {

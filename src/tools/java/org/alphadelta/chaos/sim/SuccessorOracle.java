@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -101,12 +103,9 @@ final class SuccessorOracle {
     }
     if (anchor < anchored) {
       violations.add(
-          "new delta block "
-              + deltaSeen
-              + " is anchored at "
-              + anchor
-              + ", below the previous anchor "
-              + anchored);
+          lenientFormat(
+              "new delta block %s is anchored at %s, below the previous anchor %s",
+              deltaSeen, anchor, anchored));
     }
     anchored = anchor;
   }

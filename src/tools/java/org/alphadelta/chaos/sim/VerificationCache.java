@@ -91,12 +91,4 @@ public final class VerificationCache implements SignatureVerifier {
   Optional<ChainHead> head(Hash block) {
     return Optional.ofNullable(heads.get(block));
   }
-
-  /** Empties the cache. This is safe at any time. */
-  void forget() {
-    verdicts.clear();
-    signatures.clear();
-    blocks.clear();
-    heads.clear();
-  }
 }

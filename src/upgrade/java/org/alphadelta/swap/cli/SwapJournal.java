@@ -1,5 +1,7 @@
 package org.alphadelta.swap.cli;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,13 +54,9 @@ sealed interface SwapJournal {
           case StoredEntry.Unreadable(long sequence, String why) ->
               throw new OperatorError(
                   ExitCode.CANNOT_TELL,
-                  "Event "
-                      + stream
-                      + " "
-                      + sequence
-                      + " cannot be read ("
-                      + why
-                      + "). Run 'adn journal verify'.");
+                  lenientFormat(
+                      "Event %s %s cannot be read (%s). Run 'adn journal verify'.",
+                      stream, sequence, why));
         }
       }
       return List.copyOf(records);
