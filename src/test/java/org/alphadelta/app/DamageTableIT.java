@@ -8,9 +8,12 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Typed;
@@ -45,26 +48,7 @@ class DamageTableIT {
   /** Whose cells depend on the moment at which the node was stopped. */
   private static final List<String> UNSTEADY = List.of("| consensus.log |", "| run/admin.json |");
 
-  private static final String HEAD =
-      """
-      # Damaged files
-
-      What a start says when one file of a validator's home was damaged while the node was stopped. The damage is in the middle of the file, of sign-state and anchor in the newer of their two slots.
-      `10` is a safety stop before any port opens, with one line that names file and byte; the home stays as it was. `restored` names the file too, and keeps the damaged one in `quarantine/`. `2` is a
-      line about the operator's own file. `starts` means that the file does not matter, or that it is checked when it is read. `DamageTableIT` makes both tables from a real home.
-      The cells of `consensus.log` depend on what the log held when the node was stopped.
-
-      """;
-
-  private static final String VERIFY =
-      """
-
-      ## What `adn journal verify --home` says
-
-      `wrong` (exit code 3) and `unknown` (4) come with the file and the byte, or with the event that the file contradicts. `ok` means that every byte that says something is as it was written: what follows
-      the content of a slot in `signing/`, and the older of its two slots, say nothing.
-
-      """;
+  private static final Pattern MARKDOWN_TABLE = Pattern.compile("(?m)(?:^\\|.*\\n)+");
 
   /**
    * File kinds of a home; {@code guards}: a start without it could sign twice or change history.
@@ -143,7 +127,8 @@ class DamageTableIT {
   void theDocumentHasEveryRow() throws IOException {
     String tables = tables(kind -> true);
     if (Boolean.getBoolean("adn.docs.write")) {
-      Files.writeString(TABLE, tables);
+      Iterator<MatchResult> fresh = MARKDOWN_TABLE.matcher(tables).results().iterator();
+      Files.writeString(TABLE, MARKDOWN_TABLE.matcher(Files.readString(TABLE)).replaceAll(old -> fresh.next().group()));
     }
     assertThat(steady(tables)).isEqualTo(steady(Files.readString(TABLE)));
   }
@@ -155,19 +140,19 @@ class DamageTableIT {
       Files.writeString(new HomeLayout(sole.home()).admin(), "{\"port\":1,\"token\":\"00\"}");
       new CertificateStore(new FileDisk(), new HomeLayout(sole.home()))
           .keep(new Samples(3).of(UpgradeCertificate.class));
-      StringBuilder starts = new StringBuilder(HEAD + header());
-      StringBuilder verdicts = new StringBuilder(VERIFY + header());
+      StringBuilder starts = new StringBuilder(header());
+      StringBuilder verdicts = new StringBuilder(header());
       for (Kind kind : Kind.values()) {
         if (wanted.test(kind) && kind.in(sole.home()).isPresent()) {
           row(kind, sole.home(), older, starts, verdicts);
         }
       }
-      return starts.toString() + verdicts;
+      return starts + "\n" + verdicts;
     }
   }
 
   private static List<String> steady(String tables) {
-    return tables.lines().filter(line -> UNSTEADY.stream().noneMatch(line::startsWith)).toList();
+    return tables.lines().filter(line -> line.startsWith("|")).filter(line -> UNSTEADY.stream().noneMatch(line::startsWith)).toList();
   }
 
   /** A sample with real processes: what was restored runs on with the same history. */
