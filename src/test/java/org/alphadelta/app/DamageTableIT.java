@@ -128,7 +128,9 @@ class DamageTableIT {
     String tables = tables(kind -> true);
     if (Boolean.getBoolean("adn.docs.write")) {
       Iterator<MatchResult> fresh = MARKDOWN_TABLE.matcher(tables).results().iterator();
-      Files.writeString(TABLE, MARKDOWN_TABLE.matcher(Files.readString(TABLE)).replaceAll(old -> fresh.next().group()));
+      Files.writeString(
+          TABLE,
+          MARKDOWN_TABLE.matcher(Files.readString(TABLE)).replaceAll(old -> fresh.next().group()));
     }
     assertThat(steady(tables)).isEqualTo(steady(Files.readString(TABLE)));
   }
@@ -152,7 +154,11 @@ class DamageTableIT {
   }
 
   private static List<String> steady(String tables) {
-    return tables.lines().filter(line -> line.startsWith("|")).filter(line -> UNSTEADY.stream().noneMatch(line::startsWith)).toList();
+    return tables
+        .lines()
+        .filter(line -> line.startsWith("|"))
+        .filter(line -> UNSTEADY.stream().noneMatch(line::startsWith))
+        .toList();
   }
 
   /** A sample with real processes: what was restored runs on with the same history. */
