@@ -1,7 +1,5 @@
 package org.alphadelta.cluster;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -202,9 +200,11 @@ public final class Database {
   private void requireEmpty(Seat seen) {
     if (!seen.validator().isEmpty()) {
       throw OperatorError.usage(
-          lenientFormat(
-              "database %s already holds validator %s. Use an empty database.",
-              settings.database(), seen.validator()));
+          "database "
+              + settings.database()
+              + " already holds validator "
+              + seen.validator()
+              + ". Use an empty database.");
     }
   }
 
