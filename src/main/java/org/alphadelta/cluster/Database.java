@@ -62,8 +62,8 @@ public final class Database {
   }
 
   /**
-   * Fails with exit code 2 or 10 if this validator must not use the database. An unreachable
-   * database is not an error here, because it may come back.
+   * Fails with exit code 2 or 10 if this machine must not use the database. An unreachable database
+   * is not an error here, because it may come back.
    */
   public void requireUsable(HomeLayout home, MachinePoller.Identity keys) {
     try (Connection connection = sessions.open(Optional.empty())) {
@@ -87,12 +87,15 @@ public final class Database {
     return DatabaseFailures.of(settings.database(), e);
   }
 
-  /** Opens a session without the seat. It cannot write the validator's files or journal. */
+  /**
+   * Opens a database session for a machine that does not hold the seat (the right to sign). The
+   * session cannot write the validator's files or journal.
+   */
   public Connection watch() throws SQLException {
     return sessions.open(Optional.empty());
   }
 
-  /** Opens a session that can read like the seat's holder but cannot write. */
+  /** Opens a read-only session for the validator's files and journal, without taking the seat. */
   HeldSeat reader() throws SQLException {
     Connection connection = sessions.open(Optional.empty());
     return new HeldSeat(connection, seat(connection));
@@ -108,7 +111,8 @@ public final class Database {
   }
 
   /**
-   * Takes the seat, provided that it has not changed since the poll {@code seen}.
+   * Takes the seat (the exclusive right to sign), provided that its row has not changed since the
+   * poll {@code seen}.
    *
    * @throws SQLException if the database is unreachable or another machine took the seat first
    * @throws OperatorError if this validator must not use the database
@@ -132,7 +136,10 @@ public final class Database {
     }
   }
 
-  /** Polls the seat, after checking the database for a rollback against this home's records. */
+  /**
+   * Reads the current state of the seat. First checks whether the database was rolled back, by
+   * comparing it with this home's files.
+   */
   public SeatPoll look(HomeLayout home) throws SQLException {
     try (Connection connection = watch()) {
       return new SeatWatch(machine(), new FileDisk(), home, MonotonicClock.system(), line -> {})
@@ -142,8 +149,8 @@ public final class Database {
   }
 
   /**
-   * Acquires or renews a lease for {@link MachinePoller#lease}. It uses its own session, so that
-   * other work cannot delay it.
+   * Acquires or renews a lease (a named lock that expires after {@code time}) and returns whether
+   * {@code owner} holds it. It uses its own session, so that other work cannot delay it.
    */
   boolean lease(String name, String owner, Duration time) throws SQLException {
     try (Connection connection = watch();
@@ -160,7 +167,10 @@ public final class Database {
     }
   }
 
-  /** Takes the seat from its holder and reserves it for one machine for the next few seconds. */
+  /**
+   * Revokes the seat (the right to sign) from its holder and reserves it for {@code machine} for
+   * the next few seconds.
+   */
   public void offer(long epoch, String machine) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty());
         PreparedStatement update =
@@ -306,8 +316,8 @@ public final class Database {
   }
 
   /**
-   * Terminates the previous holder's sessions. If it was paused during a write, it would block its
-   * successor.
+   * Terminates the database sessions of the machine that held the seat before. If that machine was
+   * paused during a write, its locks would block the new holder.
    */
   private static void endSessions(Connection connection, long epoch) throws SQLException {
     try (PreparedStatement query =
@@ -320,7 +330,10 @@ public final class Database {
     }
   }
 
-  /** Advances the epoch with a compare-and-set on the seat's row. */
+  /**
+   * Assigns the seat to {@code holder} and increments its epoch, with a compare-and-set on the
+   * seat's row.
+   */
   private static Seat raise(Connection connection, long epoch, String validator, String holder)
       throws SQLException {
     byte[] token = new byte[TOKEN_BYTES];

@@ -23,7 +23,10 @@ public final class DatabaseRecords {
     return new Reading(new SharedJournal(reader(config)));
   }
 
-  /** Reports a failed session as an unreachable database, because a reader has no seat to lose. */
+  /**
+   * A read-only view of the journal in the database. It reports a failed session as an unreachable
+   * database instead of throwing {@link SeatLost}.
+   */
   private record Reading(SharedJournal journal) implements RecordSource {
     @Override
     public List<String> streams() {

@@ -65,7 +65,10 @@ public final class HeldSeat implements AutoCloseable {
     }
   }
 
-  /** Closes this epoch after one of its sessions has failed. Returns the exception to throw. */
+  /**
+   * Gives up the seat for the rest of this epoch, because a database session has failed. Returns
+   * the exception to throw.
+   */
   public SeatLost lose(String why) {
     String reason = why.lines().findFirst().orElse("");
     close();
@@ -112,8 +115,8 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Marks the database as rolled back because it has lost a signature, and closes this epoch.
-   * Returns the exception to throw.
+   * Records in the database that it has lost a signature, which pauses signing on all machines, and
+   * gives up the seat. Returns the exception to throw.
    */
   SeatLost doubt(String reason) {
     run(
@@ -127,7 +130,10 @@ public final class HeldSeat implements AutoCloseable {
     return lose(reason);
   }
 
-  /** Clears the rollback mark and releases the seat, once the database has all signatures again. */
+  /**
+   * Ends a rollback recovery, so that signing can resume, and releases the seat. Call this once the
+   * database has all signatures again.
+   */
   void trust() {
     run(
         session -> {

@@ -33,7 +33,10 @@ record LocalCopies(Disk disk, HomeLayout home) {
         .toList();
   }
 
-  /** Returns the last signature of each signing state, as "name position". */
+  /**
+   * Returns one line per signing state file, with the file's name and the position (height, round
+   * and step) of its last signature.
+   */
   List<String> signed() {
     return signStates().stream()
         .filter(copy -> !record(copy).watermark().equals(Position.NONE))
@@ -50,21 +53,25 @@ record LocalCopies(Disk disk, HomeLayout home) {
   }
 
   /**
-   * Returns whether a name is the consensus log of a pair that this machine has no directory for.
+   * Returns whether a file name refers to the consensus log of a chain pair that has no directory
+   * on this machine.
    */
   boolean isOfUnseenPair(String name) {
     return name.endsWith(SharedDisk.LOG)
         && !disk.exists(home.chains().resolve(Path.of(name).getName(1)));
   }
 
-  /** Returns whether a log belongs to a pair that the validator has left. */
+  /**
+   * Returns whether a consensus log belongs to a chain pair that the validator has left through an
+   * upgrade.
+   */
   boolean isOfLeftPair(String log) {
     return signStates().stream()
         .map(this::record)
         .anyMatch(signed -> signed.lastHeight().isPresent() && isOfPair(log, signed.chain()));
   }
 
-  /** Returns whether a log belongs to a pair that precedes {@code pair}. */
+  /** Returns whether a consensus log belongs to a chain pair that is older than {@code pair}. */
   boolean isBefore(String log, GenesisPairId pair) {
     return signStates().stream()
         .map(copy -> record(copy).chain())

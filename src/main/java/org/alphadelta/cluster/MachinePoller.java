@@ -33,18 +33,21 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private static final int POLLS_PER_HOUSEKEEPING = 4;
 
   /**
-   * How long to wait for this machine's name. After a kill and restart, the old process's heartbeat
-   * still claims it for a while.
+   * How long to wait for this machine's name to become free in the database. After a kill and
+   * restart, the old process's last heartbeat still claims the name for a while.
    */
   private static final Duration NAME_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * How long the other machines' views stay valid. This is long enough for a new coordinator to
-   * report them again.
+   * How long a report of the database server that another machine uses stays valid. This is long
+   * enough for a new coordinator to collect the reports again.
    */
   private static final Duration VIEW_LIFETIME = Duration.ofSeconds(12);
 
-  /** After a database failover, the other machines briefly still report the old server. */
+  /**
+   * The grace period after a database failover, during which the other machines may still report
+   * the old server.
+   */
   private static final Duration SETTLING = Duration.ofSeconds(3);
 
   /** The public keys of this machine. */
@@ -102,14 +105,18 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return status;
   }
 
-  /** Starts a fresh record of member heights for the node that is about to run. */
+  /**
+   * Creates an empty tracker of the committee members' heights, for the node that is about to
+   * start.
+   */
   public MemberHeights nextHeights() {
     heights = new MemberHeights(clock);
     return heights;
   }
 
   /**
-   * Blocks until this machine must act on the seat.
+   * Blocks until this machine has something to do, such as taking the seat (the right to sign) or
+   * recovering from a database rollback.
    *
    * @throws OperatorError if this machine must not take part in the cluster
    */
@@ -130,8 +137,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /**
-   * Returns a message if another machine writes to a different database server. Each server would
-   * then grant its own seat.
+   * Returns a message if another machine writes to a different database server. With two primary
+   * servers, two machines could sign at the same time.
    */
   public Optional<String> secondPrimary() {
     Others last = others;

@@ -42,7 +42,7 @@ public record MachineSession(Connection open, String name, String process) imple
         OR machine.seen_at < clock_timestamp() - interval '3 s'
       """;
 
-  /** Finds a running machine that started earlier with the same node key. */
+  /** The query for another running machine that has the same node key and started earlier. */
   private static final String TWIN =
       """
       SELECT name FROM machine WHERE node_key = ? AND name <> ? AND process <> ''

@@ -39,8 +39,8 @@ public final class Migration {
   }
 
   /**
-   * Fails if the home has no signing states, which means that they are elsewhere or that there is
-   * no genesis yet.
+   * Fails if the home has no signing states. That happens if they were already moved away, or if
+   * the node has no genesis yet.
    */
   public void requireSignStates() {
     if (disk.list(home.signing()).isEmpty()) {

@@ -51,7 +51,7 @@ public record Overview(
    * @param secondsAgo the age of its last heartbeat, or negative if there was none
    * @param joined whether it has joined the cluster of machines
    * @param trouble why it must not sign, or empty if it may
-   * @param lag the most blocks by which it trails the seat's holder on any chain
+   * @param lag the largest number of blocks by which it is behind the signing machine on any chain
    * @param keepsUp whether its lag is small on the chains that it has; a machine that was added
    *     after an upgrade lacks the earlier chains
    */

@@ -77,7 +77,8 @@ public record RollbackDetector(
   }
 
   /**
-   * Returns the last signatures that this machine saw in the database, whichever machine made them.
+   * Returns the last signature positions that this machine saw in the database, including those of
+   * signatures made by other machines.
    */
   public static List<String> seen(Disk disk, HomeLayout home) {
     return read(file(disk, home)).map(RollbackDetector::signed).orElse(List.of());

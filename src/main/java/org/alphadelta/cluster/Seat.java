@@ -63,7 +63,10 @@ public record Seat(
     }
   }
 
-  /** Like {@link #requireNotHalted}, and also fails with exit code 3 during a rollback recovery. */
+  /**
+   * Fails with exit code 10 if the validator has been moved out of this database, and with exit
+   * code 3 during recovery from a database rollback.
+   */
   public void requireMovable() {
     requireNotHalted();
     if (doubt.exists()) {
@@ -73,8 +76,8 @@ public record Seat(
   }
 
   /**
-   * Returns the value with which the holder's sessions identify themselves. The database checks it
-   * on every write.
+   * Returns the token with which the signing machine's database sessions prove that it holds the
+   * seat. The database checks the token on every write.
    */
   String claim() {
     return epoch + ":" + token;

@@ -14,8 +14,9 @@ public interface SeatView {
   void doubt(Seat seen, long epoch, String reason, List<String> machines) throws SQLException;
 
   /**
-   * Reports this machine's last signatures and the machines that it knows, for the rollback
-   * detected at epoch {@code doubt}. Returns false while another process has this machine's name.
+   * Reports this machine's last signatures, and the names of the machines that it knows, for
+   * recovery from the database rollback detected at epoch {@code doubt}. Returns false while
+   * another process has this machine's name.
    */
   boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException;
 

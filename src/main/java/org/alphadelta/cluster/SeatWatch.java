@@ -61,7 +61,10 @@ public final class SeatWatch {
   private Optional<RollbackDetector> remembered;
   private long rememberedAt;
 
-  /** The last server that was verified to have all signatures in this machine's files. */
+  /**
+   * The identity of the last database server that was found to have every signature in this
+   * machine's local files.
+   */
   private String compared = "";
 
   private String doubt = "";
@@ -79,8 +82,8 @@ public final class SeatWatch {
   }
 
   /**
-   * Polls once. Marks the database as rolled back if it has less than this machine has seen or
-   * signed.
+   * Polls the seat once and decides what this machine should do. If the database lacks data that
+   * this machine has seen or signed, records that the database was rolled back.
    */
   public Seen look(SeatView database) throws SQLException {
     SeatPoll look = database.look();
@@ -123,7 +126,8 @@ public final class SeatWatch {
       doubt = which;
       doubtedAt = clock.millis();
     }
-    // A freshly created home must not report for the lost machine whose name it has.
+    // A newly created home must not report signatures under the name of the lost machine that it
+    // replaces.
     if (!reported && (remembered.isPresent() || !copies.signed().isEmpty())) {
       reported = database.tell(seat.doubt().since(), copies.signed(), machines());
     }

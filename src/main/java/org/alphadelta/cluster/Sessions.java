@@ -28,8 +28,8 @@ record Sessions(ClusterSettings settings) {
       """;
 
   /**
-   * Silenced, because the driver would log the errors that it also throws. The field keeps the
-   * logger, and so its level, from being garbage collected.
+   * The JDBC driver's logger. It is turned off, because the driver would log the errors that it
+   * also throws. This field prevents the logger and its level from being garbage collected.
    */
   private static final Logger DRIVER = Logger.getLogger("org.postgresql");
 
@@ -38,8 +38,8 @@ record Sessions(ClusterSettings settings) {
   }
 
   /**
-   * Returns the application name by which a new holder finds and terminates the sessions of an
-   * epoch.
+   * Returns the PostgreSQL application name for the sessions of one seat epoch. The next holder of
+   * the seat uses it to find and terminate them.
    */
   static String name(long epoch) {
     return "adn seat " + epoch;
@@ -125,8 +125,8 @@ record Sessions(ClusterSettings settings) {
   }
 
   /**
-   * Rejects settings that can lose commits. The database checks them on every write too, but this
-   * reports them earlier. A running machine waits until they are corrected.
+   * Rejects PostgreSQL settings that can lose commits. The database also checks them on every
+   * write, but this check reports them earlier. A running machine waits until they are corrected.
    */
   private void requireDurable(Connection connection) throws SQLException {
     try (Statement query = connection.createStatement();

@@ -13,9 +13,9 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * The disk of the machine that holds the seat. Signing states, consensus logs, certificates and the
- * journal anchor are written to the database first and then to the local file, so the local copy is
- * never ahead. All other files are local only.
+ * The disk of the machine that signs for a clustered validator. Signing states, consensus logs,
+ * certificates and the journal anchor (its newest record hashes) are written to the database first
+ * and then to the local file, so the local copy is never ahead. All other files are local only.
  */
 public final class SharedDisk implements Disk {
   static final String LOG = "consensus.log";

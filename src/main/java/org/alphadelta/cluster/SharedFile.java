@@ -90,8 +90,8 @@ final class SharedFile implements DiskFile {
   }
 
   /**
-   * Returns the blocks that the pending writes change, plus the former last block if the file has
-   * grown past it.
+   * Returns the fixed-size file blocks that the pending writes change. If the file has grown, its
+   * former last block is included.
    */
   private SortedMap<Integer, Bytes> changed() {
     SortedMap<Integer, Bytes> blocks = new TreeMap<>();

@@ -67,7 +67,10 @@ public final class SharedHome {
     return disk;
   }
 
-  /** Returns the recently decided blocks, which each holder of the seat passes to the next. */
+  /**
+   * Returns the recently decided blocks in the database, through which the signing machine passes
+   * them to its successor.
+   */
   public SharedBlocks blocks() {
     return store;
   }
@@ -82,9 +85,9 @@ public final class SharedHome {
   }
 
   /**
-   * Like {@link #copyHere}, but returns false if this machine has joined a later generation than
-   * the validator has reached. With the earlier generation's log it would wait forever for blocks
-   * that it cannot get.
+   * Replaces every local copy with the database's file, like {@link #copyHere}. Returns false if
+   * this machine joined the network at a later generation than the validator has reached. The
+   * machine cannot sign then, because it cannot get the earlier generation's blocks.
    */
   public boolean copyUnlessTooLate() {
     Map<String, SharedStore.Entry> unseen = copyKnown();
@@ -100,8 +103,8 @@ public final class SharedHome {
   }
 
   /**
-   * Copies the files of pairs that this machine knows. Returns the consensus logs of unknown pairs
-   * that are also needed.
+   * Copies the database's files for the chain pairs that this machine has. Returns the consensus
+   * logs that the validator still needs but whose chain pairs this machine lacks.
    */
   private Map<String, SharedStore.Entry> copyKnown() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
@@ -157,8 +160,9 @@ public final class SharedHome {
   }
 
   /**
-   * Uploads each log before its signing state, because recovery treats a restored signature as
-   * complete, including its locks.
+   * Uploads the local files that are newer than the database's. Each consensus log goes before its
+   * signing state, because recovery assumes that a restored signature's locked block is restored
+   * too.
    */
   private void uploadLost() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
@@ -172,9 +176,9 @@ public final class SharedHome {
   }
 
   /**
-   * Ends a recovery by forbidding signatures up to the given height of each chain, even a chain
-   * that the database does not know. On all other chains it forbids signing entirely, because their
-   * lost signatures are unknown.
+   * Ends recovery from a database rollback by forbidding signatures up to the given height on each
+   * listed chain, even a chain that the database does not know. On unlisted chains it forbids
+   * signing entirely, because their lost signatures are unknown.
    */
   public void forbid(PublicKey validator, Map<ChainId, Long> heights) throws IOException {
     uploadLost();
@@ -225,7 +229,8 @@ public final class SharedHome {
   }
 
   /**
-   * Returns whether every block below the heights that the validator has started is available.
+   * Returns whether each chain has its blocks up to height - 1, where height is the one that the
+   * validator's consensus log has reached.
    *
    * @param stored maps a consensus log's path to the local height of its chain
    * @param withShared whether blocks in the database count as available
@@ -274,8 +279,9 @@ public final class SharedHome {
   }
 
   /**
-   * Moves to quarantine each pair that this machine only followed. The signing node would mistake a
-   * pair without signing states for a lost disk. No node may be running.
+   * Moves to quarantine each chain pair that this machine followed without ever signing on it. The
+   * signing node would otherwise mistake the missing signing states for a lost disk. No node may be
+   * running.
    */
   public void putFollowedAside(PublicKey validator) {
     for (GenesisSummary known : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {
@@ -290,8 +296,8 @@ public final class SharedHome {
   }
 
   /**
-   * Returns whether a rollback lost the upgrade to this pair, including the governor's attestation.
-   * The upgrade must then be carried out again.
+   * Returns whether a database rollback lost the validator's upgrade to this chain pair, including
+   * its attestation as a governor. The upgrade must then be carried out again.
    */
   private boolean isOnlyForbidden(GenesisSummary known, PublicKey validator) {
     GenesisPairId pair = known.pair();
@@ -301,8 +307,8 @@ public final class SharedHome {
   }
 
   /**
-   * Returns whether this machine has, or can rebuild, the genesis of every pair that the validator
-   * has upgraded to and not left.
+   * Returns whether this machine has, or can rebuild, the genesis of every chain pair that the
+   * validator has upgraded to and is still part of.
    */
   public boolean hasGenesis(PublicKey validator) {
     for (UpgradeCertificate upgrade : new CertificateStore(local, home).all()) {

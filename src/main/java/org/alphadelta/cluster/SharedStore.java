@@ -8,9 +8,10 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.SharedBlocks;
 
 /**
- * The validator's shared files and blocks under one epoch of the seat. All calls block. A call
- * throws {@link SeatLost} if it or an earlier call has failed. A failed write may still have been
- * committed.
+ * Gives the signing machine access to the validator's files and blocks in the database. An instance
+ * is valid for one epoch, which ends when the machine loses the seat (the right to sign). All calls
+ * block. A call throws {@link SeatLost} if it or an earlier call has failed. A failed write may
+ * still have been committed.
  */
 public interface SharedStore extends SharedBlocks {
   /** The size in bytes of the blocks into which files are split. */
@@ -37,7 +38,10 @@ public interface SharedStore extends SharedBlocks {
     return Math.toIntExact(Math.max(0, size - 1) / BLOCK);
   }
 
-  /** Returns every file by name. Later writes must follow the versions that this call saw. */
+  /**
+   * Lists every shared file by name, and remembers each file's version. A later write fails if the
+   * file no longer has the expected version.
+   */
   SortedMap<String, Entry> entries();
 
   Bytes read(String name, Entry entry);
@@ -53,12 +57,15 @@ public interface SharedStore extends SharedBlocks {
 
   SigningRecovery recollection();
 
-  /** Ends this epoch and releases the seat. */
+  /** Releases the seat (the right to sign). This store cannot be used afterwards. */
   void giveUp();
 
-  /** Ends this epoch and marks the database as rolled back. Returns the exception to throw. */
+  /**
+   * Records that the database was rolled back, which pauses signing on all machines, and releases
+   * the seat. Returns the exception to throw.
+   */
   SeatLost doubt(String reason);
 
-  /** Ends this epoch and clears the rollback mark. */
+  /** Records that recovery from a database rollback is complete, and releases the seat. */
   void trust();
 }

@@ -62,7 +62,10 @@ public record SigningRecovery(
     return missing().values().stream().allMatch(Map::isEmpty);
   }
 
-  /** Returns whether this machine should now restore its signatures or finish the recovery. */
+  /**
+   * Returns whether {@code machine} should act now, either to restore its signatures to the
+   * database or to finish the recovery.
+   */
   boolean needs(String machine) {
     return isComplete() && (isWhole() || !missing().getOrDefault(machine, Map.of()).isEmpty());
   }
@@ -76,8 +79,8 @@ public record SigningRecovery(
   }
 
   /**
-   * Returns those signatures in {@code seen} that only a silent machine can have made, by signing
-   * state.
+   * Returns the signatures in {@code seen} that neither the database nor any reporting machine has,
+   * by signing state. Only a machine that has not reported can have made them.
    */
   public Map<String, String> unaccounted(List<String> seen) {
     Map<String, String> known =

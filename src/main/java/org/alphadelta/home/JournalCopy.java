@@ -13,7 +13,7 @@ import org.alphadelta.store.disk.HomeLayout;
  * of Akka Persistence.
  */
 public final class JournalCopy {
-  /** The number that Akka assigns to its first stream. */
+  /** The number that Akka's LevelDB plugin assigns to the first stream name (persistence id). */
   private static final int FIRST = 10;
 
   private JournalCopy() {}

@@ -56,14 +56,15 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     }
   }
 
-  /** Pruning is refused because the checkpoint does not cover the whole stream. */
+  /** Pruning is refused because the signed checkpoint does not cover all records of the stream. */
   public record Refused(Rejection reason) implements Outcome {}
 
   /**
    * Determines which records can be deleted.
    *
    * @param checkpoint a checkpoint of the stream, whose signature the caller has verified
-   * @throws StoreDamage if the journal is damaged or does not match its anchor
+   * @throws StoreDamage if the journal is damaged or does not match its anchor (the newest record
+   *     hashes, kept outside the journal)
    */
   public Outcome plan(Checkpoint checkpoint) {
     finish(disk, home);
@@ -135,8 +136,8 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   }
 
   /**
-   * Returns a copy of a record that follows {@code last}. Its cause is dropped, because that record
-   * may be deleted.
+   * Returns a copy of {@code record}, renumbered and rehashed so that it follows {@code last}. The
+   * copy names no causing record, because pruning may delete the cause.
    */
   private static JournalRecord copyAfter(JournalRecord last, JournalRecord record) {
     return new JournalRecord(
@@ -195,8 +196,8 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   }
 
   /**
-   * Advances the anchor to the end of the old journal. A lagging anchor would refer to a record
-   * that the pruned journal no longer has.
+   * Updates the journal anchor (the newest record hashes, kept outside the journal) to the old
+   * journal's last records. An outdated anchor would name a record that pruning has deleted.
    */
   private void remember(List<LinkChain> newest) {
     try (AnchorFile file = AnchorFile.open(disk, home).orElseThrow()) {

@@ -27,7 +27,8 @@ import org.alphadelta.store.signing.AnchorFile;
 public record JournalRepair(Disk disk, HomeLayout home) {
 
   /**
-   * Replaces the anchor with the journal's current links. The old anchor is moved to quarantine.
+   * Accepts the journal as it is by writing its newest record hashes to the anchor file, against
+   * which every start checks the journal. The old anchor file is moved to quarantine.
    *
    * @throws StoreDamage if the journal itself is damaged
    */
@@ -42,8 +43,8 @@ public record JournalRepair(Disk disk, HomeLayout home) {
   }
 
   /**
-   * The quarantine path of a retired journal, and its last readable links. The next journal records
-   * these links.
+   * A journal that was moved to quarantine: its new path, and the last readable record hash of each
+   * stream. The next journal stores these hashes in its first record.
    */
   public record Retired(Optional<Path> kept, List<LinkChain> links) {
     public Retired {
@@ -53,7 +54,8 @@ public record JournalRepair(Disk disk, HomeLayout home) {
 
   /**
    * Moves the journal to quarantine, so that the next start creates a new one. If the journal is
-   * unreadable or already gone, its last links are taken from the anchor.
+   * unreadable or already gone, its last record hashes are taken from the anchor file in {@code
+   * signing/}.
    */
   public Retired retire() {
     JournalPruning.finish(disk, home);
@@ -96,7 +98,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
         .findFirst();
   }
 
-  /** Returns the last position of every stream in a journal. */
+  /** Returns the last sequence number and record hash of every stream in a journal. */
   static List<LinkChain> last(Path journal) {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.look(journal, scan);

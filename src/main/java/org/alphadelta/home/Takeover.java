@@ -54,7 +54,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   private static final int CONFIGURATION_LIMIT = 1 << 20;
 
   /**
-   * Returns the mainnet pair that the home was handed over to, or empty if there was no handover.
+   * Returns the mainnet chain pair that an upgrade has prepared in this home, or empty if the home
+   * was not upgraded to mainnet.
    */
   public static Optional<GenesisPairId> handedOver(Disk disk, HomeLayout home) {
     return disk.exists(home.upgradeInfo())
@@ -65,8 +66,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Verifies the pair and archives the earlier networks, unless that is already done. Returns the
-   * pair's governors.
+   * Verifies that upgrade certificates lead to the mainnet chain pair, and archives the earlier
+   * networks unless that is already done. Returns the mainnet governors.
    *
    * @throws StoreDamage if the home's certificates do not prove the pair, or if the validator has
    *     attested a different pair
@@ -91,8 +92,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns the pair to serve when this home is started as an archive. That is the source pair of a
-   * handover whose takeover has not begun, or else the home's current pair.
+   * Returns the chain pair to serve when this home is started with {@code --archive}. If the home
+   * was upgraded to mainnet but its old chains are not archived yet, this is the upgrade's source
+   * pair. Otherwise it is the home's current pair.
    */
   public Optional<GenesisPairId> archived() {
     return handedOver(disk, home)
@@ -109,7 +111,10 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
         .anyMatch(one -> one.pair().network() != pair.network());
   }
 
-  /** Returns the pair in the genesis cache. After an upgrade this may not be the newest pair. */
+  /**
+   * Returns the chain pair whose genesis is in the file {@code genesis.cache}. After an upgrade the
+   * home may have a newer pair.
+   */
   public Optional<GenesisPairId> cached() {
     return cache(home).read() instanceof GenesisCache.Valid valid
         ? Optional.of(valid.genesis().pair().id())
@@ -157,7 +162,10 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
                     "the file is missing; it should hold the genesis of " + pair));
   }
 
-  /** Returns the pairs of other networks, with the direct predecessor last. */
+  /**
+   * Returns this home's genesis pairs of networks other than the network of {@code now}. The pair
+   * that {@code now} was upgraded from comes last.
+   */
   private List<GenesisPair> earlier(GenesisPair now) {
     Optional<?> predecessor = now.alpha().header().predecessor();
     return ChainDirectory.all(disk, home).stream()
@@ -216,8 +224,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Copies the parameter files to the archive. A lagging validator that has lost them can fetch
-   * them only there, because mainnet nodes refuse its connection.
+   * Copies the parameter files to the archive. A validator that has not upgraded yet can fetch them
+   * only from an archive node, because mainnet nodes refuse its connection.
    */
   private void copyParameters(HomeLayout archive) {
     ParameterStore files = new ParameterStore(disk, home);
@@ -233,8 +241,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Moves the journal to the archive and stores its last links in the anchor, for the next journal
-   * to record. The anchor is written first, so that the step can be repeated after a crash.
+   * Moves the journal to the archive. Its last record hashes are first saved in the anchor file in
+   * {@code signing/}, so that the next journal can record them and this step can be repeated after
+   * a crash.
    */
   private void journal(HomeLayout archive) {
     if (!disk.exists(archive.journal())) {

@@ -84,7 +84,8 @@ public record AkkaEnvelope(
   }
 
   /**
-   * Reads a length-delimited field with a single copy, because a start does this for every record.
+   * Reads a length-delimited field. It copies the bytes only once, because node startup calls this
+   * for every record.
    */
   private static Bytes field(CodedInputStream in, byte[] bytes) throws IOException {
     int length = in.readRawVarint32();

@@ -4,13 +4,19 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import org.alphadelta.core.Hash;
 
-/** A difference between a journal stream and its position in the {@link JournalAnchor}. */
+/**
+ * A difference between a journal stream and the {@link JournalAnchor}, which keeps each stream's
+ * newest sequence number and record hash outside the journal.
+ */
 public sealed interface AnchorMismatch {
   String stream();
 
   String sentence();
 
-  /** The stream ends before the anchored position. It is an older copy or has lost its end. */
+  /**
+   * The stream ends at record {@code last}, although it had earlier reached record {@code
+   * anchored}. The journal is an older copy or has lost its end.
+   */
   record RolledBack(String stream, long last, long anchored) implements AnchorMismatch {
     @Override
     public String sentence() {
@@ -21,7 +27,10 @@ public sealed interface AnchorMismatch {
     }
   }
 
-  /** The anchored record has a different link, so that record or an earlier one was changed. */
+  /**
+   * The record at {@code sequence} has a different hash than the one saved outside the journal, so
+   * that record or an earlier one was changed.
+   */
   record Rewritten(String stream, long sequence, Hash found, Hash anchored)
       implements AnchorMismatch {
     @Override

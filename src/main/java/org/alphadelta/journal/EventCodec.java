@@ -49,7 +49,10 @@ public record EventCodec<E extends Canonical>(
     this(manifest, type, codec, formatter, event -> Optional.empty(), true);
   }
 
-  /** Returns the codecs with a common function that finds each event's subject. */
+  /**
+   * Returns copies of the codecs that all use {@code subject} to find the proposal or join that an
+   * event belongs to.
+   */
   public static <F extends Canonical> List<EventCodec<?>> family(
       Function<F, Optional<Correlation>> subject, List<EventCodec<? extends F>> codecs) {
     return codecs.stream().<EventCodec<?>>map(codec -> codec.about(subject)).toList();
@@ -72,7 +75,7 @@ public record EventCodec<E extends Canonical>(
     return codec.encode(type.cast(event));
   }
 
-  /** Decodes a payload. The result is never {@code Unknown}. */
+  /** Decodes a payload into an event, or reports it as malformed. */
   EventReading read(Bytes payload, Names names) {
     Decoded<?> decoded = codec.decode(payload);
     return switch (decoded) {

@@ -42,7 +42,10 @@ public final class EventCodecs {
     return new EventCodecs(List.copyOf(byManifest.values()), names.on(network));
   }
 
-  /** Returns codecs whose sentences about this pair show addresses with its network's prefix. */
+  /**
+   * Returns codecs that print validator addresses in events of this chain pair with the prefix of
+   * the pair's network.
+   */
   public EventCodecs knowing(GenesisPairId pair) {
     return new EventCodecs(all(), names.knowing(pair));
   }
@@ -81,7 +84,8 @@ public final class EventCodecs {
   }
 
   /**
-   * Returns a record's subject. For older records that store none, it is derived from the event.
+   * Returns the proposal or join that a record belongs to. Older records do not store this, so it
+   * is derived from their event.
    */
   public Optional<Correlation> subject(JournalRecord record) {
     return record

@@ -5,7 +5,10 @@ import org.alphadelta.core.codec.Canonical;
 
 /** The result of decoding a record's payload. */
 public sealed interface EventReading {
-  /** A decoded event. Its sentence is built on demand, because that costs more than decoding. */
+  /**
+   * A decoded event. The sentence that describes it is built on demand, because that costs more
+   * than decoding.
+   */
   record Known(Canonical event, Supplier<String> telling) implements EventReading {
     public String sentence() {
       return telling.get();
@@ -13,7 +16,8 @@ public sealed interface EventReading {
   }
 
   /**
-   * This build has no codec for the manifest. It can verify the record's link but not its content.
+   * This build has no codec for the record's event type (manifest). It can verify the record's hash
+   * but not its content.
    */
   record Unknown(String manifest) implements EventReading {}
 

@@ -115,8 +115,8 @@ final class GovernorCodecs {
   private GovernorCodecs() {}
 
   /**
-   * Returns an event's proposal. A pinned parameter file has none, because several proposals may
-   * share it.
+   * Returns the proposal that an event belongs to. The event for storing a parameter file belongs
+   * to none, because several proposals may share the file.
    */
   private static Optional<Correlation> subject(GovernorEvent event) {
     return switch (event) {

@@ -9,8 +9,9 @@ import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
 
 /**
- * A snapshot of the governor's state at one position of its stream. It is valid only for a journal
- * that has the same link there, because the link commits to all earlier events.
+ * A snapshot of the governor actor's state after one record of its journal stream. It is valid only
+ * for a journal in which that record has the same hash, because the hash depends on all earlier
+ * events.
  *
  * @param newest the latest record of each recent proposal, which the proposal's next record cites
  *     as its cause

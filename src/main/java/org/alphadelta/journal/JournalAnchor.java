@@ -12,13 +12,13 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The newest link of every stream, stored outside the journal so that a rollback or rewrite can be
- * detected. The anchor is never ahead of the journal. After a crash it may lack the last few
- * events.
+ * The newest record hash of every journal stream, stored outside the journal so that a rollback or
+ * rewrite can be detected. The anchor is never ahead of the journal. After a crash it may lack the
+ * last few events.
  *
- * @param journal the journal's identity, which is the link of the first record in the stream {@code
+ * @param journal the journal's identity, which is the hash of the first record in the stream {@code
  *     node}; empty until that record exists
- * @param newest the newest known position of every stream, sorted by name
+ * @param newest the newest known sequence number and hash of every stream, sorted by name
  * @param before the last positions of the previous journal, kept until the new journal has recorded
  *     them
  */
@@ -27,7 +27,7 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
   /** An upper bound on the number of streams in a journal. */
   public static final int MAX_STREAMS = 32;
 
-  /** The maximum encoded size, which fits two lists of {@link #MAX_STREAMS} positions. */
+  /** The maximum encoded size in bytes, enough for two lists of {@link #MAX_STREAMS} positions. */
   public static final int MAX_BYTES = 12 * 1024;
 
   public static final JournalAnchor EMPTY =
@@ -52,7 +52,10 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
     before = List.copyOf(before);
   }
 
-  /** Returns the anchor for a new journal that replaces one with these last positions. */
+  /**
+   * Returns the initial anchor of a new, empty journal. {@code before} holds the last stream
+   * positions of the journal that it replaces.
+   */
   public static JournalAnchor after(List<LinkChain> before) {
     return new JournalAnchor(Optional.empty(), List.of(), sorted(before));
   }
@@ -67,11 +70,12 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
   }
 
   /**
-   * Compares a stream with its anchored position. Extra records are valid, because a crash may have
-   * prevented the anchor's update.
+   * Checks that a stream still contains the record that {@code known} describes. Later records are
+   * valid, because a crash may have prevented the anchor's update.
    *
    * @param last the stream's last sequence number, or 0 if the stream does not exist
-   * @param anchored the link of the record at the anchored sequence number, if that record exists
+   * @param anchored the hash of the stream's record at the sequence number of {@code known}, if
+   *     that record exists
    */
   public static Optional<AnchorMismatch> judge(
       LinkChain known, long last, Optional<Hash> anchored) {
@@ -85,7 +89,10 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
                 new AnchorMismatch.Rewritten(known.stream(), known.sequence(), link, known.link()));
   }
 
-  /** Returns the anchor advanced to a position, or this anchor if it has already reached it. */
+  /**
+   * Returns a copy with {@code position} as the newest record of its stream. Returns this anchor if
+   * it already has that record or a later one.
+   */
   public JournalAnchor with(LinkChain position) {
     if (of(position.stream())
         .filter(known -> known.sequence() >= position.sequence())

@@ -15,14 +15,16 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * One stored event, chained by hash to the previous record of its stream. The constructor accepts a
- * wrong link so that the inspector can report it; {@link #expectedLink} computes the correct one.
+ * One stored event, chained by hash to the previous record of its stream. A record's hash is called
+ * its link. The constructor accepts a wrong link so that the inspector can report it; {@link
+ * #expectedLink} computes the correct one.
  *
- * @param previous the link of the previous record
+ * @param previous the hash of the previous record
  * @param timeMillis when the record was written, in Unix milliseconds; for information only
- * @param link the hash over all other fields
- * @param correlation the record's subject; absent in records of earlier versions
- * @param cause the latest record with the same subject at the time of writing
+ * @param link this record's hash, over all other fields
+ * @param correlation the proposal or join that the record belongs to; absent in records of earlier
+ *     versions
+ * @param cause the latest record with the same correlation at the time of writing
  */
 public record JournalRecord(
     String stream,
@@ -35,7 +37,7 @@ public record JournalRecord(
     Optional<Correlation> correlation,
     Optional<EventId> cause)
     implements Canonical {
-  /** The previous link of a stream's first record: 32 zero bytes. */
+  /** The value of {@code previous} in a stream's first record: 32 zero bytes. */
   public static final Hash NOTHING_BEFORE = Hash.of(new byte[Hash.LENGTH]);
 
   /** The maximum payload size in bytes (16 MiB). */
@@ -92,8 +94,9 @@ public record JournalRecord(
   }
 
   /**
-   * Returns the link at sequence {@code number} if this record knows it. It knows its own link and,
-   * if it starts a pruned stream, that of its deleted predecessor.
+   * Returns the hash of the record with sequence number {@code number}, if this record contains it.
+   * A record contains its own hash. The first record of a pruned stream also supplies the hash of
+   * its deleted predecessor.
    */
   public Optional<Hash> linkAt(long number) {
     if (number == sequence) {
@@ -102,7 +105,7 @@ public record JournalRecord(
     return number == sequence - 1 && isBeginning() ? Optional.of(previous) : Optional.empty();
   }
 
-  /** Returns this record with its link recomputed from its fields. */
+  /** Returns this record with its hash ({@code link}) recomputed from the other fields. */
   public JournalRecord linked() {
     return new JournalRecord(
         stream,
@@ -124,7 +127,7 @@ public record JournalRecord(
   }
 
   /**
-   * Computes the link from the record's fields. Correlation and cause are omitted from the hash if
+   * Computes the record's hash from its fields. Correlation and cause are omitted from the hash if
    * both are absent.
    */
   public Hash expectedLink() {

@@ -10,8 +10,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The position of a stream: its last sequence number and link. Each event-sourced actor keeps this
- * immutable value in its state.
+ * The position of a journal stream: the sequence number and hash ({@code link}) of its last record.
+ * Each event-sourced actor keeps this immutable value in its state.
  */
 public record LinkChain(String stream, long sequence, Hash link) implements Canonical {
   public static final Codec<LinkChain> CODEC =

@@ -27,7 +27,10 @@ record Names(Optional<NetworkId> network, Map<Hash, NetworkId> chains) {
     return Optional.ofNullable(chains.get(chain)).map(this::on).orElse(this);
   }
 
-  /** Adds a pair's network. The first pair sets the default for events that name no chain. */
+  /**
+   * Returns a copy that also knows the network of this chain pair. The first pair added sets the
+   * default network for events that name no chain.
+   */
   Names knowing(GenesisPairId pair) {
     Map<Hash, NetworkId> all = new HashMap<>(chains);
     all.put(pair.alpha(), pair.network());

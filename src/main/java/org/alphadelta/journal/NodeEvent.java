@@ -11,9 +11,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The events of the stream {@code node}: starts and stops of the process, changes of the seat, and
- * the life cycle of signing states. Individual signatures are not recorded. The stream's first
- * record identifies the journal.
+ * The events of the stream {@code node}: starts and stops of the process, changes of the machine
+ * that signs for a clustered validator, and the life cycle of signing states. Individual signatures
+ * are not recorded. The stream's first record identifies the journal.
  */
 public sealed interface NodeEvent extends Canonical {
   /** The maximum length of a text in characters. Longer texts are truncated. */
@@ -23,8 +23,8 @@ public sealed interface NodeEvent extends Canonical {
   int MAX_LINES = 32;
 
   /**
-   * The maximum encoded size, which fits {@link #MAX_LINES} messages or the positions of all
-   * streams.
+   * The maximum encoded size in bytes, enough for {@link #MAX_LINES} messages or the positions of
+   * all streams.
    */
   int MAX_BYTES = 64 * Codec.SMALL_BYTES;
 
@@ -138,7 +138,10 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /** This machine now signs for the validator. {@code reason} says why the seat was free. */
+  /**
+   * This machine took the seat (the exclusive right to sign for a clustered validator). {@code
+   * reason} says why no other machine held it.
+   */
   record SeatTaken(String machine, long epoch, String reason) implements NodeEvent {
     public static final Codec<SeatTaken> CODEC =
         Codec.of(
@@ -160,8 +163,9 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * This machine has stopped signing. It records this in the validator's journal if it can still
-   * write there, and in its own journal when it continues as a follower.
+   * This machine lost the seat (the exclusive right to sign for a clustered validator). The event
+   * goes into the validator's shared journal if that is still writable, and into the machine's own
+   * journal when it continues without signing.
    */
   record SeatLost(String machine, long epoch, String reason) implements NodeEvent {
     public static final Codec<SeatLost> CODEC =

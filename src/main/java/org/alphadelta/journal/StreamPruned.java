@@ -19,15 +19,17 @@ import org.alphadelta.core.codec.FieldType;
  *
  * @param size the number of records that the stream had, so this record has number {@code size + 1}
  * @param kept the number of copied records that follow
- * @param first the link of the stream's original first record
- * @param subtrees the Merkle tree over the links of the deleted records, see {@link
+ * @param first the hash of the stream's original first record
+ * @param subtrees the Merkle tree over the hashes of the deleted records, see {@link
  *     MerkleTree.Growing#subtrees}
  * @param deletedAtMillis the time of pruning in Unix milliseconds; for information only
  */
 public record StreamPruned(
     long size, long kept, Hash first, List<Hash> subtrees, long deletedAtMillis)
     implements Canonical {
-  /** The manifest in the stream {@code governor}, the only stream that is ever pruned. */
+  /**
+   * The manifest (event type name) of this event. Only the stream {@code governor} is ever pruned.
+   */
   public static final String MANIFEST = "governor.stream-pruned.1";
 
   public static final Codec<StreamPruned> CODEC =
@@ -59,7 +61,10 @@ public record StreamPruned(
     subtrees = List.copyOf(subtrees);
   }
 
-  /** Returns whether this event is valid after that number of records. */
+  /**
+   * Returns whether this event is consistent with a stream that had {@code records} records before
+   * pruning.
+   */
   public boolean follows(long records) {
     return size == records && kept <= size && subtrees.size() == Long.bitCount(size);
   }

@@ -57,7 +57,7 @@ public final class Upgrades {
   /**
    * Returns the factory of the upgrade actor, which does blocking file I/O.
    *
-   * @param runs whether this build can run a network
+   * @param runs tests whether this build can run a given network
    */
   public static UpgradeProtocol.Upgrades succession(
       Journaling journaling, Predicate<NetworkId> runs) {

@@ -130,7 +130,10 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
     proceed(state, events);
   }
 
-  /** Handles a command that produced no events by resending responses that may have been missed. */
+  /**
+   * Resends the responses to a command that produced no new events, because the sender may have
+   * missed them.
+   */
   private void repeat(ChainSwapState state, Command command) {
     switch (command) {
       case Retry retry -> {

@@ -86,8 +86,8 @@ public sealed interface ChainSwapEvent extends Canonical {
   }
 
   /**
-   * The target's signing states, attestation, directory and pointer are durable, and its Alpha
-   * chain starts.
+   * The target chain pair's signing states, attestation and directory are durable, {@code
+   * chains/current} names it, and its Alpha chain starts.
    */
   record AlphaStarted(Hash proposal, GenesisPairId target) implements ChainSwapEvent, PairStarted {
     public static final Codec<AlphaStarted> CODEC =
@@ -170,8 +170,8 @@ public sealed interface ChainSwapEvent extends Canonical {
   }
 
   /**
-   * The closing block of the source's Delta chain is final here, so this validator has no more
-   * duties on the source.
+   * This node has finalized the source committee's last Delta block, so this validator has no more
+   * duties on the source chains.
    */
   record SourceClosed(Hash proposal, long height, Hash block) implements ChainSwapEvent {
     public static final Codec<SourceClosed> CODEC =
@@ -197,7 +197,7 @@ public sealed interface ChainSwapEvent extends Canonical {
       long activationHeight,
       Obstacle obstacle)
       implements ChainSwapEvent {
-    /** The maximum encoded size, which fits the three texts of an obstacle. */
+    /** The maximum encoded size in bytes, enough for the three texts of an obstacle. */
     public static final int MAX_BYTES = 8 * Codec.SMALL_BYTES;
 
     public static final Codec<Blocked> CODEC =

@@ -93,7 +93,10 @@ public final class ChainSwapState {
     return line.stream().map(this::known).toList();
   }
 
-  /** Returns the first activated upgrade whose next step needs no outside input. */
+  /**
+   * Returns the first activated upgrade whose next step can be taken now, without waiting for a
+   * block or a message.
+   */
   public Optional<Upgrade> due() {
     return line().stream()
         .filter(
@@ -117,7 +120,7 @@ public final class ChainSwapState {
     return line().stream().filter(u -> u.step().isStarted()).reduce((earlier, later) -> later);
   }
 
-  /** Returns the upgrade through which this validator left a source. */
+  /** Returns the upgrade with which this validator left the chain pair {@code source}, if any. */
   public Optional<Upgrade> leaving(GenesisPairId source) {
     return line().stream().filter(u -> u.source().equals(source)).findFirst();
   }
@@ -136,7 +139,10 @@ public final class ChainSwapState {
         .isPresent();
   }
 
-  /** Returns whether the home has been handed over to another build. */
+  /**
+   * Returns whether an upgrade to mainnet has finished here, so that the mainnet build must take
+   * over the home.
+   */
   public boolean isHandedOver() {
     return line().stream().anyMatch(u -> u.step() == UpgradeStep.HANDED_OVER);
   }

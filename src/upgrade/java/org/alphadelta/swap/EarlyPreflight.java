@@ -47,9 +47,9 @@ final class EarlyPreflight {
   }
 
   /**
-   * Checks one proposal if a check is due. It checks none while this validator has voted Yes on an
-   * open proposal, so that activation is not delayed. Returns the source's findings if they have
-   * changed.
+   * Runs the preflight of one open proposal, if one is due. Returns the findings for the source
+   * chain if they have changed. Nothing is checked while this validator has a Yes vote on an open
+   * proposal, so that its activation is not delayed.
    */
   Optional<Foreseen> look(Supported now) {
     Foreseen before = findings(now.source());

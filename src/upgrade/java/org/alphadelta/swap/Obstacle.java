@@ -177,7 +177,10 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     };
   }
 
-  /** Returns an obstacle if this build cannot run the target and there is no automatic handover. */
+  /**
+   * Returns an obstacle if this build cannot run the target network and cannot hand the home over
+   * to a build that can.
+   */
   static Optional<Obstacle> ofBuild(Predicate<NetworkId> runs, GenesisPairId target) {
     return runs.test(target.network()) || Upgrade.isHandover(target)
         ? Optional.empty()

@@ -15,7 +15,7 @@ final class RetryBackoff {
 
   private Duration next = FIRST;
 
-  /** Returns to the shortest delay after progress. */
+  /** Resets the delay to its minimum. Call this when an upgrade has made progress. */
   void reset() {
     next = FIRST;
   }

@@ -93,8 +93,8 @@ public final class SuccessionCheck implements SemanticCheck {
   }
 
   /**
-   * Includes the target from activation on, because the pointer moves before AlphaStarted is
-   * journaled.
+   * Returns the chain pairs that {@code chains/current} may name. An upgrade's target is included
+   * from its activation on, because that file changes before AlphaStarted is journaled.
    */
   @Override
   public Set<GenesisPairId> running() {

@@ -19,7 +19,10 @@ public sealed interface SwapCommand {
   record Prepare(GenesisPairId source, Hash proposal, ProposalTerms terms, RebuiltPair check)
       implements SwapCommand {}
 
-  /** Lists the proposals of a source that have this validator's Yes and can still be approved. */
+  /**
+   * Lists the proposals on a source chain that this validator voted Yes on and that can still be
+   * approved. Preparations for other proposals are dropped.
+   */
   record KeepSupported(GenesisPairId source, List<Hash> proposals) implements SwapCommand {
     public KeepSupported {
       proposals = List.copyOf(proposals);
@@ -42,7 +45,10 @@ public sealed interface SwapCommand {
   /** Both genesis blocks were rebuilt after activation. */
   record CheckGenesis(Hash proposal, RebuiltPair check) implements SwapCommand {}
 
-  /** The target pair's files were written, unless there is an obstacle. */
+  /**
+   * Reports the result of writing the target chain pair's files. {@code obstacle} is empty on
+   * success.
+   */
   record Place(Hash proposal, Optional<Obstacle> obstacle) implements SwapCommand {}
 
   record Advance(GenesisPairId pair, ChainKind kind, long height, Hash head)

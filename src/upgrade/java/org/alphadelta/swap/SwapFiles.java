@@ -32,8 +32,8 @@ import org.alphadelta.store.signing.CertificateStore;
  * changes the source chain's data.
  *
  * <p>The target's files are written in this order, each durable before the next: attestation,
- * signing states, chain directory, pointer. A chain directory without a signing state therefore
- * always means that a file was lost, which causes a safety stop.
+ * signing states, chain directory, {@code chains/current}. A chain directory without a signing
+ * state therefore always means that a file was lost, which causes a safety stop.
  */
 public final class SwapFiles {
   private static final int INFO_LIMIT = 64 * 1024;
@@ -43,7 +43,10 @@ public final class SwapFiles {
    */
   private static final long SPARE_BYTES = 256 * 1024;
 
-  /** An account takes about 110 bytes in a chain's store, and twice that during a compaction. */
+  /**
+   * The number of accounts per MiB of disk space. An account takes about 110 bytes in a chain's
+   * store, and twice that during a compaction.
+   */
   private static final long ACCOUNTS_PER_MIB = 4_096;
 
   private final NodeEnvironment environment;
@@ -111,8 +114,8 @@ public final class SwapFiles {
   }
 
   /**
-   * Checks that the heap can hold both genesis pairs, which stay in memory until the source's Delta
-   * has closed.
+   * Checks that the heap can hold the source and target genesis pairs. Both stay in memory until
+   * the source committee's last Delta block is final.
    */
   Optional<HeapShortage> heapShortage(GenesisPairId source, GenesisPair target, long heapBytes) {
     return HeapShortage.of(genesisBytes(source) + target.canonical().length(), heapBytes);
@@ -275,8 +278,8 @@ public final class SwapFiles {
   }
 
   /**
-   * Durably writes the pointer and {@code upgrade-info.json}, which the next build needs. Returns
-   * the obstacle, if any.
+   * Prepares the home for the mainnet build by durably writing {@code upgrade-info.json} and {@code
+   * chains/current}. Returns the obstacle, if any.
    */
   public Optional<Obstacle> handOver(Upgrade upgrade) {
     try {
@@ -290,8 +293,8 @@ public final class SwapFiles {
       if (info.read(INFO_LIMIT).filter(content::equals).isEmpty()) {
         info.replace(content);
       }
-      // Move the pointer last. Without upgrade-info.json, this build would refuse a pointer to a
-      // network that it cannot run.
+      // Write chains/current last. Without upgrade-info.json, this build would refuse a current
+      // pair on a network that it cannot run.
       pointAt(upgrade.target());
       return Optional.empty();
     } catch (DiskFailure failure) {
@@ -323,7 +326,8 @@ public final class SwapFiles {
   }
 
   private void pointAt(GenesisPairId pair) {
-    // Never move the pointer back. Certificates may already have led the node to a later pair.
+    // Never set chains/current to an older pair. Certificates may already have led the node to a
+    // later pair.
     pointer.pointAtUnless(to -> to.equals(pair) || to.isLaterThan(pair), pair);
     environment.disk().syncDirectory(environment.home().chains());
   }

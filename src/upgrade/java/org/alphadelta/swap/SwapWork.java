@@ -78,7 +78,10 @@ final class SwapWork {
   private Duration lastPreflight = Duration.ZERO;
   private Occasion occasion = Occasion.TIME;
 
-  /** The obstacle that prevents writing the files of an already journaled handover. */
+  /**
+   * The obstacle that prevents writing the files for the mainnet build, after the handover to that
+   * build was already journaled.
+   */
   private Optional<Obstacle> notHandedOver = Optional.empty();
 
   SwapWork(NodeEnvironment environment, Predicate<NetworkId> runs) {
@@ -117,8 +120,8 @@ final class SwapWork {
   }
 
   /**
-   * Returns the orders that have not taken effect yet and the requests for missing files, for
-   * resending.
+   * Returns the notifications to resend to the node: instructions that have not taken effect yet,
+   * and requests for missing files.
    */
   List<Notification> unanswered(ChainSwapState state) {
     List<Notification> orders = new ArrayList<>();
@@ -154,7 +157,7 @@ final class SwapWork {
         .orElseGet(NoUpgrade::new);
   }
 
-  /** Returns the preparations that are still needed, and marks them as due for another check. */
+  /** Returns the proposals that still need a preflight, and schedules each to be checked again. */
   List<Prepare> preparations(ChainSwapState state) {
     checked.clear();
     return pending(state);
@@ -212,7 +215,10 @@ final class SwapWork {
     };
   }
 
-  /** Returns the notifications for these events, which led to {@code state}. */
+  /**
+   * Returns the notifications to send after {@code events} were persisted. {@code state} already
+   * includes these events.
+   */
   List<Notification> after(ChainSwapState state, List<ChainSwapEvent> events) {
     List<Notification> orders = new ArrayList<>();
     for (ChainSwapEvent event : events) {

@@ -74,8 +74,8 @@ public record Upgrade(
   }
 
   /**
-   * Returns true until the target is running and the source has closed. A handover stays unfinished
-   * until this process exits.
+   * Returns true until the target chains are running and the source committee's last Delta block is
+   * final. An upgrade to mainnet stays unfinished until this process exits.
    */
   boolean isUnfinished() {
     return step != UpgradeStep.COMPLETED || !sourceClosed;
@@ -90,7 +90,7 @@ public record Upgrade(
         proposal, source, target, activationHeight, next, blocked, certificate, sourceClosed);
   }
 
-  /** Returns this upgrade in the same step without its obstacle. */
+  /** Returns a copy of this upgrade with its obstacle cleared. */
   Upgrade resumed() {
     return at(step);
   }

@@ -17,7 +17,8 @@ import org.alphadelta.store.disk.HomeLayout;
  */
 record WriteProbe(Disk disk, HomeLayout home, String name) {
   /**
-   * The node and the preflight command use different names, because they may run at the same time.
+   * The name of the node's test file. The preflight command uses a different name, because both may
+   * run at the same time.
    */
   static final String OF_NODE = "preflight.new";
 

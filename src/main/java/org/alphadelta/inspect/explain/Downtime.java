@@ -11,7 +11,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 
-/** Adds sentences to a story about the periods in which the node was not running. */
+/** Adds the periods in which the node was not running to an explanation ({@link Story}). */
 final class Downtime {
   private final Story.Draft draft;
   private final BlockTimes times;
@@ -19,8 +19,8 @@ final class Downtime {
   private Optional<JournalRecord> lastStart = Optional.empty();
 
   /**
-   * The latest node start since the story's last event. It is held back because starts after the
-   * story's end are not reported.
+   * The sentence for a node start that is not reported yet. It is added only if another event of
+   * the story follows.
    */
   private Optional<Story.Sentence> pendingStart = Optional.empty();
 

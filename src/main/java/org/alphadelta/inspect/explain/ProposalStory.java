@@ -50,7 +50,10 @@ public final class ProposalStory {
   private Optional<RatifierEvent> decision = Optional.empty();
   private Optional<EventId> decidedAt = Optional.empty();
 
-  /** The latest approval of another proposal, which makes this proposal lapse. */
+  /**
+   * The latest approval of a different proposal. Such an approval ends the proposal that is being
+   * explained.
+   */
   private Optional<JournalRecord> other = Optional.empty();
 
   /** The event that currently blocks the upgrade. */
@@ -111,7 +114,10 @@ public final class ProposalStory {
     return last.stream().findFirst();
   }
 
-  /** Compares by name, because builds without upgrade support also read upgrade records. */
+  /**
+   * Returns whether a record is of the given event kind. It compares names and not classes, because
+   * builds without the upgrade classes also read upgrade records.
+   */
   private static boolean is(JournalRecord record, String kind) {
     return EventCodecs.kind(record.manifest()).equals(kind);
   }
@@ -174,7 +180,10 @@ public final class ProposalStory {
     }
   }
 
-  /** Reports a readiness attestation only if it differs from the expected genesis. */
+  /**
+   * Adds a sentence about a validator's readiness report, but only if its genesis hashes differ
+   * from the expected ones.
+   */
   private void attested(JournalRecord record, GovernorEvent.ReadinessRecorded event) {
     if (proposal
         .filter(p -> !Approval.matches(p.proposal().terms(), event.readiness()))

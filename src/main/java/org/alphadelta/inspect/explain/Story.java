@@ -73,7 +73,7 @@ public record Story(List<Sentence> sentences) {
       say(text, List.of(event));
     }
 
-    /** Adds the event's own sentence. */
+    /** Adds the standard sentence that describes a record's event. */
     void say(JournalRecord record) {
       say(codecs.sentence(record), record.id());
     }

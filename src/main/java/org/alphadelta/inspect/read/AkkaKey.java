@@ -18,7 +18,7 @@ public record AkkaKey(int stream, long sequence, int mapping) {
 
   /** The kind of value that is stored under a key. */
   public enum Kind {
-    /** The persistence id with number {@link #mapping}. */
+    /** The value is the name (persistence id) of the stream whose number is {@link #mapping}. */
     NAME,
     /** The highest sequence number of a stream. */
     COUNTER,

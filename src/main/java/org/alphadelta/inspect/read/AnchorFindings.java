@@ -12,11 +12,17 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
-/** Compares a journal with its {@link JournalAnchor} to detect a rollback or a rewrite. */
+/**
+ * Detects a rolled-back or rewritten journal by comparing it with its {@link JournalAnchor}, the
+ * newest record hashes that are kept outside the journal.
+ */
 public final class AnchorFindings {
   private AnchorFindings() {}
 
-  /** A pending comparison. If the anchor could not be read, it reports that instead. */
+  /**
+   * A comparison that is ready to run on a journal's records. If the anchor file was unreadable, it
+   * reports that problem instead.
+   */
   public sealed interface Comparison {
     List<Finding> with(RecordSource source);
   }
@@ -36,8 +42,9 @@ public final class AnchorFindings {
   }
 
   /**
-   * Reads the anchor. For a running node, call this before reading the records, so that the anchor
-   * is not newer than they are.
+   * Starts a comparison by reading the anchor file, which holds the journal's newest record hashes.
+   * For a running node, call this before reading the records, so that the anchor is not newer than
+   * the records.
    */
   public static Comparison begin(HomeLayout home) {
     try {
@@ -74,7 +81,10 @@ public final class AnchorFindings {
     return findings;
   }
 
-  /** Returns the journal's link at the anchored sequence number. */
+  /**
+   * Returns the hash of the journal's record at the stream and sequence number of {@code known}, if
+   * that record exists.
+   */
   private static Optional<Hash> link(RecordSource source, LinkChain known) {
     List<StoredEntry> found = new ArrayList<>();
     source.read(known.stream(), known.sequence(), entry -> !found.add(entry));

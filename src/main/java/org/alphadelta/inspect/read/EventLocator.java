@@ -16,18 +16,26 @@ public final class EventLocator implements LevelFiles.Entries {
   private final Path file;
   private final long target;
 
-  /** The offset of the last batch or block seen so far that starts at or before the byte. */
+  /**
+   * The offset of the last batch or table block seen so far that starts at or before the requested
+   * byte.
+   */
   private long begin = -1;
 
   private List<EventId> at = new ArrayList<>();
   private List<EventId> before = List.of();
 
-  /** The offset of the first batch or block with records after the byte. */
+  /**
+   * The offset of the first batch or table block with records that starts after the requested byte.
+   */
   private long next = -1;
 
   private final List<EventId> after = new ArrayList<>();
 
-  /** The records at, before and after the byte, and the damage at the byte, if any. */
+  /**
+   * The journal records stored at, before and after the requested byte, and any damage at that
+   * byte.
+   */
   public record Answer(
       List<EventId> at,
       Optional<LevelFiles.Damage> damage,
@@ -45,7 +53,10 @@ public final class EventLocator implements LevelFiles.Entries {
     this.target = target;
   }
 
-  /** Locates the byte at {@code offset} in the named file of a stopped node's journal. */
+  /**
+   * Finds the records stored at byte {@code offset} of one LevelDB file of a stopped node's
+   * journal.
+   */
   public static Answer of(Path journal, String file, long offset) {
     EventLocator locator = new EventLocator(journal.resolve(file), offset);
     LevelFiles.Report report = LevelFiles.look(journal, locator);

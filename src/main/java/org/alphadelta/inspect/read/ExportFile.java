@@ -22,7 +22,10 @@ import org.alphadelta.journal.JournalRecord;
  * RecordJson#exported}. Only one line is in memory at a time.
  */
 public final class ExportFile implements RecordSource {
-  /** Fits the largest payload in hexadecimal plus the record's other fields. */
+  /**
+   * The maximum length of a line. It allows for the largest payload in hexadecimal plus the
+   * record's other fields.
+   */
   private static final int MAX_LINE = 2 * JournalRecord.MAX_PAYLOAD + Codec.SMALL_BYTES;
 
   private static final int PIECE = 64 * 1024;
@@ -37,7 +40,7 @@ public final class ExportFile implements RecordSource {
   private static final class Index {
     private static final int LINES_APART = 500;
 
-    /** Maps the highest sequence number seen before an offset to that offset. */
+    /** Maps a sequence number to a file offset from which to read the records after that number. */
     private final NavigableMap<Long, Long> offsets = new TreeMap<>();
 
     private long lines;

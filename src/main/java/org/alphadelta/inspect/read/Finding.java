@@ -20,16 +20,25 @@ public record Finding(
     /** A file is missing, or its bytes differ from those that were written. */
     DAMAGED("damaged", VerificationReport.Verdict.WRONG),
 
-    /** The journal is missing or ends before the position in its anchor. */
+    /**
+     * The journal is missing, or it ends before a record that the anchor file in {@code signing/}
+     * lists.
+     */
     ROLLED_BACK("rolled-back", VerificationReport.Verdict.WRONG),
 
-    /** A link in the journal differs from the link in its anchor. */
+    /**
+     * A record's hash differs from the hash that the anchor file in {@code signing/} stores for
+     * that record.
+     */
     REWRITTEN("rewritten", VerificationReport.Verdict.WRONG),
 
     /** A crash interrupted the last write. The write was never acknowledged, so no data is lost. */
     TORN("torn", VerificationReport.Verdict.OK),
 
-    /** The links are valid, but this build cannot read the event or lacks the data to check it. */
+    /**
+     * The record hashes are valid, but this build cannot read the event or lacks the data to check
+     * it.
+     */
     UNKNOWN("unknown", VerificationReport.Verdict.UNKNOWN);
 
     private final String label;

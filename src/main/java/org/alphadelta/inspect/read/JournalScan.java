@@ -18,9 +18,9 @@ import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
- * Checks in one pass that each stream of a journal is complete, correctly linked and consistent
- * with the anchor. Entries may arrive in any order, and memory use per stream is constant. {@code
- * JournalVerifier} checks the events themselves.
+ * Checks in one pass that each stream of a journal is complete, that its hash chain is intact, and
+ * that it matches the hashes in the {@code JournalAnchor}. Entries may arrive in any order, and
+ * memory use per stream is constant. {@code JournalVerifier} checks the events themselves.
  */
 public final class JournalScan implements LevelFiles.Entries {
   private final JournalAnchor anchor;
@@ -137,13 +137,14 @@ public final class JournalScan implements LevelFiles.Entries {
     return streams.values().stream().filter(s -> s.name.equals(known.stream())).findFirst();
   }
 
-  /** Returns the last position of every stream. */
+  /** Returns the last sequence number and record hash of every stream. */
   public List<LinkChain> newest() {
     return newest(List.of());
   }
 
   /**
-   * Like {@link #newest()}, but uses a position from {@code others} if the stream ends before it.
+   * Returns the last position of every stream, taken from this scan or from {@code others},
+   * whichever is later.
    */
   public List<LinkChain> newest(List<LinkChain> others) {
     SortedMap<String, LinkChain> newest = new TreeMap<>();
@@ -173,8 +174,8 @@ public final class JournalScan implements LevelFiles.Entries {
     private boolean sound = true;
 
     /**
-     * The sum of all links minus the sum of all predecessor links. In a complete stream the terms
-     * cancel out except at both ends, whatever the order of the records.
+     * The sum of all record hashes minus the sum of all previous-record hashes. In a complete
+     * stream the terms cancel out except at both ends, whatever the order of the records.
      */
     private long links;
 

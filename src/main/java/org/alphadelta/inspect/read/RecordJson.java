@@ -16,7 +16,7 @@ import org.alphadelta.journal.JournalRecord;
 
 /**
  * Converts a journal record to JSON and back. The JSON includes the raw payload, so that a client
- * can verify links without any event codec.
+ * can verify the record hashes without decoding any event.
  */
 public final class RecordJson {
   private RecordJson() {}

@@ -34,7 +34,7 @@ public interface RecordSource {
     return OptionalLong.empty();
   }
 
-  /** Returns a sequence number that is at most 1,000 below the stream's last one. */
+  /** Returns a sequence number near the end of a stream, at most 1,000 below the last record's. */
   default long nearEnd(String stream) {
     OptionalLong remembered = highest(stream);
     if (remembered.isPresent()) {

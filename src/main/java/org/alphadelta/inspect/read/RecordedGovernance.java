@@ -114,7 +114,10 @@ public final class RecordedGovernance {
     return stories.values().stream().flatMap(story -> story.approved.stream()).toList();
   }
 
-  /** Returns whether an approved proposal is fully recorded. Its status is the last record. */
+  /**
+   * Returns whether the journal has all records of an approved proposal. This is the case once its
+   * final status is recorded.
+   */
   public boolean isComplete(Hash proposal) {
     return story(proposal).proposal.isPresent() && story(proposal).status.isPresent();
   }

@@ -70,7 +70,10 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
         : home.replacedJournal();
   }
 
-  /** Returns the problems of the journal's files and any mismatch with the anchor. */
+  /**
+   * Returns the problems in the journal's files, and any difference from the record hashes in the
+   * home's anchor file.
+   */
   public List<Finding> findings(HomeLayout home) {
     List<Finding> findings = new ArrayList<>();
     files

@@ -6,12 +6,16 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.AnchorFile;
 
-/** Reads a home's {@link JournalAnchor} from its {@link AnchorFile}. */
+/**
+ * Reads a home's {@link JournalAnchor}, the newest record hashes that are kept outside the journal,
+ * from its {@link AnchorFile}.
+ */
 public final class StoredAnchor {
   private StoredAnchor() {}
 
   /**
-   * Returns the anchor, or empty if the home has none.
+   * Returns the journal anchor (the newest record hash of each stream), or empty if the home has no
+   * anchor file.
    *
    * @throws StoreDamage if the file is damaged
    */

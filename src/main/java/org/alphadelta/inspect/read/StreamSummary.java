@@ -9,11 +9,12 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * The summary of a stream: its range of records and its last link, which commits to all of them.
+ * The summary of a journal stream: its range of records and the hash of its last record, which
+ * depends on all earlier records.
  *
  * @param firstTimeMillis the time of the first readable record, or 0 if there is none
  * @param payloadBytes the total payload size of the readable records
- * @param manifests the number of records for each manifest
+ * @param manifests the number of records for each manifest (event kind and version)
  */
 public record StreamSummary(
     String stream,

@@ -40,7 +40,9 @@ final class ChainFacts {
    */
   private long observed;
 
-  /** The sequence number of the last record that pruning copied. */
+  /**
+   * The sequence number of the last record that pruning kept and copied to the start of the stream.
+   */
   private long repeated;
 
   /** Proposals whose votes were pruned. */
@@ -102,7 +104,10 @@ final class ChainFacts {
         });
   }
 
-  /** Checks that the journal recorded each of this validator's on-chain votes as cast. */
+  /**
+   * Checks that the journal has a record of casting each vote that the chain holds from this
+   * validator.
+   */
   void compareOwn(GovernanceState state, PublicKey own, SemanticCheck.Objections objections) {
     state
         .votes()

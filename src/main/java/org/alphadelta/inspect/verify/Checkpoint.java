@@ -16,13 +16,13 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.StreamPruned;
 
 /**
- * A checkpoint (https://c2sp.org/tlog-checkpoint) over the first records of a stream, whose links
- * are the leaves of a transparency log. Each stream is a separate log, because only individual
- * streams are append-only.
+ * A transparency log checkpoint (https://c2sp.org/tlog-checkpoint) over the first records of a
+ * journal stream. The record hashes are the leaves of its Merkle tree. Each stream is a separate
+ * log, because only individual streams are append-only.
  *
- * @param origin the name of the log: {@code adn/STREAM/} followed by the link of its first record
+ * @param origin the name of the log: {@code adn/STREAM/} followed by the hash of its first record
  * @param size the number of records
- * @param root the root of the Merkle tree over their links (RFC 6962)
+ * @param root the root of the Merkle tree over the record hashes (RFC 6962)
  */
 public record Checkpoint(String origin, long size, Hash root) {
   private static final String PREFIX = "adn/";

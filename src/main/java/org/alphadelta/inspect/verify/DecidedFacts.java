@@ -41,7 +41,10 @@ public final class DecidedFacts {
   private final EventCodecs codecs;
   private final Map<String, Fact> facts = new LinkedHashMap<>();
 
-  /** Proposals whose votes are always kept as individual facts. */
+  /**
+   * The proposals whose votes are compared one by one, instead of through a single hash over all
+   * votes.
+   */
   private final Set<Hash> detailed;
 
   /** For each proposal that ended without approval, one hash over all its votes. */

@@ -54,7 +54,10 @@ public final class FileCheck {
     return genesis;
   }
 
-  /** Checks the whole journal and compares it with its anchor. */
+  /**
+   * Checks the whole journal and compares it with its anchor, the newest record hashes kept in
+   * {@code signing/}.
+   */
   public void journal() {
     JournalScan scan = new JournalScan(anchor());
     LevelFiles.Report files = LevelFiles.look(home.journal(), scan);
@@ -66,8 +69,8 @@ public final class FileCheck {
   }
 
   /**
-   * Compares a journal in the database with the anchor. The actors verify its links when they
-   * replay it.
+   * Compares a journal that is stored in a database with its anchor, the newest record hashes kept
+   * in {@code signing/}. The rest of the hash chain is verified when the actors replay the journal.
    */
   public void journal(RecordSource records) {
     AnchorFindings.begin(home).with(records).stream()
@@ -94,7 +97,10 @@ public final class FileCheck {
     found.accept(new StoreDamage(damage.file(), damage.offset(), damage.what()));
   }
 
-  /** Returns the anchor. Only a home in which no node has run may lack it. */
+  /**
+   * Returns the journal anchor (the newest record hash of each stream). A missing anchor file is
+   * damage, unless no node has ever run in this home.
+   */
   private JournalAnchor anchor() {
     try {
       Optional<JournalAnchor> anchor = StoredAnchor.read(home);

@@ -35,6 +35,9 @@ final class GenesisEvents {
   }
 
   /**
+   * Reports differences between the journal's genesis events and the home's files.
+   *
+   * @param pairs the genesis pairs stored in the home
    * @param slots the attestations stored in {@code signing/}
    */
   void compare(

@@ -38,7 +38,10 @@ import org.alphadelta.journal.StreamPruned;
 final class GovernorCheck implements SemanticCheck {
   private final Map<Hash, Proposal> proposals = new TreeMap<>();
 
-  /** Omits the votes on proposals that ended without approval, which may not fit in memory. */
+  /**
+   * The last vote of each validator, by proposal. Proposals that ended without approval are removed
+   * to save memory.
+   */
   private final Map<Hash, Map<PublicKey, VoteRecorded>> votes = new TreeMap<>();
 
   private final Map<Hash, Ballot> cast = new TreeMap<>();
@@ -49,7 +52,9 @@ final class GovernorCheck implements SemanticCheck {
   private final Map<Hash, GenesisRebuilt> rebuilt = new TreeMap<>();
   private final Set<Cid> pinned = new TreeSet<>();
 
-  /** The sequence number of the last record that pruning copied. */
+  /**
+   * The sequence number of the last record that pruning kept and copied to the start of the stream.
+   */
   private long repeated;
 
   @Override

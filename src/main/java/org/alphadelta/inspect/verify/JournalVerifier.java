@@ -29,11 +29,11 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Verifies a journal: its sequence numbers, hash links, event encodings and event order. Given a
- * home, it also compares the journal with the other files there. It repairs nothing.
+ * Verifies a journal: its sequence numbers, hash chains, event encodings and event order. Given a
+ * home, it also compares the journal with the home's other files. It repairs nothing.
  *
- * <p>Links alone prove little, because a forger can recompute them. Signatures and data outside the
- * journal provide the stronger evidence.
+ * <p>The hash chains alone prove little, because a forger can recompute them. Signatures and data
+ * outside the journal provide the stronger evidence.
  */
 public final class JournalVerifier {
   private final EventCodecs codecs;
@@ -87,8 +87,8 @@ public final class JournalVerifier {
   }
 
   /**
-   * Returns the pairs that the home may be running: those reached by an upgrade, and any accepted
-   * genesis that is later than all of them.
+   * Returns the chain pairs that may be the home's current pair according to the journal: the
+   * targets of upgrades, and any accepted genesis that is later than all of those targets.
    */
   private static Set<GenesisPairId> running(
       Set<GenesisPairId> accepted, Set<GenesisPairId> upgraded) {

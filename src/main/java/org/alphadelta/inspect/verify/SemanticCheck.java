@@ -23,8 +23,8 @@ public interface SemanticCheck {
   default void end(Objections objections) {}
 
   /**
-   * Returns the pairs that {@code chains/current} may point to, or an empty set if these events do
-   * not determine that.
+   * Returns the chain pairs that the file {@code chains/current} may name according to the events
+   * seen. An empty set means that these events do not restrict it.
    */
   default Set<GenesisPairId> running() {
     return Set.of();

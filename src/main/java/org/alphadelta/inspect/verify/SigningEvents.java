@@ -24,8 +24,8 @@ import org.alphadelta.store.signing.SigningFolder;
  */
 final class SigningEvents {
   /**
-   * The journal's view of a signing state: its last event, the height to which it was raised, and
-   * the last height at which the key may sign.
+   * The journal's view of a signing state: its last event, the height up to which the operator
+   * forbade signing, and the last height at which the key may sign.
    */
   private record Known(EventId at, long raised, Optional<Long> lastHeight) {}
 

@@ -17,8 +17,9 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Compares the governor's snapshot with the state that results from replaying the journal. A
- * snapshot of a different journal is ignored, because the node discards it on start.
+ * Compares the stored snapshot of the governor actor's state with the state that results from
+ * replaying the journal. A snapshot of a different journal is ignored, because the node discards it
+ * on start.
  */
 final class SnapshotCheck implements SemanticCheck {
   private Optional<Claim> awaited = Optional.empty();
@@ -36,7 +37,10 @@ final class SnapshotCheck implements SemanticCheck {
     }
   }
 
-  /** A snapshot's link and state hash. Keeping only the hash avoids a second state in memory. */
+  /**
+   * The hash of the last journal record that a snapshot covers, and the hash of its state. Keeping
+   * only hashes avoids a second state in memory.
+   */
   private record Claim(Hash link, Hash state) {
     static Claim of(GovernorSnapshot snapshot) {
       return new Claim(snapshot.position().link(), digest(snapshot.state()));

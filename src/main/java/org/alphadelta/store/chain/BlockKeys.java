@@ -12,13 +12,16 @@ final class BlockKeys {
   static final byte[] ORIGIN = {'m', 'o'};
   static final byte[] HEAD = {'m', 'h'};
 
-  /** The key of the split proof, which exists from the block of the split onwards. */
+  /**
+   * The key of the proof that an upgrade split the committee. It is stored with the block at which
+   * the split happened.
+   */
   static final byte[] SPLIT = {'m', 's'};
 
   /** The key of the height up to which blocks have been pruned. */
   static final byte[] PRUNED = {'m', 'p'};
 
-  /** The key of the height up to which replaced state nodes have been deleted. */
+  /** The key of the height up to which obsolete state tree nodes have been deleted. */
   static final byte[] DROPPED = {'m', 'd'};
 
   private BlockKeys() {}

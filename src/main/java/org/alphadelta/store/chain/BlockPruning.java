@@ -23,6 +23,8 @@ final class BlockPruning {
   private final long kept;
 
   /**
+   * Creates a pruner for one chain's store.
+   *
    * @param database reads the value of a key
    */
   BlockPruning(Function<byte[], Optional<byte[]>> database, Retention retention) {

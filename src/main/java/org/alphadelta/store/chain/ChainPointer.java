@@ -19,7 +19,10 @@ import org.alphadelta.store.disk.StoreDamage;
 public final class ChainPointer {
   private static final int LIMIT = 512;
 
-  /** The node's startup and an upgrade may move the pointer from different threads. */
+  /**
+   * The lock for writes, because the node's startup and an upgrade may change the file from
+   * different threads.
+   */
   private static final Object ONE_WRITER = new Object();
 
   private final AtomicFile file;
@@ -37,7 +40,10 @@ public final class ChainPointer {
     return file.read(LIMIT).map(this::parse);
   }
 
-  /** Sets the pointer, durably. After a crash it has either the old or the new value. */
+  /**
+   * Makes {@code pair} the current chain pair, durably. After a crash the file has either the old
+   * or the new value.
+   */
   public void pointAt(GenesisPairId pair) {
     synchronized (ONE_WRITER) {
       file.replace(Bytes.utf8(line(pair)));
@@ -45,8 +51,8 @@ public final class ChainPointer {
   }
 
   /**
-   * Sets the pointer unless its current pair satisfies {@code stays}. The check and the write are
-   * atomic.
+   * Makes {@code pair} the current chain pair, unless the pair that is current now satisfies {@code
+   * stays}. The check and the write are atomic.
    */
   public void pointAtUnless(Predicate<GenesisPairId> stays, GenesisPairId pair) {
     synchronized (ONE_WRITER) {

@@ -25,7 +25,10 @@ import org.alphadelta.store.disk.StoreDamage;
  * once; later starts read it from the store.
  */
 public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
-  /** The number of chunks verified ahead. Each takes about 1 MB with its nodes. */
+  /**
+   * The number of state chunks that are verified ahead of the chunk being stored. Each takes about
+   * 1 MB of memory.
+   */
   private static final int CHUNKS_AHEAD = 3;
 
   public ChainOrigin open(GenesisPairId pair, Genesis genesis) {

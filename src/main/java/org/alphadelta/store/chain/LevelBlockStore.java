@@ -81,8 +81,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   /**
-   * Returns the chain's origin with its stored state, or empty if the store was not initialized for
-   * this genesis.
+   * Returns the chain's starting point (its genesis and initial state) from the store, or empty if
+   * the store was not initialized for this genesis.
    */
   Optional<ChainOrigin> begun(Genesis genesis) {
     GenesisHeader header = genesis.header();

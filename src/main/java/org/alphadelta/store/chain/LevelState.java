@@ -29,7 +29,7 @@ final class LevelState {
   /** The placeholder number of a node that is known only by its hash. */
   private static final long NEVER_HERE = Long.MAX_VALUE;
 
-  /** The index of the accounts tree among the mappings. */
+  /** The index of the accounts tree in the list of state trees. */
   private static final int ACCOUNTS = 0;
 
   private final Function<byte[], Optional<byte[]>> database;
@@ -38,6 +38,8 @@ final class LevelState {
   private final StateReader accounts = new AccountCache(stored -> read(ACCOUNTS, stored));
 
   /**
+   * Creates the state storage of one chain.
+   *
    * @param database reads the value of a key
    */
   LevelState(Function<byte[], Optional<byte[]>> database, Retention retention) {
@@ -101,7 +103,10 @@ final class LevelState {
     drop(batch, height - kept);
   }
 
-  /** Returns a root's number. It is the highest in its tree, because a root is written last. */
+  /**
+   * Returns the number under which a root node is stored. It is the highest number in its tree,
+   * because a root is written last.
+   */
   private static long number(StateNode root) {
     return root instanceof Stored stored ? stored.number() : 0;
   }
@@ -200,7 +205,10 @@ final class LevelState {
     return bytes.array();
   }
 
-  /** Deletes the nodes that only heights below {@code least} need. The genesis roots are kept. */
+  /**
+   * Deletes the state nodes that are needed only by heights below {@code least}. The genesis roots
+   * are kept.
+   */
   private void drop(WriteBatch batch, long least) {
     long dropped = database.apply(BlockKeys.DROPPED).map(BlockKeys::number).orElse(0L);
     long until = Math.min(least, dropped + DROPPED_AT_ONCE);

@@ -44,8 +44,8 @@ public final class SnapshotFiles {
   }
 
   /**
-   * Records the snapshot that is about to be written, and deletes the trees of one that a crash
-   * interrupted.
+   * Records which snapshot is about to be written, and deletes the state trees of an earlier
+   * snapshot that a crash left unfinished.
    */
   public void prepare(GenesisPairId pair, PairSnapshot next) {
     snapshot(pair, UNFINISHED).ifPresent(left -> giveUp(pair, left.trees().toList()));

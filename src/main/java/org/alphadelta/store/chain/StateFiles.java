@@ -28,7 +28,10 @@ public final class StateFiles {
   private static final String OUTLINE = ".outline";
   private static final String CHECKED = ".checked";
 
-  /** A download and a snapshot may write the same file at the same time. */
+  /**
+   * The lock for writes, because a download and a local snapshot may write the same file at the
+   * same time.
+   */
   private static final Object ONE_WRITER = new Object();
 
   private final Disk disk;
@@ -49,8 +52,8 @@ public final class StateFiles {
   }
 
   /**
-   * Returns whether the accounts are complete and were validated for this network and count. This
-   * reads every chunk.
+   * Returns whether all chunks of these genesis accounts are stored and were validated for this
+   * network and number of accounts. This reads every chunk.
    */
   public boolean has(NetworkId network, AccountsRoot accounts) {
     return checkedFile(accounts.root())
@@ -88,24 +91,32 @@ public final class StateFiles {
     }
   }
 
-  /** Returns the canonical bytes of a tree's outline, or empty if it is missing or damaged. */
+  /**
+   * Returns the canonical bytes of a state tree's outline (its list of parts), or empty if it is
+   * missing or damaged.
+   */
   public Optional<Bytes> encodedOutline(Hash root) {
     return content(outlineFile(root));
   }
 
-  /** Returns a tree's outline, or empty if it is missing or damaged. */
+  /** Returns a state tree's outline (its list of parts), or empty if it is missing or damaged. */
   public Optional<StateOutline> outline(Hash root) {
     return encodedOutline(root)
         .flatMap(content -> StateOutline.CODEC.decode(content).toOptional())
         .filter(outline -> outline.isOf(root));
   }
 
-  /** Returns the canonical bytes of a part's chunk, or empty if it is missing or damaged. */
+  /**
+   * Returns the canonical bytes of the chunk that holds one part of a state tree, or empty if it is
+   * missing or damaged.
+   */
   public Optional<Bytes> encodedChunk(Hash part) {
     return content(chunkFile(part));
   }
 
-  /** Returns a part's chunk, or empty if it is missing or damaged. */
+  /**
+   * Returns the chunk that holds one part of a state tree, or empty if it is missing or damaged.
+   */
   public Optional<StateChunk> chunk(StatePart part) {
     return part.entries() == 0
         ? Optional.of(new StateChunk(List.of()))

@@ -27,7 +27,10 @@ public final class DiskFailure extends UncheckedIOException {
     this(operation, file, new IOException(why));
   }
 
-  /** Returns the reason without the path, which the JDK's messages repeat. */
+  /**
+   * Returns the reason for an I/O error without the file path, which the JDK includes in its
+   * messages.
+   */
   private static String why(IOException cause) {
     return switch (cause) {
       case NoSuchFileException missing -> "no such file";

@@ -88,7 +88,7 @@ public record HomeLayout(Path home, Path records) {
         .resolve("consensus.log");
   }
 
-  /** Returns the file with both genesis blocks of a pair. */
+  /** Returns the file that holds the Alpha and Delta genesis blocks of a chain pair. */
   public Path genesis(GenesisPairId pair) {
     return pair(pair).resolve(genesisName());
   }
@@ -98,7 +98,9 @@ public record HomeLayout(Path home, Path records) {
     return "genesis.pair";
   }
 
-  /** Returns the file with the pair's attestations, as collected from peers. */
+  /**
+   * Returns the file with the governors' attestations of a genesis pair, as collected from peers.
+   */
   public Path attestations(GenesisPairId pair) {
     return pair(pair).resolve("attestations");
   }
@@ -139,7 +141,10 @@ public record HomeLayout(Path home, Path records) {
     return records.resolve("journal.replaced");
   }
 
-  /** Returns the file that stores the journal's newest links outside the journal. */
+  /**
+   * Returns the path of the journal anchor, a file outside the journal that holds the newest record
+   * hash of each stream.
+   */
   public Path journalAnchor() {
     return signing().resolve("journal.anchor");
   }
@@ -153,8 +158,9 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * Returns the cache file for any genesis after the first. It equals {@link #genesisCache} except
-   * on a follower, because the validator needs the first genesis to replay its upgrades.
+   * Returns the cache file for a genesis that the node accepts after its first one. This is
+   * normally {@link #genesisCache}. A non-signing machine of a clustered validator uses a separate
+   * file, because the validator still needs the first genesis to replay its upgrades.
    */
   public Path laterGenesisCache() {
     return records.resolve("genesis.cache");

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 
 /**
- * Stores one small value durably in a preallocated file with two slots. Writes alternate between
- * the slots, so a torn write leaves the previous value intact.
+ * Stores one small value durably in a preallocated file with two fixed-size areas, called slots.
+ * Writes alternate between the slots, so a torn write leaves the previous value intact.
  *
  * <p>A slot holds a CRC-32C (4 bytes), a sequence number starting at 1 (8), the length (4), the
  * content, and the CRC again (4). Numbers are big endian. A slot that was completely written and
@@ -148,8 +148,9 @@ public final class SlotFile implements AutoCloseable {
   }
 
   /**
-   * Rejects a newer slot in which only the leading checksum is wrong. Its trailing checksum proves
-   * that it was written completely.
+   * Throws {@link StoreDamage} if the file's invalid slot held a newer value and only its leading
+   * checksum is wrong. The intact trailing checksum proves that the write was complete, so this is
+   * corruption and not a torn write.
    */
   private static void requireNoNewer(Path path, Bytes slot, Slot newest, int at) {
     ByteBuffer header = header(slot);

@@ -27,7 +27,7 @@ import org.alphadelta.wire.WireMessage;
  * wire frames. Reading verifies no signatures. Lost attestations can be fetched from peers again.
  */
 public final class AttestationFile {
-  /** Fits every governor's attestation in a separate frame. */
+  /** The maximum file size in bytes. It allows one frame for each governor's attestation. */
   private static final int MAX_BYTES = Limits.MAX_ATTESTATIONS * Limits.UNASKED_BYTES;
 
   private final AtomicFile file;

@@ -21,9 +21,10 @@ import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Checks and restores the files of a home that have another source. The genesis is stored both in
- * its pair's directory and in the cache. The pointer to the current pair follows from the journal.
- * Memory use does not depend on the size of a genesis.
+ * Checks the genesis files and {@code chains/current} of a home, and restores them if they are
+ * damaged. A genesis can be restored because it is stored twice, in its chain pair's directory and
+ * in the cache. The current pair can be derived from the journal. Memory use does not depend on the
+ * size of a genesis.
  */
 public final class GenesisFiles {
   private static final int LIMIT = Integer.MAX_VALUE - 64;
@@ -77,7 +78,10 @@ public final class GenesisFiles {
     return known.values();
   }
 
-  /** Returns the current pair, if the pointer names a pair that this home has. */
+  /**
+   * Returns the chain pair that {@code chains/current} names, or empty if this home does not have
+   * that pair.
+   */
   public Optional<GenesisPairId> current() {
     return current;
   }
@@ -189,7 +193,8 @@ public final class GenesisFiles {
   }
 
   /**
-   * Returns whether this home has the pair. If its genesis is unreadable, its directory is enough.
+   * Returns whether this home has the chain pair. A pair with an unreadable genesis counts if its
+   * directory exists.
    */
   private boolean isHere(GenesisPairId named) {
     return pairs().stream()

@@ -24,7 +24,8 @@ public record GenesisSummary(GenesisPairId pair, Committee committee) {
   private static final int ACCOUNTS = 7;
 
   /**
-   * Reads the pair between two offsets, and checks that each header has the hash of its parameters.
+   * Reads the genesis pair stored between two byte offsets, and checks that each genesis header
+   * contains the hash of its parameter file.
    *
    * @throws IllegalArgumentException if the bytes are not a valid pair
    */

@@ -24,7 +24,10 @@ import org.alphadelta.wire.Limits;
  * damaged file is moved to quarantine and then counts as absent.
  */
 public final class ParameterStore {
-  /** Reads are serialised, because any of several actors may move a damaged file. */
+  /**
+   * The lock for reads, because several actors could otherwise try to quarantine the same damaged
+   * file.
+   */
   private static final Object ONE_AT_A_TIME = new Object();
 
   private final Disk disk;

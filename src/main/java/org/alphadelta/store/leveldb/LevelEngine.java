@@ -26,8 +26,9 @@ public enum LevelEngine {
   private static final int WRITE_BUFFER_BYTES = 4 * 1024 * 1024;
 
   /**
-   * The smallest value that the library accepts, which allows 64 open tables instead of about
-   * 1,000. Open tables are memory-mapped and stay resident once read.
+   * The value of LevelDB's {@code maxOpenFiles} option. This is the smallest value that LevelDB
+   * accepts, and allows 64 open tables instead of about 1,000. It saves memory, because open tables
+   * are memory-mapped and stay resident once read.
    */
   private static final int OPEN_FILES = 74;
 
@@ -37,8 +38,8 @@ public enum LevelEngine {
   }
 
   /**
-   * Returns the factory lazily, because loading the native class unpacks a library that some
-   * platforms lack.
+   * Returns this engine's database factory. The factory is loaded only on this call, because the
+   * native one unpacks a library that some platforms lack.
    */
   private DBFactory factory() {
     return switch (this) {

@@ -72,7 +72,10 @@ public final class LevelEntries {
                 .toList());
   }
 
-  /** Visits the entries of a database that holds no data chosen by peers. */
+  /**
+   * Visits the entries in a key range. Use this only for a database whose content peers cannot
+   * choose, such as the journal.
+   */
   public static void walk(Path directory, Range range, Visitor visitor) {
     walk(directory, LevelLog.Content.OWN, range, visitor);
   }
@@ -144,7 +147,7 @@ public final class LevelEntries {
     }
   }
 
-  /** Opens the tables that may hold the next entry. */
+  /** Opens the table files whose key range may contain the next entry in key order. */
   private void openDue() {
     while (!waiting.isEmpty()
         && (open.isEmpty()

@@ -23,7 +23,10 @@ import org.alphadelta.store.disk.StoreDamage;
  * not depend on the size of the database.
  */
 public final class LevelFiles {
-  /** The largest batch that is read completely. It fits several of the journal's largest events. */
+  /**
+   * The size in bytes of the largest write batch that is read completely. It is large enough for
+   * several of the journal's largest events.
+   */
   static final int BATCH_BYTES = 64 * 1024 * 1024;
 
   /** The result of a check. Both lists are empty if all live files are intact. */
@@ -77,14 +80,18 @@ public final class LevelFiles {
   }
 
   /**
-   * Verifies every byte of a database that holds no data chosen by peers, and visits its entries.
-   * The report is empty if the directory has no database.
+   * Verifies every byte of a database and visits its entries. Use this only if peers cannot choose
+   * the content; for block stores use {@link #checkBlocks}. The report is empty if the directory
+   * has no database.
    */
   public static Report look(Path directory, Entries entries) {
     return new LevelFiles(directory, LevelLog.Content.OWN, Optional.of(entries)).look();
   }
 
-  /** Like {@link #look(Path)}, for a block store, whose content peers can choose. */
+  /**
+   * Verifies every byte of a block store. Unlike {@link #look(Path)}, it allows for blocks in which
+   * a peer has embedded bytes that look like LevelDB records.
+   */
   public static Report checkBlocks(Path directory) {
     return new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(IGNORE)).look();
   }
@@ -196,7 +203,8 @@ public final class LevelFiles {
 
     private void take(Path path, long offset, byte[] bytes) {
       LevelBatch batch = LevelBatch.of(bytes);
-      // The exact last change in the tables is known only if they were read.
+      // The sequence number of the last change in the tables is known exactly only if the tables
+      // were read.
       boolean exact = begun || entries.isPresent();
       boolean follows = exact ? batch.sequence() == last + 1 : batch.sequence() <= last + 1;
       if (!follows && !found.hasDamages()) {

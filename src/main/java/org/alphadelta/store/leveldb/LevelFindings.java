@@ -15,6 +15,8 @@ final class LevelFindings {
   /** Receives a log's records in order. */
   interface Content {
     /**
+     * Receives one record and its byte offset.
+     *
      * @throws IllegalArgumentException if the record's content is invalid
      */
     void take(long offset, byte[] record);

@@ -21,8 +21,8 @@ final class LevelInputFile implements AutoCloseable {
   private static final int BUFFER = 128 * 1024;
 
   /**
-   * The buffer starts this many bytes early, because a record's header is read again after its
-   * content.
+   * The number of bytes before a requested position that are also buffered, because a record's
+   * header is read again after its content.
    */
   private static final int BEHIND = 64;
 
@@ -115,8 +115,8 @@ final class LevelInputFile implements AutoCloseable {
   }
 
   /**
-   * Loads a range into the buffer if necessary, and returns its index there. The range must fit in
-   * the buffer.
+   * Loads a range of the file into the buffer if necessary, and returns the buffer index at which
+   * it starts. The range must not be longer than the buffer.
    */
   private int load(long from, int length) {
     if (from < start || from + length > start + filled) {

@@ -40,7 +40,10 @@ public final class LevelLog {
     void broken(Fault fault);
   }
 
-  /** The origin of the records' content. It decides whether a later valid record proves damage. */
+  /**
+   * Whether this node or its peers chose the content of the records. This decides whether a valid
+   * record after an invalid one proves damage.
+   */
   public enum Content {
     /** Written by this node. Any valid record after an invalid position proves damage. */
     OWN,
@@ -82,8 +85,8 @@ public final class LevelLog {
   }
 
   /**
-   * Returns the byte (0 to 3) of the stored checksum in which one flipped bit would explain the
-   * mismatch.
+   * Returns the index (0 to 3) of the corrupted byte in a stored checksum, if that checksum differs
+   * from the computed one in exactly one bit.
    */
   static OptionalLong changedByte(int masked, int found) {
     for (int k = 0; k < Integer.SIZE; k++) {
@@ -183,7 +186,10 @@ public final class LevelLog {
     return false;
   }
 
-  /** Returns the offset of the byte in which one flipped bit would explain the invalid record. */
+  /**
+   * Returns the offset of the corrupted byte, if flipping a single bit would make the invalid
+   * record valid.
+   */
   private OptionalLong changedByte() {
     Optional<OptionalLong> blank = onlyBitSet();
     if (blank.isPresent()) {
@@ -214,8 +220,8 @@ public final class LevelLog {
   }
 
   /**
-   * Returns the offset of a single set bit in otherwise empty preallocated space, if that is the
-   * fault.
+   * Detects preallocated space that is all zero except for one flipped bit, and returns the offset
+   * of that bit's byte.
    */
   private Optional<OptionalLong> onlyBitSet() {
     OptionalLong place = file.notZero(at, file.size());
@@ -239,8 +245,8 @@ public final class LevelLog {
   }
 
   /**
-   * Searches at every offset, because a removed byte shifts all following records, even across
-   * blocks.
+   * Searches for the next valid record at every offset, because a removed byte shifts all following
+   * records, even across blocks.
    */
   private OptionalLong anywhere() {
     for (long place = at + 1; place + HEADER < file.size(); place++) {
@@ -256,8 +262,8 @@ public final class LevelLog {
   }
 
   /**
-   * Searches only real record boundaries: directly after the invalid record, and from the start of
-   * each block.
+   * Searches for the next valid record only at real record boundaries: directly after the invalid
+   * record, and from the start of each block.
    */
   private OptionalLong whereRecordsBegin() {
     if (file.size() - at >= HEADER && fits(at, length(at))) {

@@ -8,8 +8,9 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.SlotFile;
 
 /**
- * The file {@code signing/journal.anchor}, which stores the journal's newest links in a {@link
- * SlotFile}. The {@code journal} package defines its content.
+ * The file {@code signing/journal.anchor}. It keeps the newest record hash of each journal stream
+ * outside the journal, so that a shortened or rewritten journal is detected. The {@code journal}
+ * package defines its content.
  */
 public final class AnchorFile implements AutoCloseable {
   private static final int SLOT_BYTES = 16 * 1024;

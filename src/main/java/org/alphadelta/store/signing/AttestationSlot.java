@@ -16,9 +16,9 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
 /**
- * Stores the only attestation that a key may make for a network and generation. The attestation is
- * durable before it is released, and it is never replaced. The caller must check that the genesis
- * pair is correct.
+ * Stores a governor's attestation (its signature over both genesis hashes). A key may attest only
+ * once per network and generation, so the attestation is durable before it is published and is
+ * never replaced. The caller must check that the genesis pair is correct.
  */
 public final class AttestationSlot {
   private final Path path;
@@ -33,8 +33,8 @@ public final class AttestationSlot {
   public record Recorded(SignedAttestation attestation) implements Outcome {}
 
   /**
-   * The key has already attested a different pair, or the same pair with different chunks. The file
-   * is unchanged.
+   * The key has already attested a different genesis pair, or the same pair with different hashes
+   * of its download chunks. The file is unchanged.
    */
   public record Refused(SignedAttestation earlier) implements Outcome {}
 
@@ -62,7 +62,10 @@ public final class AttestationSlot {
     };
   }
 
-  /** Signs and stores an attestation of the pair, or returns the stored one if it is the same. */
+  /**
+   * Signs and stores an attestation of the genesis pair. If the key has already attested this pair,
+   * returns the stored attestation.
+   */
   public Outcome attest(GenesisPair pair, Signer governor) {
     Attestation unsigned = Attestation.of(pair, governor.publicKey());
     Optional<SignedAttestation> earlier = read();

@@ -28,7 +28,10 @@ public final class CertificateStore {
 
   private static final String SUFFIX = ".certificate";
 
-  /** The genesis store and the upgrade may store the same certificate from different threads. */
+  /**
+   * The lock for writes, because the genesis store and the upgrade actor may store the same
+   * certificate from different threads.
+   */
   private static final Object ONE_WRITER = new Object();
 
   private final Disk disk;

@@ -34,8 +34,8 @@ import org.alphadelta.store.disk.StoreDamage;
  */
 public final class FileConsensusLog implements ConsensusLog {
   /**
-   * The file size after which a new file is started. It covers minutes of consensus and is read in
-   * milliseconds.
+   * The file size in bytes after which the next height starts a new file. A file of this size holds
+   * several minutes of consensus and can be read in milliseconds.
    */
   public static final long COMPACT_BYTES = 256L * 1024;
 
@@ -110,7 +110,10 @@ public final class FileConsensusLog implements ConsensusLog {
     return DiskCall.run(() -> opened(disk, path));
   }
 
-  /** Like {@link #open}, but throws {@link StoreDamage} unwrapped, for the check before a start. */
+  /**
+   * Opens the log like {@link #open}, but throws {@link StoreDamage} directly instead of wrapping
+   * it in an {@code IOException}. The startup check uses this method.
+   */
   static FileConsensusLog opened(Disk disk, Path path) {
     if (!disk.exists(path)) {
       new AtomicFile(disk, path).replace(firstRecord(0, LogRecords.newSalt()));

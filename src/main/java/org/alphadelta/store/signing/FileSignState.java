@@ -90,7 +90,7 @@ public final class FileSignState implements SignState {
   }
 
   /**
-   * Applies a change such as raising the watermark or setting the last height to sign. The node's
+   * Updates the stored record, for example to forbid signing up to or above some height. The node's
    * signer must not be running.
    */
   public SignRecord change(UnaryOperator<SignRecord> change) throws IOException {

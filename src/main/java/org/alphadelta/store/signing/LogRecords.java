@@ -23,7 +23,10 @@ import org.alphadelta.store.disk.StoreDamage;
 final class LogRecords {
   static final int SALT_BYTES = 2 * Integer.BYTES;
 
-  /** The maximum content size, which fits the largest frame from a peer. */
+  /**
+   * The maximum size of a record's content in bytes. It is large enough for the largest frame from
+   * a peer.
+   */
   static final int MAX_CONTENT = LogEntry.MAX_BYTES;
 
   private static final int MARK = 0xAD0106E5;
@@ -191,9 +194,9 @@ final class LogRecords {
   }
 
   /**
-   * Returns whether an invalid record had been written completely. That is so if one flipped bit
-   * explains it, or if it fits in one sector and its trailer is present. A longer record can lose a
-   * middle sector in a power failure.
+   * Returns whether an invalid record was written completely and corrupted later. This is the case
+   * if flipping one bit makes it valid, or if it lies within one disk sector and its trailing
+   * checksum is present. A longer record can lose a middle sector in a power failure.
    */
   private boolean wasWhole(long at) {
     int checksum = number(at + Integer.BYTES);

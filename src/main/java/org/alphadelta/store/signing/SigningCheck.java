@@ -98,8 +98,9 @@ public final class SigningCheck {
   }
 
   /**
-   * Checks that a governor has its attestation file for each pair. The file is durable before the
-   * pair's directory is created or, after a handover, before the earlier network is archived.
+   * Checks that a governor has its own attestation file for each chain pair in the home. A missing
+   * file was lost, because it is written before the pair's directory is created (for mainnet,
+   * before the earlier network is archived).
    */
   private void attestations(GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
     boolean handedOver =
@@ -173,9 +174,9 @@ public final class SigningCheck {
   }
 
   /**
-   * Checks that the block store reaches the height before the one that consensus has started. This
-   * is the only way to distinguish a store that lost its last blocks from one that crashed
-   * mid-write.
+   * Checks that the block store has reached at least height {@code begun - 1}, where {@code begun}
+   * is the height that consensus has started. Only this check distinguishes a store that lost its
+   * last blocks from one that crashed mid-write.
    */
   private static void requireBlocks(Path blocks, long stored, long begun) {
     if (begun > stored + 1) {
@@ -282,8 +283,8 @@ public final class SigningCheck {
   }
 
   /**
-   * Checks that the log has all messages signed at the current height. A crash can lose only the
-   * last one.
+   * Checks that the consensus log contains every message that the validator signed at the current
+   * height. Only the last message may be missing, because of a crash.
    */
   private static void requireAll(Path path, SignRecord record, long height, int own) {
     int found = record.watermark().height() == height ? own : 0;
@@ -299,8 +300,8 @@ public final class SigningCheck {
   }
 
   /**
-   * Reports a lost log. Without it the validator may have forgotten a lock, so it must skip that
-   * height.
+   * Returns the error for a lost consensus log. Without the log the validator may have forgotten
+   * which block it is locked on, so it must not sign at that height again.
    */
   private static StoreDamage forgotten(Path path, SignRecord record) {
     return new StoreDamage(

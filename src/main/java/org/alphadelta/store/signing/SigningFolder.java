@@ -96,7 +96,10 @@ public final class SigningFolder {
     }
   }
 
-  /** Like {@link #lacking()}, for the given pair. */
+  /**
+   * Returns an entry for each chain of the given pair that has no signing state although the home
+   * has a validator key.
+   */
   List<Damaged> lacking(GenesisPairId pair) {
     if (!disk.exists(home.validatorKey())) {
       return List.of();
