@@ -23,9 +23,9 @@ public record Attestation(GenesisPairId pair, Manifest alpha, Manifest delta, Pu
       Codec.of(
           "attestation",
           MAX_BYTES,
-          Field.of(1, "pair", FieldType.message(GenesisPairId.CODEC), Attestation::pair),
-          Field.of(2, "alpha", FieldType.message(Manifest.CODEC), Attestation::alpha),
-          Field.of(3, "delta", FieldType.message(Manifest.CODEC), Attestation::delta),
+          Field.of(1, "pair", GenesisPairId.CODEC, Attestation::pair),
+          Field.of(2, "alpha", Manifest.CODEC, Attestation::alpha),
+          Field.of(3, "delta", Manifest.CODEC, Attestation::delta),
           Field.of(4, "governor", FieldType.PUBLIC_KEY, Attestation::governor),
           Attestation::new);
 

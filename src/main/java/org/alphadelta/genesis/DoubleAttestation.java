@@ -7,7 +7,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * Evidence that a governor signed two different attestations for one network and generation, which
@@ -21,10 +20,8 @@ public record DoubleAttestation(SignedAttestation first, SignedAttestation secon
       Codec.of(
           "double attestation",
           MAX_BYTES,
-          Field.of(
-              1, "first", FieldType.message(SignedAttestation.CODEC), DoubleAttestation::first),
-          Field.of(
-              2, "second", FieldType.message(SignedAttestation.CODEC), DoubleAttestation::second),
+          Field.of(1, "first", SignedAttestation.CODEC, DoubleAttestation::first),
+          Field.of(2, "second", SignedAttestation.CODEC, DoubleAttestation::second),
           DoubleAttestation::new);
 
   public PublicKey offender() {

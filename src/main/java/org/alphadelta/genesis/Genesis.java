@@ -6,7 +6,6 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /** A genesis block: its header and the parameters it was generated from. */
 public record Genesis(GenesisHeader header, GenesisParameters parameters) implements Canonical {
@@ -16,9 +15,8 @@ public record Genesis(GenesisHeader header, GenesisParameters parameters) implem
       Codec.of(
           "genesis",
           MAX_BYTES,
-          Field.of(1, "header", FieldType.message(GenesisHeader.CODEC), Genesis::header),
-          Field.of(
-              2, "parameters", FieldType.message(GenesisParameters.CODEC), Genesis::parameters),
+          Field.of(1, "header", GenesisHeader.CODEC, Genesis::header),
+          Field.of(2, "parameters", GenesisParameters.CODEC, Genesis::parameters),
           Genesis::new);
 
   public Hash hash() {

@@ -22,13 +22,8 @@ public sealed interface GenesisEvent extends Canonical {
         Codec.of(
             "genesis imported",
             Codec.SMALL_BYTES,
-            Field.of(1, "pair", FieldType.message(GenesisPairId.CODEC), GenesisImported::pair),
+            Field.of(1, "pair", GenesisPairId.CODEC, GenesisImported::pair),
             GenesisImported::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /**
@@ -44,23 +39,18 @@ public sealed interface GenesisEvent extends Canonical {
         Codec.of(
             "genesis accepted",
             MAX_BYTES,
-            Field.of(1, "pair", FieldType.message(GenesisPairId.CODEC), GenesisAccepted::pair),
+            Field.of(1, "pair", GenesisPairId.CODEC, GenesisAccepted::pair),
             Field.of(2, "pinned", FieldType.UINT32, GenesisAccepted::pinned),
             Field.list(
                 3,
                 "attestations",
                 Committee.MAX_MEMBERS,
-                FieldType.message(SignedAttestation.CODEC),
+                SignedAttestation.CODEC,
                 GenesisAccepted::attestations),
             GenesisAccepted::new);
 
     public GenesisAccepted {
       attestations = List.copyOf(attestations);
-    }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
     }
   }
 
@@ -71,18 +61,9 @@ public sealed interface GenesisEvent extends Canonical {
         Codec.of(
             "genesis attested",
             Attestation.MAX_BYTES,
-            Field.of(1, "pair", FieldType.message(GenesisPairId.CODEC), GenesisAttested::pair),
-            Field.of(
-                2,
-                "attestation",
-                FieldType.message(SignedAttestation.CODEC),
-                GenesisAttested::attestation),
+            Field.of(1, "pair", GenesisPairId.CODEC, GenesisAttested::pair),
+            Field.of(2, "attestation", SignedAttestation.CODEC, GenesisAttested::attestation),
             GenesisAttested::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /**
@@ -94,18 +75,12 @@ public sealed interface GenesisEvent extends Canonical {
         Codec.of(
             "attested twice",
             DoubleAttestation.MAX_BYTES,
-            Field.of(
-                1, "evidence", FieldType.message(DoubleAttestation.CODEC), AttestedTwice::evidence),
+            Field.of(1, "evidence", DoubleAttestation.CODEC, AttestedTwice::evidence),
             AttestedTwice::new);
 
     @Override
     public GenesisPairId pair() {
       return evidence.first().attestation().pair();
-    }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
     }
   }
 
@@ -118,13 +93,19 @@ public sealed interface GenesisEvent extends Canonical {
         Codec.of(
             "cache quarantined",
             Codec.SMALL_BYTES,
-            Field.of(1, "pair", FieldType.message(GenesisPairId.CODEC), CacheQuarantined::pair),
+            Field.of(1, "pair", GenesisPairId.CODEC, CacheQuarantined::pair),
             Field.of(2, "reason", FieldType.TEXT, CacheQuarantined::reason),
             CacheQuarantined::new);
+  }
 
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
+  @Override
+  default Bytes canonical() {
+    return switch (this) {
+      case GenesisImported e -> GenesisImported.CODEC.encode(e);
+      case GenesisAccepted e -> GenesisAccepted.CODEC.encode(e);
+      case GenesisAttested e -> GenesisAttested.CODEC.encode(e);
+      case AttestedTwice e -> AttestedTwice.CODEC.encode(e);
+      case CacheQuarantined e -> CacheQuarantined.CODEC.encode(e);
+    };
   }
 }

@@ -7,7 +7,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The Alpha and Delta genesis blocks of one network and generation. {@link GenesisGenerator}
@@ -21,8 +20,8 @@ public record GenesisPair(Genesis alpha, Genesis delta) implements Canonical {
       Codec.of(
           "genesis pair",
           MAX_BYTES,
-          Field.of(1, "alpha", FieldType.message(Genesis.CODEC), GenesisPair::alpha),
-          Field.of(2, "delta", FieldType.message(Genesis.CODEC), GenesisPair::delta),
+          Field.of(1, "alpha", Genesis.CODEC, GenesisPair::alpha),
+          Field.of(2, "delta", Genesis.CODEC, GenesisPair::delta),
           GenesisPair::new);
 
   public GenesisPairId id() {

@@ -46,25 +46,16 @@ public record GenesisParameters(
           Field.of(1, "network", NetworkId.TYPE, GenesisParameters::network),
           Field.of(2, "generation", FieldType.UINT32, GenesisParameters::generation),
           Field.of(3, "kind", ChainKind.TYPE, GenesisParameters::kind),
-          Field.of(4, "chain", FieldType.message(ChainParameters.CODEC), GenesisParameters::chain),
+          Field.of(4, "chain", ChainParameters.CODEC, GenesisParameters::chain),
           Field.of(
               5,
               "delta_min_alpha_blocks",
               FieldType.UINT64,
               GenesisParameters::deltaMinAlphaBlocks),
-          Field.of(
-              6, "committee", FieldType.message(Committee.CODEC), GenesisParameters::committee),
+          Field.of(6, "committee", Committee.CODEC, GenesisParameters::committee),
           Field.list(
-              7,
-              "accounts",
-              MAX_ACCOUNTS,
-              FieldType.message(GenesisAccount.CODEC),
-              GenesisParameters::accounts),
-          Field.optional(
-              8,
-              "stored_accounts",
-              FieldType.message(AccountsRoot.CODEC),
-              GenesisParameters::stored),
+              7, "accounts", MAX_ACCOUNTS, GenesisAccount.CODEC, GenesisParameters::accounts),
+          Field.optional(8, "stored_accounts", AccountsRoot.CODEC, GenesisParameters::stored),
           GenesisParameters::new);
 
   public GenesisParameters {

@@ -16,11 +16,7 @@ public record SignedAttestation(Attestation attestation, Signature signature) im
       Codec.of(
           "signed attestation",
           Attestation.MAX_BYTES,
-          Field.of(
-              1,
-              "attestation",
-              FieldType.message(Attestation.CODEC),
-              SignedAttestation::attestation),
+          Field.of(1, "attestation", Attestation.CODEC, SignedAttestation::attestation),
           Field.of(2, "signature", FieldType.SIGNATURE, SignedAttestation::signature),
           SignedAttestation::new);
 

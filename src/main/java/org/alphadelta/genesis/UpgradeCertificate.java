@@ -41,30 +41,27 @@ public record UpgradeCertificate(
       Codec.of(
           "upgrade certificate",
           MAX_BYTES,
-          Field.of(1, "source", FieldType.message(GenesisHeader.CODEC), UpgradeCertificate::source),
-          Field.of(
-              2, "committee", FieldType.message(Committee.CODEC), UpgradeCertificate::committee),
+          Field.of(1, "source", GenesisHeader.CODEC, UpgradeCertificate::source),
+          Field.of(2, "committee", Committee.CODEC, UpgradeCertificate::committee),
           Field.list(
               3,
               "attestations",
               Committee.MAX_MEMBERS,
-              FieldType.message(SignedAttestation.CODEC),
+              SignedAttestation.CODEC,
               UpgradeCertificate::attestations),
           Field.of(4, "proposal", FieldType.HASH, UpgradeCertificate::proposal),
-          Field.of(5, "terms", FieldType.message(ProposalTerms.CODEC), UpgradeCertificate::terms),
+          Field.of(5, "terms", ProposalTerms.CODEC, UpgradeCertificate::terms),
           Field.of(6, "proposer", FieldType.PUBLIC_KEY, UpgradeCertificate::proposer),
           Field.of(7, "sequence", FieldType.UINT64, UpgradeCertificate::sequence),
           Field.list(
               8,
               "yes_votes",
               Committee.MAX_MEMBERS,
-              FieldType.message(SignedTransaction.CODEC),
+              SignedTransaction.CODEC,
               UpgradeCertificate::yesVotes),
-          Field.of(9, "stayers", FieldType.message(Committee.CODEC), UpgradeCertificate::stayers),
-          Field.of(
-              10, "activation", FieldType.message(Header.CODEC), UpgradeCertificate::activation),
-          Field.of(
-              11, "commit", FieldType.message(CommitCertificate.CODEC), UpgradeCertificate::commit),
+          Field.of(9, "stayers", Committee.CODEC, UpgradeCertificate::stayers),
+          Field.of(10, "activation", Header.CODEC, UpgradeCertificate::activation),
+          Field.of(11, "commit", CommitCertificate.CODEC, UpgradeCertificate::commit),
           UpgradeCertificate::new);
 
   public UpgradeCertificate {

@@ -22,8 +22,7 @@ public record Decision(int committee, int committed, List<Approval.Rule> rules)
           4 * Codec.SMALL_BYTES,
           Field.of(1, "committee", FieldType.UINT32, Decision::committee),
           Field.of(2, "committed", FieldType.UINT32, Decision::committed),
-          Field.list(
-              3, "rules", MAX_RULES, FieldType.message(Approval.Rule.CODEC), Decision::rules),
+          Field.list(3, "rules", MAX_RULES, Approval.Rule.CODEC, Decision::rules),
           Decision::new);
 
   public Decision {

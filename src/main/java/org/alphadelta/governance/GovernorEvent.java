@@ -32,13 +32,8 @@ public sealed interface GovernorEvent extends Canonical {
             "proposal recorded",
             Committee.MAX_BYTES,
             Field.of(1, "chain", FieldType.HASH, ProposalRecorded::chain),
-            Field.of(2, "proposal", FieldType.message(Proposal.CODEC), ProposalRecorded::proposal),
+            Field.of(2, "proposal", Proposal.CODEC, ProposalRecorded::proposal),
             ProposalRecorded::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The chain counted a vote. A later vote from the same voter replaces it. */
@@ -52,13 +47,8 @@ public sealed interface GovernorEvent extends Canonical {
             Field.of(2, "proposal", FieldType.HASH, VoteRecorded::proposal),
             Field.of(3, "voter", FieldType.PUBLIC_KEY, VoteRecorded::voter),
             Field.of(4, "role", Role.TYPE, VoteRecorded::role),
-            Field.of(5, "cast", FieldType.message(CastBallot.CODEC), VoteRecorded::cast),
+            Field.of(5, "cast", CastBallot.CODEC, VoteRecorded::cast),
             VoteRecorded::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The chain recorded the genesis hashes that a validator computed. */
@@ -71,14 +61,8 @@ public sealed interface GovernorEvent extends Canonical {
             Field.of(1, "chain", FieldType.HASH, ReadinessRecorded::chain),
             Field.of(2, "proposal", FieldType.HASH, ReadinessRecorded::proposal),
             Field.of(3, "voter", FieldType.PUBLIC_KEY, ReadinessRecorded::voter),
-            Field.of(
-                4, "readiness", FieldType.message(Readiness.CODEC), ReadinessRecorded::readiness),
+            Field.of(4, "readiness", Readiness.CODEC, ReadinessRecorded::readiness),
             ReadinessRecorded::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** A block changed the vote counts of a proposal. */
@@ -92,15 +76,9 @@ public sealed interface GovernorEvent extends Canonical {
             Field.of(1, "chain", FieldType.HASH, TallyRecorded::chain),
             Field.of(2, "proposal", FieldType.HASH, TallyRecorded::proposal),
             Field.of(3, "height", FieldType.UINT64, TallyRecorded::height),
-            Field.of(
-                4, "governors", FieldType.message(BallotCount.CODEC), TallyRecorded::governors),
-            Field.of(5, "publics", FieldType.message(BallotCount.CODEC), TallyRecorded::publics),
+            Field.of(4, "governors", BallotCount.CODEC, TallyRecorded::governors),
+            Field.of(5, "publics", BallotCount.CODEC, TallyRecorded::publics),
             TallyRecorded::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** A proposal changed its status. */
@@ -115,11 +93,6 @@ public sealed interface GovernorEvent extends Canonical {
             Field.of(3, "height", FieldType.UINT64, StatusRecorded::height),
             Field.of(4, "status", ProposalStatus.TYPE, StatusRecorded::status),
             StatusRecorded::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** A parameter file was verified against its content id and saved in the local store. */
@@ -132,11 +105,6 @@ public sealed interface GovernorEvent extends Canonical {
             Field.of(2, "cid", FieldType.CID, ParametersPinned::cid),
             Field.of(3, "size", FieldType.UINT64, ParametersPinned::size),
             ParametersPinned::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /**
@@ -155,11 +123,6 @@ public sealed interface GovernorEvent extends Canonical {
             Field.of(4, "delta", FieldType.HASH, GenesisRebuilt::delta),
             Field.of(5, "matches", FieldType.BOOL, GenesisRebuilt::matches),
             GenesisRebuilt::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** This validator decided to vote. The transaction is sent after this event is journaled. */
@@ -172,11 +135,6 @@ public sealed interface GovernorEvent extends Canonical {
             Field.of(2, "proposal", FieldType.HASH, VoteCast::proposal),
             Field.of(3, "ballot", Ballot.TYPE, VoteCast::ballot),
             VoteCast::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /**
@@ -193,10 +151,20 @@ public sealed interface GovernorEvent extends Canonical {
             Field.of(3, "alpha", FieldType.HASH, ReadinessAttested::alpha),
             Field.of(4, "delta", FieldType.HASH, ReadinessAttested::delta),
             ReadinessAttested::new);
+  }
 
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
+  @Override
+  default Bytes canonical() {
+    return switch (this) {
+      case ProposalRecorded e -> ProposalRecorded.CODEC.encode(e);
+      case VoteRecorded e -> VoteRecorded.CODEC.encode(e);
+      case ReadinessRecorded e -> ReadinessRecorded.CODEC.encode(e);
+      case TallyRecorded e -> TallyRecorded.CODEC.encode(e);
+      case StatusRecorded e -> StatusRecorded.CODEC.encode(e);
+      case ParametersPinned e -> ParametersPinned.CODEC.encode(e);
+      case GenesisRebuilt e -> GenesisRebuilt.CODEC.encode(e);
+      case VoteCast e -> VoteCast.CODEC.encode(e);
+      case ReadinessAttested e -> ReadinessAttested.CODEC.encode(e);
+    };
   }
 }

@@ -30,13 +30,13 @@ public record Proposal(
           "proposal",
           Committee.MAX_BYTES,
           Field.of(1, "id", FieldType.HASH, Proposal::id),
-          Field.of(2, "terms", FieldType.message(ProposalTerms.CODEC), Proposal::terms),
+          Field.of(2, "terms", ProposalTerms.CODEC, Proposal::terms),
           Field.of(3, "proposer", FieldType.PUBLIC_KEY, Proposal::proposer),
           Field.of(4, "sequence", FieldType.UINT64, Proposal::sequence),
           Field.of(5, "created_at_height", FieldType.UINT64, Proposal::createdAtHeight),
           Field.of(6, "voting_ends_height", FieldType.UINT64, Proposal::votingEndsHeight),
-          Field.of(7, "governors", FieldType.message(BallotCount.CODEC), Proposal::governors),
-          Field.of(8, "publics", FieldType.message(BallotCount.CODEC), Proposal::publics),
+          Field.of(7, "governors", BallotCount.CODEC, Proposal::governors),
+          Field.of(8, "publics", BallotCount.CODEC, Proposal::publics),
           Field.of(9, "status", ProposalStatus.TYPE, Proposal::status),
           Proposal::new);
 

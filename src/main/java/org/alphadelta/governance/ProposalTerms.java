@@ -63,17 +63,9 @@ public record ProposalTerms(
           Field.of(
               11, "min_public_validators", FieldType.UINT32, ProposalTerms::minPublicValidators),
           Field.of(12, "readiness_required", FieldType.BOOL, ProposalTerms::readinessRequired),
-          Field.of(
-              13,
-              "alpha_header",
-              FieldType.message(GenesisHeader.CODEC),
-              ProposalTerms::alphaHeader),
-          Field.of(
-              14,
-              "delta_header",
-              FieldType.message(GenesisHeader.CODEC),
-              ProposalTerms::deltaHeader),
-          Field.of(15, "successor", FieldType.message(Committee.CODEC), ProposalTerms::successor),
+          Field.of(13, "alpha_header", GenesisHeader.CODEC, ProposalTerms::alphaHeader),
+          Field.of(14, "delta_header", GenesisHeader.CODEC, ProposalTerms::deltaHeader),
+          Field.of(15, "successor", Committee.CODEC, ProposalTerms::successor),
           ProposalTerms::new);
 
   public ProposalTerms {

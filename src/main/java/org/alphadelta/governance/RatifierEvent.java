@@ -50,12 +50,10 @@ public sealed interface RatifierEvent extends Canonical {
             Field.of(2, "proposal", FieldType.HASH, ProposalApproved::proposal),
             Field.of(3, "height", FieldType.UINT64, ProposalApproved::height),
             Field.of(4, "block", FieldType.HASH, ProposalApproved::block),
-            Field.of(
-                5, "governors", FieldType.message(BallotCount.CODEC), ProposalApproved::governors),
-            Field.of(6, "publics", FieldType.message(BallotCount.CODEC), ProposalApproved::publics),
-            Field.of(7, "stayers", FieldType.message(Committee.CODEC), ProposalApproved::stayers),
-            Field.optional(
-                8, "decision", FieldType.message(Decision.CODEC), ProposalApproved::decision),
+            Field.of(5, "governors", BallotCount.CODEC, ProposalApproved::governors),
+            Field.of(6, "publics", BallotCount.CODEC, ProposalApproved::publics),
+            Field.of(7, "stayers", Committee.CODEC, ProposalApproved::stayers),
+            Field.optional(8, "decision", Decision.CODEC, ProposalApproved::decision),
             ProposalApproved::new);
 
     /** Creates the event without a {@link Decision}, as earlier versions recorded it. */
@@ -95,12 +93,10 @@ public sealed interface RatifierEvent extends Canonical {
             Field.of(2, "proposal", FieldType.HASH, ProposalClosed::proposal),
             Field.of(3, "height", FieldType.UINT64, ProposalClosed::height),
             Field.of(4, "block", FieldType.HASH, ProposalClosed::block),
-            Field.of(
-                5, "governors", FieldType.message(BallotCount.CODEC), ProposalClosed::governors),
-            Field.of(6, "publics", FieldType.message(BallotCount.CODEC), ProposalClosed::publics),
+            Field.of(5, "governors", BallotCount.CODEC, ProposalClosed::governors),
+            Field.of(6, "publics", BallotCount.CODEC, ProposalClosed::publics),
             Field.of(7, "status", ProposalStatus.TYPE, ProposalClosed::status),
-            Field.optional(
-                8, "decision", FieldType.message(Decision.CODEC), ProposalClosed::decision),
+            Field.optional(8, "decision", Decision.CODEC, ProposalClosed::decision),
             ProposalClosed::new);
 
     /** Creates the event without a {@link Decision}, as earlier versions recorded it. */

@@ -38,10 +38,8 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
           "journal anchor",
           MAX_BYTES,
           Field.optional(1, "journal", FieldType.HASH, JournalAnchor::journal),
-          Field.list(
-              2, "newest", MAX_STREAMS, FieldType.message(LinkChain.CODEC), JournalAnchor::newest),
-          Field.list(
-              3, "before", MAX_STREAMS, FieldType.message(LinkChain.CODEC), JournalAnchor::before),
+          Field.list(2, "newest", MAX_STREAMS, LinkChain.CODEC, JournalAnchor::newest),
+          Field.list(3, "before", MAX_STREAMS, LinkChain.CODEC, JournalAnchor::before),
           JournalAnchor::new);
 
   public JournalAnchor {

@@ -54,9 +54,8 @@ public record JournalRecord(
           Field.of(5, "payload", FieldType.BYTES, JournalRecord::payload),
           Field.of(6, "time_millis", FieldType.UINT64, JournalRecord::timeMillis),
           Field.of(7, "link", FieldType.HASH, JournalRecord::link),
-          Field.optional(
-              8, "correlation", FieldType.message(Correlation.CODEC), JournalRecord::correlation),
-          Field.optional(9, "cause", FieldType.message(EventId.CODEC), JournalRecord::cause),
+          Field.optional(8, "correlation", Correlation.CODEC, JournalRecord::correlation),
+          Field.optional(9, "cause", EventId.CODEC, JournalRecord::cause),
           JournalRecord::new);
 
   private static final NamePattern STREAM = new NamePattern("[a-z0-9][a-z0-9._-]{0,99}");

@@ -42,20 +42,11 @@ public sealed interface NodeEvent extends Canonical {
             "journal began",
             MAX_BYTES,
             Field.list(
-                1,
-                "before",
-                JournalAnchor.MAX_STREAMS,
-                FieldType.message(LinkChain.CODEC),
-                JournalBegan::before),
+                1, "before", JournalAnchor.MAX_STREAMS, LinkChain.CODEC, JournalBegan::before),
             JournalBegan::new);
 
     public JournalBegan {
       before = List.copyOf(before);
-    }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
     }
   }
 
@@ -78,11 +69,6 @@ public sealed interface NodeEvent extends Canonical {
       lastEnd = cut(lastEnd);
       recovered = recovered.stream().limit(MAX_LINES).map(NodeEvent::cut).toList();
     }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The process is about to exit with this code. Code 10 is a safety stop. */
@@ -98,11 +84,6 @@ public sealed interface NodeEvent extends Canonical {
     public NodeStopped {
       reason = cut(reason);
     }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** A signing state was created, so the key may sign on this chain. */
@@ -111,14 +92,9 @@ public sealed interface NodeEvent extends Canonical {
         Codec.of(
             "sign state created",
             MAX_BYTES,
-            Field.of(1, "chain", FieldType.message(ChainId.CODEC), SignStateCreated::chain),
+            Field.of(1, "chain", ChainId.CODEC, SignStateCreated::chain),
             Field.of(2, "key", FieldType.PUBLIC_KEY, SignStateCreated::key),
             SignStateCreated::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The operator barred the key from signing up to this height. */
@@ -127,15 +103,10 @@ public sealed interface NodeEvent extends Canonical {
         Codec.of(
             "sign state raised",
             MAX_BYTES,
-            Field.of(1, "chain", FieldType.message(ChainId.CODEC), SignStateRaised::chain),
+            Field.of(1, "chain", ChainId.CODEC, SignStateRaised::chain),
             Field.of(2, "key", FieldType.PUBLIC_KEY, SignStateRaised::key),
             Field.of(3, "height", FieldType.UINT64, SignStateRaised::height),
             SignStateRaised::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /**
@@ -154,11 +125,6 @@ public sealed interface NodeEvent extends Canonical {
 
     public SeatTaken {
       reason = cut(reason);
-    }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
     }
   }
 
@@ -180,11 +146,6 @@ public sealed interface NodeEvent extends Canonical {
     public SeatLost {
       reason = cut(reason);
     }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The key has left the chain and will never sign above this height. */
@@ -193,14 +154,23 @@ public sealed interface NodeEvent extends Canonical {
         Codec.of(
             "sign state ended",
             MAX_BYTES,
-            Field.of(1, "chain", FieldType.message(ChainId.CODEC), SignStateEnded::chain),
+            Field.of(1, "chain", ChainId.CODEC, SignStateEnded::chain),
             Field.of(2, "key", FieldType.PUBLIC_KEY, SignStateEnded::key),
             Field.of(3, "last_height", FieldType.UINT64, SignStateEnded::lastHeight),
             SignStateEnded::new);
+  }
 
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
+  @Override
+  default Bytes canonical() {
+    return switch (this) {
+      case JournalBegan e -> JournalBegan.CODEC.encode(e);
+      case NodeStarted e -> NodeStarted.CODEC.encode(e);
+      case NodeStopped e -> NodeStopped.CODEC.encode(e);
+      case SignStateCreated e -> SignStateCreated.CODEC.encode(e);
+      case SignStateRaised e -> SignStateRaised.CODEC.encode(e);
+      case SeatTaken e -> SeatTaken.CODEC.encode(e);
+      case SeatLost e -> SeatLost.CODEC.encode(e);
+      case SignStateEnded e -> SignStateEnded.CODEC.encode(e);
+    };
   }
 }

@@ -8,7 +8,6 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /** A block: a header and its transactions. */
 public record Block(Header header, List<SignedTransaction> transactions) implements Canonical {
@@ -22,12 +21,12 @@ public record Block(Header header, List<SignedTransaction> transactions) impleme
       Codec.of(
           "block",
           MAX_BYTES,
-          Field.of(1, "header", FieldType.message(Header.CODEC), Block::header),
+          Field.of(1, "header", Header.CODEC, Block::header),
           Field.list(
               2,
               "transactions",
               BlockLimits.MAX_TRANSACTIONS,
-              FieldType.message(SignedTransaction.CODEC),
+              SignedTransaction.CODEC,
               Block::transactions),
           Block::new);
 

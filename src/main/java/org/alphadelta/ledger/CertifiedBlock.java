@@ -6,7 +6,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /** A final block with its commit certificate, as it is stored and served to peers. */
 public record CertifiedBlock(Block block, CommitCertificate certificate) implements Canonical {
@@ -16,12 +15,8 @@ public record CertifiedBlock(Block block, CommitCertificate certificate) impleme
       Codec.of(
           "certified block",
           MAX_BYTES,
-          Field.of(1, "block", FieldType.message(Block.CODEC), CertifiedBlock::block),
-          Field.of(
-              2,
-              "certificate",
-              FieldType.message(CommitCertificate.CODEC),
-              CertifiedBlock::certificate),
+          Field.of(1, "block", Block.CODEC, CertifiedBlock::block),
+          Field.of(2, "certificate", CommitCertificate.CODEC, CertifiedBlock::certificate),
           CertifiedBlock::new);
 
   @Override

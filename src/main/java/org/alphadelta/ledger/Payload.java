@@ -67,7 +67,7 @@ public sealed interface Payload extends Canonical {
         Codec.of(
             "submit proposal",
             BlockLimits.MAX_TRANSACTION_BYTES,
-            Field.of(1, "terms", FieldType.message(ProposalTerms.CODEC), SubmitProposal::terms),
+            Field.of(1, "terms", ProposalTerms.CODEC, SubmitProposal::terms),
             SubmitProposal::new);
 
     @Override

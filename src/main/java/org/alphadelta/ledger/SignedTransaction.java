@@ -18,11 +18,7 @@ public record SignedTransaction(Transaction transaction, Signature signature) im
       Codec.of(
           "signed transaction",
           BlockLimits.MAX_TRANSACTION_BYTES,
-          Field.of(
-              1,
-              "transaction",
-              FieldType.message(Transaction.CODEC),
-              SignedTransaction::transaction),
+          Field.of(1, "transaction", Transaction.CODEC, SignedTransaction::transaction),
           Field.of(2, "signature", FieldType.SIGNATURE, SignedTransaction::signature),
           SignedTransaction::new);
 

@@ -31,13 +31,9 @@ public record SplitProof(
       Codec.of(
           "split proof",
           MAX_BYTES,
-          Field.of(1, "header", FieldType.message(Header.CODEC), SplitProof::header),
-          Field.of(
-              2,
-              "certificate",
-              FieldType.message(CommitCertificate.CODEC),
-              SplitProof::certificate),
-          Field.of(3, "stayers", FieldType.message(Committee.CODEC), SplitProof::stayers),
+          Field.of(1, "header", Header.CODEC, SplitProof::header),
+          Field.of(2, "certificate", CommitCertificate.CODEC, SplitProof::certificate),
+          Field.of(3, "stayers", Committee.CODEC, SplitProof::stayers),
           Field.list(4, "trees", StateSnapshot.MAX_TREES, FieldType.HASH, SplitProof::trees),
           SplitProof::new);
 

@@ -34,9 +34,9 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
       Codec.of(
           "state snapshot",
           MAX_BYTES,
-          Field.of(1, "block", FieldType.message(CertifiedBlock.CODEC), StateSnapshot::block),
+          Field.of(1, "block", CertifiedBlock.CODEC, StateSnapshot::block),
           Field.list(2, "trees", MAX_TREES, FieldType.HASH, StateSnapshot::trees),
-          Field.optional(3, "split", FieldType.message(SplitProof.CODEC), StateSnapshot::split),
+          Field.optional(3, "split", SplitProof.CODEC, StateSnapshot::split),
           StateSnapshot::new);
 
   public StateSnapshot {

@@ -23,7 +23,7 @@ public record Transaction(ChainId chain, PublicKey sender, long sequence, Payloa
       Codec.of(
           "transaction",
           BlockLimits.MAX_TRANSACTION_BYTES,
-          Field.of(1, "chain", FieldType.message(ChainId.CODEC), Transaction::chain),
+          Field.of(1, "chain", ChainId.CODEC, Transaction::chain),
           Field.of(2, "sender", FieldType.PUBLIC_KEY, Transaction::sender),
           Field.of(3, "sequence", FieldType.UINT64, Transaction::sequence),
           Field.oneOf(Payload.FAMILY, Transaction::payload),

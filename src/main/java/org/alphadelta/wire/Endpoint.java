@@ -26,7 +26,7 @@ public record Endpoint(
           Field.of(1, "network", NetworkId.TYPE, Endpoint::network),
           Field.of(2, "validator", FieldType.PUBLIC_KEY, Endpoint::validator),
           Field.of(3, "node_key", FieldType.PUBLIC_KEY, Endpoint::nodeKey),
-          Field.of(4, "address", FieldType.message(ListenAddress.CODEC), Endpoint::address),
+          Field.of(4, "address", ListenAddress.CODEC, Endpoint::address),
           Field.of(5, "serial", FieldType.UINT64, Endpoint::serial),
           Endpoint::new);
 

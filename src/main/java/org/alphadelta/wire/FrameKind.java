@@ -4,11 +4,30 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.wire.GenesisMessage.Attestations;
+import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
+import org.alphadelta.wire.GenesisMessage.Certificates;
+import org.alphadelta.wire.GenesisMessage.CertificatesRequest;
+import org.alphadelta.wire.GenesisMessage.GenesisChunk;
+import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
+import org.alphadelta.wire.GenesisMessage.ParametersRequest;
+import org.alphadelta.wire.GenesisMessage.ParametersResponse;
+import org.alphadelta.wire.PeerMessage.BlocksRequest;
+import org.alphadelta.wire.PeerMessage.BlocksResponse;
+import org.alphadelta.wire.PeerMessage.TransactionGossip;
+import org.alphadelta.wire.PeerMessage.UpgradeScheduled;
+import org.alphadelta.wire.StateMessage.ChunkRequest;
+import org.alphadelta.wire.StateMessage.ChunkResponse;
+import org.alphadelta.wire.StateMessage.OutlineRequest;
+import org.alphadelta.wire.StateMessage.OutlineResponse;
+import org.alphadelta.wire.StateMessage.SnapshotRequest;
+import org.alphadelta.wire.StateMessage.SnapshotResponse;
 
 /**
  * The kinds of frame in the peer protocol. Each has a field number in the {@link Envelope}, a row
@@ -61,112 +80,58 @@ public enum FrameKind {
       PeerMessage.ConsensusFrame.codec(
           ConsensusMessage.HeightAnswer.CODEC, ConsensusMessage.HeightAnswer.class),
       PeerMessage.ConsensusFrame.class),
-  TRANSACTIONS(
-      12,
-      FrameHandling.TRANSACTIONS,
-      PeerMessage.TransactionGossip.CODEC,
-      PeerMessage.TransactionGossip.class),
+  TRANSACTIONS(12, FrameHandling.TRANSACTIONS, TransactionGossip.CODEC, TransactionGossip.class),
   CHAIN_STATUS(
       13, FrameHandling.CHAIN_STATUS, PeerMessage.ChainStatus.CODEC, PeerMessage.ChainStatus.class),
   PING(14, FrameHandling.PING, PeerMessage.Ping.CODEC, PeerMessage.Ping.class),
   PONG(15, FrameHandling.PONG, PeerMessage.Pong.CODEC, PeerMessage.Pong.class),
-  BLOCKS_REQUEST(
-      16,
-      FrameHandling.BLOCKS_REQUEST,
-      PeerMessage.BlocksRequest.CODEC,
-      PeerMessage.BlocksRequest.class),
-  BLOCKS_RESPONSE(
-      17,
-      FrameHandling.BLOCKS_RESPONSE,
-      PeerMessage.BlocksResponse.CODEC,
-      PeerMessage.BlocksResponse.class),
+  BLOCKS_REQUEST(16, FrameHandling.BLOCKS_REQUEST, BlocksRequest.CODEC, BlocksRequest.class),
+  BLOCKS_RESPONSE(17, FrameHandling.BLOCKS_RESPONSE, BlocksResponse.CODEC, BlocksResponse.class),
   ATTESTATIONS_REQUEST(
-      18,
-      FrameHandling.ATTESTATIONS_REQUEST,
-      GenesisMessage.AttestationsRequest.CODEC,
-      GenesisMessage.AttestationsRequest.class),
-  ATTESTATIONS(
-      19,
-      FrameHandling.ATTESTATIONS,
-      GenesisMessage.Attestations.CODEC,
-      GenesisMessage.Attestations.class),
+      18, FrameHandling.ATTESTATIONS_REQUEST, AttestationsRequest.CODEC, AttestationsRequest.class),
+  ATTESTATIONS(19, FrameHandling.ATTESTATIONS, Attestations.CODEC, Attestations.class),
   GENESIS_CHUNK_REQUEST(
       20,
       FrameHandling.GENESIS_CHUNK_REQUEST,
-      GenesisMessage.GenesisChunkRequest.CODEC,
-      GenesisMessage.GenesisChunkRequest.class),
-  GENESIS_CHUNK(
-      21,
-      FrameHandling.GENESIS_CHUNK,
-      GenesisMessage.GenesisChunk.CODEC,
-      GenesisMessage.GenesisChunk.class),
+      GenesisChunkRequest.CODEC,
+      GenesisChunkRequest.class),
+  GENESIS_CHUNK(21, FrameHandling.GENESIS_CHUNK, GenesisChunk.CODEC, GenesisChunk.class),
   PARAMETERS_REQUEST(
-      22,
-      FrameHandling.PARAMETERS_REQUEST,
-      GenesisMessage.ParametersRequest.CODEC,
-      GenesisMessage.ParametersRequest.class),
+      22, FrameHandling.PARAMETERS_REQUEST, ParametersRequest.CODEC, ParametersRequest.class),
   PARAMETERS_RESPONSE(
-      23,
-      FrameHandling.PARAMETERS_RESPONSE,
-      GenesisMessage.ParametersResponse.CODEC,
-      GenesisMessage.ParametersResponse.class),
+      23, FrameHandling.PARAMETERS_RESPONSE, ParametersResponse.CODEC, ParametersResponse.class),
   CERTIFICATES_REQUEST(
-      24,
-      FrameHandling.CERTIFICATES_REQUEST,
-      GenesisMessage.CertificatesRequest.CODEC,
-      GenesisMessage.CertificatesRequest.class),
-  CERTIFICATES(
-      25,
-      FrameHandling.CERTIFICATES,
-      GenesisMessage.Certificates.CODEC,
-      GenesisMessage.Certificates.class),
+      24, FrameHandling.CERTIFICATES_REQUEST, CertificatesRequest.CODEC, CertificatesRequest.class),
+  CERTIFICATES(25, FrameHandling.CERTIFICATES, Certificates.CODEC, Certificates.class),
   ENDPOINTS(
       26, FrameHandling.ENDPOINTS, GenesisMessage.Endpoints.CODEC, GenesisMessage.Endpoints.class),
   GOODBYE(27, FrameHandling.GOODBYE, PeerMessage.Goodbye.CODEC, PeerMessage.Goodbye.class),
   UPGRADE_SCHEDULED(
-      28,
-      FrameHandling.UPGRADE_SCHEDULED,
-      PeerMessage.UpgradeScheduled.CODEC,
-      PeerMessage.UpgradeScheduled.class),
+      28, FrameHandling.UPGRADE_SCHEDULED, UpgradeScheduled.CODEC, UpgradeScheduled.class),
   STATE_OUTLINE_REQUEST(
-      29,
-      FrameHandling.STATE_OUTLINE_REQUEST,
-      StateMessage.OutlineRequest.CODEC,
-      StateMessage.OutlineRequest.class),
+      29, FrameHandling.STATE_OUTLINE_REQUEST, OutlineRequest.CODEC, OutlineRequest.class),
   STATE_OUTLINE_RESPONSE(
-      30,
-      FrameHandling.STATE_OUTLINE_RESPONSE,
-      StateMessage.OutlineResponse.CODEC,
-      StateMessage.OutlineResponse.class),
+      30, FrameHandling.STATE_OUTLINE_RESPONSE, OutlineResponse.CODEC, OutlineResponse.class),
   STATE_CHUNK_REQUEST(
-      31,
-      FrameHandling.STATE_CHUNK_REQUEST,
-      StateMessage.ChunkRequest.CODEC,
-      StateMessage.ChunkRequest.class),
+      31, FrameHandling.STATE_CHUNK_REQUEST, ChunkRequest.CODEC, ChunkRequest.class),
   STATE_CHUNK_RESPONSE(
-      32,
-      FrameHandling.STATE_CHUNK_RESPONSE,
-      StateMessage.ChunkResponse.CODEC,
-      StateMessage.ChunkResponse.class),
+      32, FrameHandling.STATE_CHUNK_RESPONSE, ChunkResponse.CODEC, ChunkResponse.class),
   SNAPSHOT_REQUEST(
-      33,
-      FrameHandling.SNAPSHOT_REQUEST,
-      StateMessage.SnapshotRequest.CODEC,
-      StateMessage.SnapshotRequest.class),
+      33, FrameHandling.SNAPSHOT_REQUEST, SnapshotRequest.CODEC, SnapshotRequest.class),
   SNAPSHOT_RESPONSE(
-      34,
-      FrameHandling.SNAPSHOT_RESPONSE,
-      StateMessage.SnapshotResponse.CODEC,
-      StateMessage.SnapshotResponse.class);
+      34, FrameHandling.SNAPSHOT_RESPONSE, SnapshotResponse.CODEC, SnapshotResponse.class);
 
   /** An index by field number, because every received frame needs this lookup. */
   private static final Map<Long, FrameKind> BY_NUMBER = new HashMap<>();
+
+  private static final Map<Class<?>, FrameKind> BY_TYPE = new HashMap<>();
 
   private static final Map<FrameKind, Integer> ANSWER_BYTES = new EnumMap<>(FrameKind.class);
 
   static {
     for (FrameKind kind : values()) {
       BY_NUMBER.put((long) kind.number, kind);
+      BY_TYPE.put(kind.type, kind);
       kind.question()
           .ifPresent(asked -> ANSWER_BYTES.putIfAbsent(asked, kind.handling.size().answer()));
     }
@@ -262,6 +227,11 @@ public enum FrameKind {
   /** Returns the codec for the whole envelope of this kind. */
   Codec<Envelope> envelope() {
     return envelope;
+  }
+
+  /** Looks up a kind by message class. A consensus frame has several kinds and chooses its own. */
+  static FrameKind carrying(WireMessage message) {
+    return Objects.requireNonNull(BY_TYPE.get(message.getClass()), "no frame kind is declared");
   }
 
   public static Optional<FrameKind> ofNumber(long number) {

@@ -49,11 +49,6 @@ public sealed interface GenesisMessage extends PeerMessage
     public AttestationsRequest {
       Bounds.require(generation >= 0, "a generation", generation);
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.ATTESTATIONS_REQUEST;
-    }
   }
 
   /** Carries the sender's own attestation and those that it has collected. */
@@ -66,7 +61,7 @@ public sealed interface GenesisMessage extends PeerMessage
                 1,
                 "attestations",
                 Limits.MAX_ATTESTATIONS,
-                FieldType.message(SignedAttestation.CODEC),
+                SignedAttestation.CODEC,
                 Attestations::attestations),
             Attestations::new);
 
@@ -87,11 +82,6 @@ public sealed interface GenesisMessage extends PeerMessage
     public int items() {
       return attestations.size();
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.ATTESTATIONS;
-    }
   }
 
   /** Requests chunk {@code index} (from 0) of one genesis; see {@link Manifest}. */
@@ -100,18 +90,13 @@ public sealed interface GenesisMessage extends PeerMessage
         Codec.of(
             "genesis chunk request",
             Codec.SMALL_BYTES,
-            Field.of(1, "pair", FieldType.message(GenesisPairId.CODEC), GenesisChunkRequest::pair),
+            Field.of(1, "pair", GenesisPairId.CODEC, GenesisChunkRequest::pair),
             Field.of(2, "chain", ChainKind.TYPE, GenesisChunkRequest::chain),
             Field.of(3, "index", FieldType.UINT32, GenesisChunkRequest::index),
             GenesisChunkRequest::new);
 
     public GenesisChunkRequest {
       Bounds.require(index >= 0 && index < Limits.MAX_CHUNKS, "a chunk index", index);
-    }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.GENESIS_CHUNK_REQUEST;
     }
   }
 
@@ -135,11 +120,6 @@ public sealed interface GenesisMessage extends PeerMessage
       Bounds.require(index >= 0 && index < Limits.MAX_CHUNKS, "a chunk index", index);
       Bounds.require(content.length() <= Manifest.CHUNK_BYTES, "a chunk's size", content.length());
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.GENESIS_CHUNK;
-    }
   }
 
   record ParametersRequest(Cid cid) implements Request {
@@ -149,11 +129,6 @@ public sealed interface GenesisMessage extends PeerMessage
             Codec.SMALL_BYTES,
             Field.of(1, "cid", FieldType.CID, ParametersRequest::cid),
             ParametersRequest::new);
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.PARAMETERS_REQUEST;
-    }
   }
 
   /**
@@ -173,11 +148,6 @@ public sealed interface GenesisMessage extends PeerMessage
       Bounds.require(
           content.length() <= Limits.PARAMETERS_BYTES, "a parameter file's size", content.length());
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.PARAMETERS_RESPONSE;
-    }
   }
 
   /**
@@ -196,11 +166,6 @@ public sealed interface GenesisMessage extends PeerMessage
     public CertificatesRequest {
       Bounds.require(generation >= 0, "a generation", generation);
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.CERTIFICATES_REQUEST;
-    }
   }
 
   /** Carries upgrade certificates, in response to a {@link CertificatesRequest}. */
@@ -213,7 +178,7 @@ public sealed interface GenesisMessage extends PeerMessage
                 1,
                 "certificates",
                 Limits.MAX_CERTIFICATES,
-                FieldType.message(UpgradeCertificate.CODEC),
+                UpgradeCertificate.CODEC,
                 Certificates::certificates),
             Certificates::new);
 
@@ -229,11 +194,6 @@ public sealed interface GenesisMessage extends PeerMessage
               Limits.MAX_CERTIFICATES,
               Limits.UPGRADE_CERTIFICATES_BYTES - Limits.SMALL_BYTES));
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.CERTIFICATES;
-    }
   }
 
   record Endpoints(List<SignedEndpoint> endpoints) implements GenesisMessage {
@@ -242,11 +202,7 @@ public sealed interface GenesisMessage extends PeerMessage
             "endpoints",
             Limits.ENDPOINTS_BYTES,
             Field.list(
-                1,
-                "endpoints",
-                Limits.MAX_ENDPOINTS,
-                FieldType.message(SignedEndpoint.CODEC),
-                Endpoints::endpoints),
+                1, "endpoints", Limits.MAX_ENDPOINTS, SignedEndpoint.CODEC, Endpoints::endpoints),
             Endpoints::new);
 
     public Endpoints {
@@ -263,11 +219,6 @@ public sealed interface GenesisMessage extends PeerMessage
     @Override
     public int items() {
       return endpoints.size();
-    }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.ENDPOINTS;
     }
   }
 }

@@ -33,11 +33,6 @@ public sealed interface HandshakeMessage extends WireMessage
             Field.of(1, "node", FieldType.SIGNATURE, Proof::node),
             Field.optional(2, "validator", FieldType.SIGNATURE, Proof::validator),
             Proof::new);
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.PROOF;
-    }
   }
 
   /** The listener has verified the dialer and grants this scope. */
@@ -48,11 +43,6 @@ public sealed interface HandshakeMessage extends WireMessage
             Codec.SMALL_BYTES,
             Field.of(1, "scope", Scope.TYPE, Welcome::scope),
             Welcome::new);
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.WELCOME;
-    }
   }
 
   /**
@@ -74,12 +64,12 @@ public sealed interface HandshakeMessage extends WireMessage
             Field.of(1, "code", RefusalCode.TYPE, Refusal::code),
             Field.of(2, "found", FieldType.TEXT, Refusal::found),
             Field.of(3, "expected", FieldType.TEXT, Refusal::expected),
-            Field.optional(4, "held", FieldType.message(GenesisPairId.CODEC), Refusal::held),
+            Field.optional(4, "held", GenesisPairId.CODEC, Refusal::held),
             Field.list(
                 5,
                 "certificates",
                 Limits.MAX_CERTIFICATES,
-                FieldType.message(UpgradeCertificate.CODEC),
+                UpgradeCertificate.CODEC,
                 Refusal::certificates),
             Refusal::new);
 
@@ -124,11 +114,6 @@ public sealed interface HandshakeMessage extends WireMessage
 
     private static String hashes(GenesisPairId pair) {
       return pair.network() + " g" + pair.generation() + " " + pair.alpha() + " " + pair.delta();
-    }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.REFUSAL;
     }
   }
 }

@@ -36,11 +36,11 @@ public record Hello(
           Codec.SMALL_BYTES,
           Field.of(1, "protocol_min", FieldType.UINT32, Hello::protocolMin),
           Field.of(2, "protocol_max", FieldType.UINT32, Hello::protocolMax),
-          Field.of(3, "wanted", FieldType.message(Wanted.CODEC), Hello::wanted),
+          Field.of(3, "wanted", Wanted.CODEC, Hello::wanted),
           Field.of(4, "nonce", FieldType.BYTES, Hello::nonce),
           Field.of(5, "node_key", FieldType.PUBLIC_KEY, Hello::nodeKey),
           Field.optional(6, "validator_key", FieldType.PUBLIC_KEY, Hello::validatorKey),
-          Field.optional(7, "listen", FieldType.message(ListenAddress.CODEC), Hello::listen),
+          Field.optional(7, "listen", ListenAddress.CODEC, Hello::listen),
           Field.optional(8, "activation_height", FieldType.UINT64, Hello::activation),
           Field.of(9, "software", FieldType.TEXT, Hello::software),
           Hello::new);
@@ -81,10 +81,5 @@ public record Hello(
         listen,
         scheduled,
         software);
-  }
-
-  @Override
-  public FrameKind frameKind() {
-    return FrameKind.HELLO;
   }
 }

@@ -40,7 +40,7 @@ public sealed interface PeerMessage extends WireMessage
           message.type().replace(" message", "") + " frame",
           message.cap(),
           Field.of(1, "chain", ChainKind.TYPE, ConsensusFrame::chain),
-          Field.of(2, "message", FieldType.message(message), frame -> type.cast(frame.message())),
+          Field.of(2, "message", message, frame -> type.cast(frame.message())),
           ConsensusFrame::new);
     }
 
@@ -83,7 +83,7 @@ public sealed interface PeerMessage extends WireMessage
                 1,
                 "transactions",
                 Limits.MAX_GOSSIPED_TRANSACTIONS,
-                FieldType.message(SignedTransaction.CODEC),
+                SignedTransaction.CODEC,
                 TransactionGossip::transactions),
             TransactionGossip::new);
 
@@ -106,11 +106,6 @@ public sealed interface PeerMessage extends WireMessage
     public int items() {
       return transactions.size();
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.TRANSACTIONS;
-    }
   }
 
   /**
@@ -130,11 +125,6 @@ public sealed interface PeerMessage extends WireMessage
     public ChainStatus {
       Bounds.require(height >= 0, "a height", height);
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.CHAIN_STATUS;
-    }
   }
 
   record Ping(long nonce) implements PeerMessage {
@@ -147,11 +137,6 @@ public sealed interface PeerMessage extends WireMessage
 
     public Ping {
       Bounds.require(nonce >= 0, "a nonce", nonce);
-    }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.PING;
     }
   }
 
@@ -166,11 +151,6 @@ public sealed interface PeerMessage extends WireMessage
 
     public Pong {
       Bounds.require(nonce >= 0, "a nonce", nonce);
-    }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.PONG;
     }
   }
 
@@ -188,11 +168,6 @@ public sealed interface PeerMessage extends WireMessage
 
     public UpgradeScheduled {
       Bounds.require(activation >= 1, "an activation height", activation);
-    }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.UPGRADE_SCHEDULED;
     }
   }
 
@@ -216,11 +191,6 @@ public sealed interface PeerMessage extends WireMessage
     @Override
     public int items() {
       return count;
-    }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.BLOCKS_REQUEST;
     }
   }
 
@@ -255,11 +225,6 @@ public sealed interface PeerMessage extends WireMessage
       }
       return new Decoded.Ok<>(List.copyOf(decoded));
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.BLOCKS_RESPONSE;
-    }
   }
 
   /**
@@ -277,11 +242,6 @@ public sealed interface PeerMessage extends WireMessage
 
     public Goodbye {
       Text.require("goodbye", text, Text.MAX_SENTENCE);
-    }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.GOODBYE;
     }
   }
 }

@@ -17,7 +17,7 @@ public record SignedEndpoint(Endpoint endpoint, Signature signature) implements 
       Codec.of(
           "signed endpoint",
           Codec.SMALL_BYTES,
-          Field.of(1, "endpoint", FieldType.message(Endpoint.CODEC), SignedEndpoint::endpoint),
+          Field.of(1, "endpoint", Endpoint.CODEC, SignedEndpoint::endpoint),
           Field.of(2, "signature", FieldType.SIGNATURE, SignedEndpoint::signature),
           SignedEndpoint::new);
 

@@ -23,11 +23,6 @@ public sealed interface StateMessage extends GenesisMessage {
             Codec.SMALL_BYTES,
             Field.of(1, "tree", FieldType.HASH, OutlineRequest::tree),
             OutlineRequest::new);
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.STATE_OUTLINE_REQUEST;
-    }
   }
 
   /** Carries an encoded {@link StateOutline}. */
@@ -44,11 +39,6 @@ public sealed interface StateMessage extends GenesisMessage {
       Bounds.require(
           content.length() <= StateOutline.MAX_BYTES, "an outline's size", content.length());
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.STATE_OUTLINE_RESPONSE;
-    }
   }
 
   /** Requests the chunk of entries for the tree part with this hash. */
@@ -60,11 +50,6 @@ public sealed interface StateMessage extends GenesisMessage {
             Field.of(1, "tree", FieldType.HASH, ChunkRequest::tree),
             Field.of(2, "part", FieldType.HASH, ChunkRequest::part),
             ChunkRequest::new);
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.STATE_CHUNK_REQUEST;
-    }
   }
 
   /** Carries an encoded {@link StateChunk}. */
@@ -81,11 +66,6 @@ public sealed interface StateMessage extends GenesisMessage {
     public ChunkResponse {
       Bounds.require(content.length() <= StateChunk.MAX_BYTES, "a chunk's size", content.length());
     }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.STATE_CHUNK_RESPONSE;
-    }
   }
 
   /** Requests the newest snapshot of a pair. */
@@ -94,13 +74,8 @@ public sealed interface StateMessage extends GenesisMessage {
         Codec.of(
             "snapshot request",
             Codec.SMALL_BYTES,
-            Field.of(1, "pair", FieldType.message(GenesisPairId.CODEC), SnapshotRequest::pair),
+            Field.of(1, "pair", GenesisPairId.CODEC, SnapshotRequest::pair),
             SnapshotRequest::new);
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.SNAPSHOT_REQUEST;
-    }
   }
 
   /** Carries an encoded {@link PairSnapshot}. */
@@ -115,11 +90,6 @@ public sealed interface StateMessage extends GenesisMessage {
     public SnapshotResponse {
       Bounds.require(
           content.length() <= PairSnapshot.MAX_BYTES, "a snapshot's size", content.length());
-    }
-
-    @Override
-    public FrameKind frameKind() {
-      return FrameKind.SNAPSHOT_RESPONSE;
     }
   }
 }

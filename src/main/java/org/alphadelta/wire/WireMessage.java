@@ -5,7 +5,10 @@ import org.alphadelta.core.codec.Canonical;
 
 /** Any message between nodes. A frame carries one message in an {@link Envelope}. */
 public sealed interface WireMessage extends Canonical permits HandshakeMessage, PeerMessage {
-  FrameKind frameKind();
+  /** Returns the kind of frame that carries this message. */
+  default FrameKind frameKind() {
+    return FrameKind.carrying(this);
+  }
 
   /** Returns the number of items that the receiver must verify, read or store for this message. */
   default int items() {

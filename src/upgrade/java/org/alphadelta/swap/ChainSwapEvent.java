@@ -30,15 +30,10 @@ public sealed interface ChainSwapEvent extends Canonical {
             "preflighted",
             Codec.SMALL_BYTES,
             Field.of(1, "proposal", FieldType.HASH, Preflighted::proposal),
-            Field.of(2, "source", FieldType.message(GenesisPairId.CODEC), Preflighted::source),
-            Field.of(3, "target", FieldType.message(GenesisPairId.CODEC), Preflighted::target),
+            Field.of(2, "source", GenesisPairId.CODEC, Preflighted::source),
+            Field.of(3, "target", GenesisPairId.CODEC, Preflighted::target),
             Field.of(4, "activation_height", FieldType.UINT64, Preflighted::activationHeight),
             Preflighted::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /**
@@ -53,20 +48,11 @@ public sealed interface ChainSwapEvent extends Canonical {
             "activated",
             UpgradeCertificate.MAX_BYTES + Codec.SMALL_BYTES,
             Field.of(1, "proposal", FieldType.HASH, Activated::proposal),
-            Field.of(2, "source", FieldType.message(GenesisPairId.CODEC), Activated::source),
+            Field.of(2, "source", GenesisPairId.CODEC, Activated::source),
             Field.of(3, "height", FieldType.UINT64, Activated::height),
             Field.of(4, "block", FieldType.HASH, Activated::block),
-            Field.of(
-                5,
-                "certificate",
-                FieldType.message(UpgradeCertificate.CODEC),
-                Activated::certificate),
+            Field.of(5, "certificate", UpgradeCertificate.CODEC, Activated::certificate),
             Activated::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** After activation, both genesis blocks were rebuilt and match the proposal. */
@@ -78,11 +64,6 @@ public sealed interface ChainSwapEvent extends Canonical {
             Field.of(1, "proposal", FieldType.HASH, AlphaGenesisVerified::proposal),
             Field.of(2, "alpha", FieldType.HASH, AlphaGenesisVerified::alpha),
             AlphaGenesisVerified::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /**
@@ -95,13 +76,8 @@ public sealed interface ChainSwapEvent extends Canonical {
             "alpha started",
             Codec.SMALL_BYTES,
             Field.of(1, "proposal", FieldType.HASH, AlphaStarted::proposal),
-            Field.of(2, "target", FieldType.message(GenesisPairId.CODEC), AlphaStarted::target),
+            Field.of(2, "target", GenesisPairId.CODEC, AlphaStarted::target),
             AlphaStarted::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The target's Alpha chain has finalized as many blocks as Delta's genesis requires. */
@@ -114,11 +90,6 @@ public sealed interface ChainSwapEvent extends Canonical {
             Field.of(2, "height", FieldType.UINT64, AlphaStable::height),
             Field.of(3, "head", FieldType.HASH, AlphaStable::head),
             AlphaStable::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** Delta's stored genesis matches the proposal and refers to the running Alpha chain. */
@@ -130,11 +101,6 @@ public sealed interface ChainSwapEvent extends Canonical {
             Field.of(1, "proposal", FieldType.HASH, DeltaGenesisVerified::proposal),
             Field.of(2, "delta", FieldType.HASH, DeltaGenesisVerified::delta),
             DeltaGenesisVerified::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   record DeltaStarted(Hash proposal, GenesisPairId target) implements ChainSwapEvent {
@@ -143,13 +109,8 @@ public sealed interface ChainSwapEvent extends Canonical {
             "delta started",
             Codec.SMALL_BYTES,
             Field.of(1, "proposal", FieldType.HASH, DeltaStarted::proposal),
-            Field.of(2, "target", FieldType.message(GenesisPairId.CODEC), DeltaStarted::target),
+            Field.of(2, "target", GenesisPairId.CODEC, DeltaStarted::target),
             DeltaStarted::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The target's Delta chain has executed its first block. */
@@ -162,11 +123,6 @@ public sealed interface ChainSwapEvent extends Canonical {
             Field.of(2, "height", FieldType.UINT64, Completed::height),
             Field.of(3, "block", FieldType.HASH, Completed::block),
             Completed::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /**
@@ -182,11 +138,6 @@ public sealed interface ChainSwapEvent extends Canonical {
             Field.of(2, "height", FieldType.UINT64, SourceClosed::height),
             Field.of(3, "block", FieldType.HASH, SourceClosed::block),
             SourceClosed::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The upgrade cannot continue. When a retry succeeds, {@link Resumed} is recorded. */
@@ -205,16 +156,11 @@ public sealed interface ChainSwapEvent extends Canonical {
             "blocked",
             MAX_BYTES,
             Field.of(1, "proposal", FieldType.HASH, Blocked::proposal),
-            Field.of(2, "source", FieldType.message(GenesisPairId.CODEC), Blocked::source),
-            Field.of(3, "target", FieldType.message(GenesisPairId.CODEC), Blocked::target),
+            Field.of(2, "source", GenesisPairId.CODEC, Blocked::source),
+            Field.of(3, "target", GenesisPairId.CODEC, Blocked::target),
             Field.of(4, "activation_height", FieldType.UINT64, Blocked::activationHeight),
-            Field.of(5, "obstacle", FieldType.message(Obstacle.CODEC), Blocked::obstacle),
+            Field.of(5, "obstacle", Obstacle.CODEC, Blocked::obstacle),
             Blocked::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** A blocked step succeeded on a retry. The event of that step follows. */
@@ -224,14 +170,9 @@ public sealed interface ChainSwapEvent extends Canonical {
             "resumed",
             Blocked.MAX_BYTES,
             Field.of(1, "proposal", FieldType.HASH, Resumed::proposal),
-            Field.of(2, "obstacle", FieldType.message(Obstacle.CODEC), Resumed::obstacle),
+            Field.of(2, "obstacle", Obstacle.CODEC, Resumed::obstacle),
             Field.of(3, "occasion", Occasion.TYPE, Resumed::occasion),
             Resumed::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The chain can no longer approve the proposal, so its preparation is abandoned. */
@@ -242,11 +183,6 @@ public sealed interface ChainSwapEvent extends Canonical {
             Codec.SMALL_BYTES,
             Field.of(1, "proposal", FieldType.HASH, Dropped::proposal),
             Dropped::new);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The home has all files that the mainnet build needs to run the target. */
@@ -256,12 +192,26 @@ public sealed interface ChainSwapEvent extends Canonical {
             "handed over",
             Codec.SMALL_BYTES,
             Field.of(1, "proposal", FieldType.HASH, HandedOver::proposal),
-            Field.of(2, "target", FieldType.message(GenesisPairId.CODEC), HandedOver::target),
+            Field.of(2, "target", GenesisPairId.CODEC, HandedOver::target),
             HandedOver::new);
+  }
 
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
+  @Override
+  default Bytes canonical() {
+    return switch (this) {
+      case Preflighted e -> Preflighted.CODEC.encode(e);
+      case Activated e -> Activated.CODEC.encode(e);
+      case AlphaGenesisVerified e -> AlphaGenesisVerified.CODEC.encode(e);
+      case AlphaStarted e -> AlphaStarted.CODEC.encode(e);
+      case AlphaStable e -> AlphaStable.CODEC.encode(e);
+      case DeltaGenesisVerified e -> DeltaGenesisVerified.CODEC.encode(e);
+      case DeltaStarted e -> DeltaStarted.CODEC.encode(e);
+      case Completed e -> Completed.CODEC.encode(e);
+      case SourceClosed e -> SourceClosed.CODEC.encode(e);
+      case Blocked e -> Blocked.CODEC.encode(e);
+      case Resumed e -> Resumed.CODEC.encode(e);
+      case Dropped e -> Dropped.CODEC.encode(e);
+      case HandedOver e -> HandedOver.CODEC.encode(e);
+    };
   }
 }

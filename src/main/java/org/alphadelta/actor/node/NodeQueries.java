@@ -25,7 +25,8 @@ import org.alphadelta.ledger.SignedTransaction;
  * Handles HTTP requests inside the root actor. It answers them from the status board or forwards
  * them to the right chain pair.
  */
-final class NodeQueries {
+record NodeQueries(
+    ActorContext<Node.Command> node, NodeChildren children, OpenPairs pairs, StatusBoard board) {
   /** A request that gets a single reply. */
   sealed interface Query {}
 
@@ -53,19 +54,6 @@ final class NodeQueries {
 
   private static final Peers.Connections NO_ANSWER =
       new Peers.Connections(List.of(), Optional.empty());
-
-  private final ActorContext<Node.Command> node;
-  private final NodeChildren children;
-  private final OpenPairs pairs;
-  private final StatusBoard board;
-
-  NodeQueries(
-      ActorContext<Node.Command> node, NodeChildren children, OpenPairs pairs, StatusBoard board) {
-    this.node = node;
-    this.children = children;
-    this.pairs = pairs;
-    this.board = board;
-  }
 
   void answer(Query query) {
     switch (query) {

@@ -21,18 +21,10 @@ import org.alphadelta.wire.SignedEndpoint;
  * connected peers. Keys are free to create, so forwarding them all would let an attacker flood the
  * network.
  */
-final class AddressGossip {
+record AddressGossip(AddressBook book, SignatureChecks checks) {
   /** A peer's message and the result of verifying the new endpoints in it. */
   record Checked(
       PeerConnection.Received message, SignatureChecks.Checked<SignedEndpoint> endpoints) {}
-
-  private final AddressBook book;
-  private final SignatureChecks checks;
-
-  AddressGossip(AddressBook book, SignatureChecks checks) {
-    this.book = book;
-    this.checks = checks;
-  }
 
   /**
    * Handles a peer's message. Endpoints that are known, belong to another network or do not fit are

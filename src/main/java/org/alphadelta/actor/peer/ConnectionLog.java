@@ -15,14 +15,7 @@ import org.slf4j.event.Level;
  * Writes the log lines of a connection. Events that any untrusted peer can trigger are logged at
  * debug level only.
  */
-final class ConnectionLog {
-  private final Supplier<Logger> log;
-  private final RemotePeer other;
-
-  ConnectionLog(Supplier<Logger> log, RemotePeer other) {
-    this.log = log;
-    this.other = other;
-  }
+record ConnectionLog(Supplier<Logger> log, RemotePeer other) {
 
   void wrongKey(PublicKey found, PublicKey expected) {
     log.get().warn("{} has node key {}, expected {}", other.address(), found, expected);

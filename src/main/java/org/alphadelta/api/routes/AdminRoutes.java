@@ -27,20 +27,12 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.wire.Limits;
 
 /** Routes of the admin port. The node signs these transactions with its validator key. */
-public final class AdminRoutes {
+public record AdminRoutes(NodePort node, ValidatorPort validator) {
   private static final Operation.Body SMALL = new Operation.Body(List.of(Answer.JSON), 4 * 1024);
   private static final Operation.Body TERMS =
       new Operation.Body(List.of(Answer.JSON), ChainRoutes.BROADCAST_BYTES);
   private static final Operation.Body PARAMETERS =
       new Operation.Body(List.of(ChainRoutes.BINARY), Limits.PARAMETERS_BYTES);
-
-  private final NodePort node;
-  private final ValidatorPort validator;
-
-  public AdminRoutes(NodePort node, ValidatorPort validator) {
-    this.validator = validator;
-    this.node = node;
-  }
 
   public List<Operation> endpoints() {
     List<Operation> routes =

@@ -32,18 +32,12 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.Limits;
 
 /** Routes that read blocks, committees and transactions, and that submit signed transactions. */
-public final class ChainRoutes {
+public record ChainRoutes(NodeClient client) {
   static final String BINARY = "application/octet-stream";
   private static final String LATEST = "latest";
 
   /** The size limit of a JSON body that holds one transaction in hexadecimal. */
   static final int BROADCAST_BYTES = 2 * Limits.TRANSACTION_BYTES + 256;
-
-  private final NodeClient client;
-
-  public ChainRoutes(NodeClient client) {
-    this.client = client;
-  }
 
   public List<Operation> endpoints() {
     return List.of(

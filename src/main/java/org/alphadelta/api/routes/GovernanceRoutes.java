@@ -39,15 +39,9 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Tally;
 
 /** Routes for the proposals, votes and tallies in Alpha's state, and for the validators. */
-public final class GovernanceRoutes {
+public record GovernanceRoutes(NodeClient client) {
   /** The number of recent blocks that are searched for a validator's last signature. */
   private static final int RECENT_BLOCKS = 20;
-
-  private final NodeClient client;
-
-  public GovernanceRoutes(NodeClient client) {
-    this.client = client;
-  }
 
   public List<Operation> endpoints() {
     return List.of(

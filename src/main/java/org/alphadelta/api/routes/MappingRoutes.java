@@ -36,7 +36,7 @@ import org.alphadelta.ledger.tree.StateKey;
  * The route that reads chain state by program, mapping and key. On request it adds a Merkle proof,
  * so that a client only has to trust a certified header.
  */
-public final class MappingRoutes {
+public record MappingRoutes(NodeClient client) {
   private static final List<String> NAMES =
       List.of(
           Mappings.ACCOUNT,
@@ -45,17 +45,11 @@ public final class MappingRoutes {
           Mappings.READINESS,
           Mappings.CLOSURES);
 
-  private final NodeClient client;
-
   /** The state after the block at a height. */
   private record Version(ChainId chain, long height, Hash block, ChainState state) {}
 
   /** A key in its normalised form, and its value if it has one. */
   private record Entry(String key, Optional<StateValueJson> value) {}
-
-  public MappingRoutes(NodeClient client) {
-    this.client = client;
-  }
 
   public List<Operation> endpoints() {
     return List.of(

@@ -25,15 +25,9 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 
 /** Routes for the network's genesis blocks and the governors' attestations of them. */
-public final class NetworkRoutes {
+public record NetworkRoutes(NodeClient client) {
   private static final String CHAIN = "alpha or delta. Limits the response to that chain.";
   private static final String IGNORED = "Ignored: the response is the same for both chains.";
-
-  private final NodeClient client;
-
-  public NetworkRoutes(NodeClient client) {
-    this.client = client;
-  }
 
   public List<Operation> endpoints() {
     return List.of(

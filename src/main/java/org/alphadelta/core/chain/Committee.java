@@ -14,7 +14,6 @@ import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The validator set of a chain at some height, sorted by key. Every member has voting weight 1. A
@@ -31,8 +30,7 @@ public record Committee(List<Member> members) implements Canonical {
       Codec.of(
           "committee",
           MAX_BYTES,
-          Field.list(
-              1, "members", MAX_MEMBERS, FieldType.message(Member.CODEC), Committee::members),
+          Field.list(1, "members", MAX_MEMBERS, Member.CODEC, Committee::members),
           Committee::new);
 
   public static final Committee EMPTY = new Committee(List.of());

@@ -40,7 +40,7 @@ public record GenesisHeader(
           Field.of(7, "state_root", FieldType.HASH, GenesisHeader::stateRoot),
           Field.of(
               8, "delta_min_alpha_blocks", FieldType.UINT64, GenesisHeader::deltaMinAlphaBlocks),
-          Field.optional(9, "anchor", FieldType.message(Anchor.CODEC), GenesisHeader::anchor),
+          Field.optional(9, "anchor", Anchor.CODEC, GenesisHeader::anchor),
           GenesisHeader::new);
 
   public GenesisHeader {

@@ -36,7 +36,7 @@ public record Header(
       Codec.of(
           "block header",
           Codec.SMALL_BYTES,
-          Field.of(1, "chain", FieldType.message(ChainId.CODEC), Header::chain),
+          Field.of(1, "chain", ChainId.CODEC, Header::chain),
           Field.of(2, "height", FieldType.UINT64, Header::height),
           Field.of(3, "time_millis", FieldType.UINT64, Header::timeMillis),
           Field.of(4, "previous", FieldType.HASH, Header::previous),
@@ -46,7 +46,7 @@ public record Header(
           Field.of(8, "next_committee", FieldType.HASH, Header::nextCommittee),
           Field.of(9, "proposer", FieldType.PUBLIC_KEY, Header::proposer),
           Field.optional(10, "upgrade", FieldType.HASH, Header::upgrade),
-          Field.optional(11, "anchor", FieldType.message(Anchor.CODEC), Header::anchor),
+          Field.optional(11, "anchor", Anchor.CODEC, Header::anchor),
           Header::new);
 
   public Header {

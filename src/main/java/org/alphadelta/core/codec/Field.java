@@ -35,6 +35,11 @@ public abstract class Field<T, V> {
     return new Single<>(number, name, type, get);
   }
 
+  /** Declares a required field that holds a nested message. */
+  public static <T, V> Field<T, V> of(int number, String name, Codec<V> codec, Function<T, V> get) {
+    return of(number, name, FieldType.message(codec), get);
+  }
+
   /**
    * Creates an optional field. A present scalar must not be zero or empty, because it would be read
    * back as absent.
@@ -44,10 +49,22 @@ public abstract class Field<T, V> {
     return new Maybe<>(number, name, type, get);
   }
 
+  /** Declares an optional field that holds a nested message. */
+  public static <T, V> Field<T, Optional<V>> optional(
+      int number, String name, Codec<V> codec, Function<T, Optional<V>> get) {
+    return optional(number, name, FieldType.message(codec), get);
+  }
+
   /** Creates a repeated field of at most {@code most} elements. Empty elements are written too. */
   public static <T, V> Field<T, List<V>> list(
       int number, String name, int most, FieldType<V> type, Function<T, List<V>> get) {
     return new Many<>(number, name, most, type, get);
+  }
+
+  /** Declares a repeated field that holds at most {@code most} nested messages. */
+  public static <T, V> Field<T, List<V>> list(
+      int number, String name, int most, Codec<V> codec, Function<T, List<V>> get) {
+    return list(number, name, most, FieldType.message(codec), get);
   }
 
   /**

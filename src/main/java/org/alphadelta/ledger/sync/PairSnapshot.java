@@ -13,7 +13,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.tree.StateTree;
 
@@ -28,8 +27,8 @@ public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements 
       Codec.of(
           "pair snapshot",
           MAX_BYTES,
-          Field.of(1, "alpha", FieldType.message(StateSnapshot.CODEC), PairSnapshot::alpha),
-          Field.of(2, "delta", FieldType.message(StateSnapshot.CODEC), PairSnapshot::delta),
+          Field.of(1, "alpha", StateSnapshot.CODEC, PairSnapshot::alpha),
+          Field.of(2, "delta", StateSnapshot.CODEC, PairSnapshot::delta),
           PairSnapshot::new);
 
   public StateSnapshot of(ChainKind kind) {

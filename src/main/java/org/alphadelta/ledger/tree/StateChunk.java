@@ -45,8 +45,7 @@ public record StateChunk(List<Entry> entries) implements Canonical {
       Codec.of(
           "state chunk",
           MAX_BYTES,
-          Field.list(
-              1, "entries", MAX_ENTRIES, FieldType.message(Entry.CODEC), StateChunk::entries),
+          Field.list(1, "entries", MAX_ENTRIES, Entry.CODEC, StateChunk::entries),
           StateChunk::new);
 
   public StateChunk {

@@ -9,7 +9,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 
@@ -28,8 +27,7 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
       Codec.of(
           "state outline",
           MAX_BYTES,
-          Field.list(
-              1, "parts", MAX_PARTS, FieldType.message(StatePart.CODEC), StateOutline::parts),
+          Field.list(1, "parts", MAX_PARTS, StatePart.CODEC, StateOutline::parts),
           StateOutline::new);
 
   public StateOutline {

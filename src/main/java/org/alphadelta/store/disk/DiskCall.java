@@ -16,9 +16,7 @@ public final class DiskCall {
   public static <T> T run(Body<T> body) throws IOException {
     try {
       return body.call();
-    } catch (DiskFailure e) {
-      throw new IOException(e.getMessage(), e);
-    } catch (StoreDamage e) {
+    } catch (DiskFailure | StoreDamage e) {
       throw new IOException(e.getMessage(), e);
     }
   }

@@ -123,24 +123,23 @@ final class AttackSession {
    * it.
    */
   Thread listen(WireClient connection, FrameKind awaited, long pauseMillis) {
-    Thread reader =
-        new Thread(
-            () -> {
-              try {
-                while (true) {
-                  received(connection, awaited, connection.frame());
-                  pause(pauseMillis);
-                }
-              } catch (IOException disconnected) {
-                connection.close();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            },
-            "flood-reader");
-    reader.setDaemon(true);
-    reader.start();
-    return reader;
+    return Thread.ofPlatform()
+        .daemon()
+        .name("flood-reader")
+        .start(() -> read(connection, awaited, pauseMillis));
+  }
+
+  private void read(WireClient connection, FrameKind awaited, long pauseMillis) {
+    try {
+      while (true) {
+        received(connection, awaited, connection.frame());
+        pause(pauseMillis);
+      }
+    } catch (IOException disconnected) {
+      connection.close();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void received(WireClient connection, FrameKind awaited, FrameRead.Whole frame)

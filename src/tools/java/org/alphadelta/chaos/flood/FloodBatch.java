@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.flood;
 
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -72,14 +71,5 @@ record FloodBatch(byte[] bytes, int messages, int[] forged) {
       }
     }
     return copy;
-  }
-
-  /** Splits a list into consecutive parts of at most {@code size} elements. */
-  static <T> List<List<T>> split(List<T> all, int size) {
-    List<List<T>> parts = new ArrayList<>();
-    for (int at = 0; at < all.size(); at += size) {
-      parts.add(all.subList(at, Math.min(all.size(), at + size)));
-    }
-    return parts;
   }
 }

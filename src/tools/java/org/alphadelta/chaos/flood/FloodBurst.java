@@ -27,7 +27,6 @@ final class FloodBurst implements AutoCloseable {
   private final CountDownLatch over = new CountDownLatch(1);
   private final AtomicLong handled = new AtomicLong();
   private final List<AttackSession> sessions = new ArrayList<>();
-  private final List<Thread> threads = new ArrayList<>();
 
   FloodBurst(FloodResources resources, FloodKind kind, FloodAttack attack) throws IOException {
     for (LiveMember victim : resources.victims()) {
@@ -40,12 +39,8 @@ final class FloodBurst implements AutoCloseable {
         sessions.add(session(resources, victim, new byte[] {127, 0, 2, 4}, member));
       }
     }
-    for (AttackSession session : sessions) {
-      Thread thread = new Thread(null, () -> attack(attack, session), "flood", STACK_BYTES);
-      thread.setDaemon(true);
-      threads.add(thread);
-    }
-    threads.forEach(Thread::start);
+    Thread.Builder threads = Thread.ofPlatform().daemon().name("flood").stackSize(STACK_BYTES);
+    sessions.forEach(session -> threads.start(() -> attack(attack, session)));
   }
 
   private AttackSession session(

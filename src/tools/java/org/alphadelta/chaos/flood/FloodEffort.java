@@ -38,9 +38,7 @@ final class FloodEffort {
   /** Burns as much CPU as the bursts did, until the result is closed. */
   Measured idle() {
     CountDownLatch over = new CountDownLatch(1);
-    Thread thread = new Thread(() -> spend(over), "flood-idle");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("flood-idle").start(() -> spend(over));
     return over::countDown;
   }
 

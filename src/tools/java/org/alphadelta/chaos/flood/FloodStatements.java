@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.flood;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,7 @@ final class FloodStatements {
    */
   List<FloodBatch> endpoints() {
     List<FloodBatch> all = new ArrayList<>();
-    for (List<KeyPair> some : FloodBatch.split(untrustedPeers, PER_FRAME)) {
+    for (List<KeyPair> some : Lists.partition(untrustedPeers, PER_FRAME)) {
       GenesisMessage.Endpoints valid = endpoints(some, 1);
       all.add(FloodBatch.forging(valid, some.size(), List.of()));
       GenesisMessage.Endpoints newer = endpoints(some, Long.MAX_VALUE);
