@@ -11,9 +11,9 @@ import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
- * Writes the journal anchor, a file that holds the newest durable position of every journal stream.
- * The write runs on a separate thread, so that no actor waits for a second fsync. Positions that
- * arrive during a write are batched into the next write.
+ * Writes the journal anchor, a file outside the journal that holds the sequence number and hash of
+ * each stream's newest durable record. The write runs on a separate thread, so that no actor waits
+ * for a second fsync. Positions that arrive during a write are batched into the next write.
  */
 public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   private static final long CLOSE_TIMEOUT_SECONDS = 10;
@@ -27,7 +27,8 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   private boolean due;
 
   /**
-   * Continues from an anchor file that has already been verified.
+   * Creates a writer for an anchor file (the journal's newest record hashes) that has already been
+   * verified.
    *
    * @param failed called when a write fails; the file refuses later writes
    */
@@ -38,7 +39,8 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   }
 
   /**
-   * Returns the last links of the previous journal, until the current journal has recorded them.
+   * Returns the last record hashes of the journal that the current journal replaced. The list is
+   * empty once the current journal has recorded them.
    */
   public synchronized List<LinkChain> before() {
     return anchor.before();

@@ -13,16 +13,19 @@ import org.alphadelta.core.TimeDebt;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Schedules work for peers fairly. The peers of a class are served round-robin, however much each
- * has queued. A class that has used up its CPU budget must wait. Not thread-safe.
+ * Schedules work for peers fairly. Each peer class (committee members, configured peers, untrusted
+ * peers) has a CPU budget and must wait when it is used up. Within a class, peers are served
+ * round-robin, however much each has queued. Not thread-safe.
  *
  * @param <T> a piece of work
  */
 public final class FairQueue<T> {
-  /** The maximum credit that an idle class can accumulate. */
+  /**
+   * The maximum unused CPU time, in nanoseconds, that an idle peer class can save up for a burst.
+   */
   static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** The classes in order of priority. */
+  /** The peer classes in order of priority. */
   private static final List<PeerClass> ORDER =
       List.of(PeerClass.MEMBER, PeerClass.PINNED, PeerClass.STRANGER);
 
@@ -74,7 +77,10 @@ public final class FairQueue<T> {
     queues.values().forEach(queue -> queue.peers.remove(peer));
   }
 
-  /** Removes the next piece of work from the first class that is within its budget. */
+  /**
+   * Removes the next piece of work from the highest-priority peer class that is within its CPU
+   * budget.
+   */
   public Optional<Turn<T>> next(long nowNanos) {
     for (PeerClass from : ORDER) {
       ClassQueue<T> queue = queue(from);
@@ -95,7 +101,7 @@ public final class FairQueue<T> {
     return new Turn<>(from, peer, work);
   }
 
-  /** Charges a class for {@code nanos} of CPU time. */
+  /** Charges {@code nanos} of CPU time to the budget of a peer class. */
   public void spent(PeerClass from, long nanos, long nowNanos) {
     queue(from).debt.charge(nanos * 100 / percent(from), nowNanos);
   }

@@ -56,7 +56,7 @@ public record Journaled<E extends Canonical, B>(
   /**
    * Applies an event that was read back from this stream, like {@link #after}.
    *
-   * @throws IllegalStateException if the record does not link to the previous record
+   * @throws IllegalStateException if the record does not contain the hash of the previous record
    */
   @SuppressWarnings("unchecked") // a stream holds only its own actor's events
   public Journaled<E, B> replay(JournalRecord record, Canonical event) {

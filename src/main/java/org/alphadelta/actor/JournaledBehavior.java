@@ -56,8 +56,8 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
                   linked.forEach(next -> journaling.causes().add(next.record()));
                   JournalRecord first = linked.getFirst().record();
                   if (first.sequence() == 1) {
-                    // The anchor file identifies a journal by a stream's first link, so report
-                    // that link even if it was written in a batch.
+                    // The hash of a stream's first record identifies the journal in the anchor
+                    // file, so report that hash even if the record was written in a batch.
                     journaling.anchor().accept(new LinkChain(first.stream(), 1, first.link()));
                   }
                   durable(after);

@@ -10,7 +10,8 @@ import org.alphadelta.journal.LinkChain;
  *
  * @param codecs encode events as journal records
  * @param clock timestamps the records
- * @param anchor receives a stream's position once its records are durable
+ * @param anchor receives a stream's newest record hash once the record is durable, and saves it
+ *     outside the journal
  */
 public record Journaling(
     EventCodecs codecs,

@@ -24,8 +24,9 @@ import org.alphadelta.wire.PeerClass;
  */
 public final class SignatureChecks {
   /**
-   * The valid items up to the first forged item, where verification stops. Honest nodes verify
-   * before they forward, so the sender of a forged item can be disconnected.
+   * The result of verifying a message's signed items. Verification stops at the first forged item,
+   * so {@code valid} holds only the items before it. Honest nodes verify before they forward, so
+   * the sender of a forged item can be disconnected.
    */
   public record Checked<T>(List<T> valid, Optional<T> forged) {
     public Checked {

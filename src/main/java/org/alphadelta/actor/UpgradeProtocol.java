@@ -64,8 +64,8 @@ public final class UpgradeProtocol {
       implements Command {}
 
   /**
-   * The closing block of the source's Delta chain is final on this machine. Repeated as long as the
-   * chain pair is open.
+   * The source committee's last Delta block (the closing block) is final on this machine. Repeated
+   * as long as the chain pair is open.
    */
   public record DeltaClosed(GenesisPairId source, long height, Hash block) implements Command {}
 
@@ -106,7 +106,8 @@ public final class UpgradeProtocol {
 
   /**
    * This validator has left the source's Alpha chain at {@code height}. The node must sign nothing
-   * above that height, keep serving the blocks, and help to close Delta.
+   * above that height on Alpha and keep serving the blocks. It keeps voting on Delta until the
+   * source committee's last Delta block is final.
    */
   public record RetireSource(GenesisPairId source, long height) implements Notification {}
 
@@ -157,7 +158,7 @@ public final class UpgradeProtocol {
   /** No upgrade is prepared or completed, so the status shows none. */
   public record NoUpgrade() implements Notification {}
 
-  /** Tells the node to exit with code 20, so that the other build can continue the upgrade. */
+  /** Tells the node to exit with code 20, so that the mainnet build can continue the upgrade. */
   public record HandOver(Hash proposal) implements Notification {}
 
   /**

@@ -24,10 +24,16 @@ public final class AdminServer {
   private static final String LOOPBACK = "127.0.0.1";
   private static final String SCHEME = "Bearer ";
 
-  /** All clients share one address here. Connections that presented the token are evicted last. */
+  /**
+   * The connection limits of the admin port. The limit per address equals the total, because all
+   * clients connect from loopback.
+   */
   private static final ConnectionEviction SLOTS = new ConnectionEviction(64, 64);
 
-  /** A shorter token could be guessed over a fast loopback. */
+  /**
+   * The minimum length of the token in characters. A shorter token could be guessed by brute force
+   * over loopback.
+   */
   private static final int MIN_TOKEN = 32;
 
   private final HttpGateway gateway;
@@ -52,7 +58,10 @@ public final class AdminServer {
     return HttpServer.listen(LOOPBACK, port, gateway, SLOTS).serve();
   }
 
-  /** Compares hashes in constant time, so that neither content nor length of the token leaks. */
+  /**
+   * Returns the check of a request's bearer token. It compares hashes in constant time, so that
+   * neither the content nor the length of the token leaks.
+   */
   private static HttpGateway.Gate gate(String token) {
     Hash right = Sha256.plain(Bytes.utf8(token));
     return authorization -> {

@@ -21,7 +21,10 @@ import org.alphadelta.journal.EventCodecs;
 
 /** The public HTTP port. It serves queries and accepts signed transactions, but never signs. */
 public final class RestServer {
-  /** These limits leave ample capacity for dashboards and other API clients. */
+  /**
+   * The connection limits of the public port, in total and per address. They leave ample capacity
+   * for dashboards and other API clients.
+   */
   private static final ConnectionEviction SLOTS = new ConnectionEviction(256, 64);
 
   private final HttpGateway gateway;

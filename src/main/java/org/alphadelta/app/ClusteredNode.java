@@ -65,10 +65,15 @@ import org.slf4j.LoggerFactory;
 final class ClusteredNode {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /** On shutdown, the seat holder waits at most this long for a gap between votes. */
+  /**
+   * The longest time that the signing machine waits for a gap between votes before it shuts down.
+   */
   private static final Duration STOP_GAP_TIMEOUT = Duration.ofSeconds(3);
 
-  /** The wait is shorter when the seat is moved, because an operator is waiting for the move. */
+  /**
+   * The longest time that the signing machine waits for a gap between votes before it passes
+   * signing to another machine. It is short, because an operator is waiting for the move.
+   */
   private static final Duration MOVE_GAP_TIMEOUT = Duration.ofMillis(400);
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
@@ -225,7 +230,8 @@ final class ClusteredNode {
   }
 
   /**
-   * Runs a follower node until this machine takes the seat or needs fresh heights from its peers.
+   * Runs a node that does not sign. It ends when this machine takes the seat (the right to sign),
+   * or must collect its peers' heights again after a database rollback.
    */
   private Optional<Node.Stop> follow(AtomicReference<SeatCandidate.@Nullable Taken> taken)
       throws IOException {
@@ -265,7 +271,7 @@ final class ClusteredNode {
     return new SeatReport(() -> Optional.of(machines.status()), news);
   }
 
-  /** Runs a signing node until the seat is lost or given up. */
+  /** Runs a signing node until this machine loses or gives up the seat (the right to sign). */
   private Optional<Node.Stop> hold(SeatCandidate.Taken taken) throws IOException {
     HeldSeat seat = taken.seat();
     SharedHome shared = taken.shared();

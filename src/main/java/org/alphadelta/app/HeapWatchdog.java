@@ -23,7 +23,10 @@ final class HeapWatchdog implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** The process halts after this many consecutive samples above {@link #MOST_PERCENT}. */
+  /**
+   * The process halts after this many consecutive samples in which garbage collection took more
+   * than {@link #MOST_PERCENT} percent of the time.
+   */
   private static final int SAMPLES = 10;
 
   private static final int MOST_PERCENT = 80;

@@ -11,8 +11,8 @@ import org.alphadelta.core.OperatorError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a node in a clustered validator's process. A background thread watches the seat and
- * stops the node when the machine's role changes.
+ * One run of a node in a clustered validator's process. A background thread stops the node when
+ * this machine gains or loses the seat (the right to sign).
  */
 final class NodeIncarnation {
   private final NodeProcess node;

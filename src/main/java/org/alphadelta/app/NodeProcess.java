@@ -133,8 +133,8 @@ final class NodeProcess {
     this.freeSpace = new FreeSpaceCheck(home.home(), config.settings().get(ConfigKeys.DISK_WARN));
     this.anchor =
         new AnchorWriter(
-            // The anchor is created this late so that a failed start-up check leaves the home
-            // unchanged.
+            // The journal anchor file (the newest record hashes) is created this late so that a
+            // failed start-up check leaves the home unchanged.
             AnchorFile.open(disk, home)
                 .orElseGet(() -> AnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical())),
             e -> shutdown.begin(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage())));
@@ -204,7 +204,10 @@ final class NodeProcess {
     shutdown.begin(why);
   }
 
-  /** Reports a write that failed on a full disk with the exit code that allows a restart. */
+  /**
+   * Returns the reason for stopping. If a write failed because the disk is full, the result has the
+   * exit code that allows a restart. Otherwise it is {@code why}.
+   */
   private Node.Stop fullOr(Node.Stop why) {
     return why.exitCode() != ExitCode.DONE && why.reason().contains(NO_SPACE)
         ? new Node.Stop(

@@ -23,7 +23,7 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
   }
 
   /**
-   * A node's links to the other machines of a clustered validator.
+   * The state that a node shares with the other machines of a clustered validator.
    *
    * @param heights receives the current heights of the chains
    * @param commands maps this node to the node that executes an operator's commands

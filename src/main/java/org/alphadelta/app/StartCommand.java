@@ -123,8 +123,8 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Refuses to run a clustered machine's home alone. Its latest signing state is in the database,
-   * so it could sign twice.
+   * Refuses to start the home of a clustered validator's machine as a standalone node. Its latest
+   * signing state is in the database, so it could sign twice.
    */
   private void requireOnlyMachine(HomeLayout home) {
     if (disk.exists(home.follower().records())) {
@@ -139,9 +139,9 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Turns a clustered validator into a single machine for a handover, because the next build reads
-   * only local files. The first machine to get here keeps the validator, and the others never sign
-   * again.
+   * Moves a clustered validator from its database back into this home before the mainnet build
+   * takes over, because that build reads only local files. The first machine to do this keeps the
+   * validator, and the others never sign again.
    */
   private void leaveCluster(NodeConfig config) throws IOException, KeyFileException {
     new Migration(

@@ -128,7 +128,7 @@ public final class HomeFiles {
           .map(GenesisPairId::network)
           .orElse(config.network());
     } catch (StoreDamage damage) {
-      return config.network(); // the node repairs the pointer file at its next start
+      return config.network(); // the node repairs chains/current at its next start
     }
   }
 

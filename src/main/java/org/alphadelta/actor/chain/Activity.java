@@ -11,7 +11,10 @@ public enum Activity implements Labeled {
   AGREEING,
   /** The node only follows the chain, because it is not in the next committee. */
   SYNCING,
-  /** The validator has left Alpha and still votes on Delta until the closing block is final. */
+  /**
+   * The validator has left Alpha and still votes on Delta until the source committee's last Delta
+   * block is final.
+   */
   CLOSING,
   /** The validator has left this chain, or the chain produces no more blocks. */
   STOPPED,

@@ -37,7 +37,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   /** The ledger has stored a new block, from consensus or from sync. */
   record Advanced(ChainHead head) implements Command {}
 
-  /** Holds a block that local consensus decided but that the ledger cannot apply yet. */
+  /**
+   * Asks this actor to keep a block that local consensus has decided, until the ledger can apply
+   * it.
+   */
   record Keep(CertifiedBlock decided) implements Command {}
 
   /**
@@ -245,7 +248,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   /**
-   * Handles the ledger's reply. The next block follows immediately only if this block was applied.
+   * Handles the ledger's reply to a block. If the ledger applied the block, passes it the next
+   * block immediately.
    */
   private void taken(ChainHead newest) {
     applying = false;

@@ -44,8 +44,9 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private static final int PERCENT = 4;
 
   /**
-   * The estimated cost of encoding, encrypting and writing a response. It limits each class of
-   * non-members to 20 responses a second, of up to 50 blocks each.
+   * The estimated CPU time in nanoseconds for encoding, encrypting and writing a response. With
+   * this cost, configured peers and untrusted peers each get at most 20 responses a second, of up
+   * to 50 blocks each.
    */
   private static final long ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 

@@ -185,7 +185,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     return this;
   }
 
-  /** Verifies a few signatures per message, so that other work can run in between. */
+  /**
+   * Verifies the next few transaction signatures of a proposed block. The rest follow in later
+   * actor messages, so that other work can run in between.
+   */
   private void check(ProposedBlock block) {
     if (block.candidate().height() != head.nextHeight()) {
       return;
@@ -265,7 +268,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
   }
 
-  /** Reports the clock difference to the proposer. Not called for fetched blocks, which are old. */
+  /**
+   * Reports the difference between the local clock and a proposed block's timestamp. Not called for
+   * fetched blocks, which are old.
+   */
   private void compareClock(Block block) {
     if (kind() == ChainKind.ALPHA && !self.equals(Optional.of(block.header().proposer()))) {
       pair.tell(new ClockCompared(clock.millis() - block.header().timeMillis()));

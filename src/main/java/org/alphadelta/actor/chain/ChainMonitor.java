@@ -35,7 +35,10 @@ final class ChainMonitor {
 
   private final Timeouts timeouts;
 
-  /** The time of each member's last message. It is bounded because a committee never grows. */
+  /**
+   * The time of each committee member's last message. The map is bounded because a committee never
+   * grows.
+   */
   private final Map<PublicKey, Long> heard = new LinkedHashMap<>();
 
   private boolean watching;

@@ -47,8 +47,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   public record StartDelta() implements Command {}
 
   /**
-   * Persists Alpha's terminal mark, so that this validator never signs above {@code height}. The
-   * local chain may not have reached that height yet. {@link AlphaMarked} confirms the write.
+   * Persists {@code height} as the last Alpha height at which this validator may sign. The local
+   * chain may not have reached that height yet. {@link AlphaMarked} confirms the write.
    */
   public record LeaveAlpha(long height) implements Command {}
 
@@ -94,12 +94,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       Liveness liveness)
       implements Notification {}
 
-  /** Alpha's terminal mark, the height above which this validator never signs, is durable. */
+  /** The last Alpha height at which this validator may sign has been persisted. */
   public record AlphaMarked(GenesisPairId pair) implements Notification {}
 
   /**
-   * This validator has left both chains. Delta's closing block is final and both terminal marks are
-   * durable.
+   * This validator has left both chains. Its committee's last Delta block is final, and both
+   * signing states durably forbid signing at later heights.
    */
   public record Closed(GenesisPairId pair) implements Notification {}
 

@@ -15,7 +15,10 @@ final class ChainViews {
   private final Map<ChainKind, ChainLedger.View> views = new EnumMap<>(ChainKind.class);
   private final List<AskView> waitingRequests = new ArrayList<>();
 
-  /** Stores a chain's new view, and sends the waiting requests back to the pair. */
+  /**
+   * Stores a chain's new view, and resends the requests that were waiting for a view to the {@link
+   * ChainPair} actor.
+   */
   void update(ChainKind kind, ChainLedger.View view, ActorRef<ChainPair.Command> pair) {
     views.put(kind, view);
     waitingRequests.forEach(pair::tell);

@@ -93,7 +93,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   record EvidenceFound(ChainKind kind, Evidence evidence) implements Notification {}
 
-  /** The terminal mark, the height above which this validator never signs, is durable. */
+  /** The last height at which this validator may sign on the chain has been persisted. */
   record Marked(ChainKind kind) implements Notification {}
 
   /** Signing is no longer safe. The node must exit with code 10. */
@@ -103,8 +103,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   record Blocks(ActorRef<ChainLedger.Command> ledger, ActorRef<Mempool.Command> mempool) {}
 
   /**
-   * The maximum number of untrusted peers that receive votes, in order of arrival. The limit is
-   * needed because listening is free for them.
+   * The maximum number of untrusted peers to which votes are sent, chosen in order of connection.
+   * Without a limit, anyone could make this node send every vote to many peers at no cost to
+   * themselves.
    */
   static final int MAX_OBSERVERS = 8;
 

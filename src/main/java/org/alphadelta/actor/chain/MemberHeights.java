@@ -20,7 +20,10 @@ import org.alphadelta.core.chain.Committee;
  * heights at which it may already have signed. Thread-safe.
  */
 public final class MemberHeights {
-  /** Peers announce their height at least once a second, so a longer silence means lost contact. */
+  /**
+   * The time without an announcement after which a validator counts as out of contact. Peers
+   * announce their height at least once a second.
+   */
   private static final Duration SILENCE = Duration.ofSeconds(3);
 
   private record Announced(long height, long atMillis) {}
@@ -70,12 +73,14 @@ public final class MemberHeights {
   }
 
   /**
-   * Fixes an upper bound for the height of this validator's last signature, once more than two
-   * thirds of the committee have announced heights that this node has stored.
+   * Determines a height above which this validator cannot have signed before this node started.
+   * This is possible once more than two thirds of the committee have announced heights that this
+   * node has stored.
    *
-   * <p>The announcers include an honest validator that helped to certify the block before that
-   * signature. The signature is therefore at most one above the highest height that they are
-   * working on. Announcements of blocks that this node does not have are ignored.
+   * <p>The announcers include an honest validator that helped to certify the block before this
+   * validator's last signature. That signature is therefore at most one height above the highest
+   * height that the announcers are working on. Announcements of blocks that this node does not have
+   * are ignored.
    */
   private static void bound(ChainHeights chain) {
     if (chain.lastSigned != Long.MAX_VALUE || chain.committee.isEmpty()) {
@@ -148,8 +153,9 @@ public final class MemberHeights {
   }
 
   /**
-   * Returns a future that completes when the longest gap between votes is likely to start. Alpha
-   * and Delta blocks alternate, so the longer gap follows the shorter gap.
+   * Returns a future that completes at the likely start of the longest pause between this
+   * validator's votes. Alpha and Delta blocks alternate, so a short pause is followed by a long
+   * one.
    */
   public synchronized CompletableFuture<Boolean> nextLull() {
     return lull.copy();

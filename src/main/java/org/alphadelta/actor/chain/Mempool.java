@@ -94,16 +94,17 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   static final Source PORT = new Source("port", false);
 
   /**
-   * The backlog at which transfers from the public port are refused, if the next block is also
-   * late. More transactions would make that block miss its round, and later rounds would be slower
-   * still.
+   * The number of pending transactions at which transfers from the public HTTP port are refused, if
+   * the next block is also late. More transactions would make that block miss its round, and later
+   * rounds would be slower still.
    */
   static final int CONGESTED = 256;
 
   static final Duration CONGESTED_AFTER = Duration.ofMillis(500);
 
   /**
-   * The maximum time that a proposer lingers. It normally lingers for half of the last block time.
+   * The maximum time that a proposer waits for more transactions before it builds a block. It
+   * normally waits for half of the last block time.
    */
   static final Duration MAX_LINGER = Duration.ofMillis(100);
 
@@ -127,13 +128,14 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private long waitingSinceMillis;
 
   /**
-   * The number of transactions that an empty block left pending. Proposers may not have them, so
-   * they do not count as congestion.
+   * The number of transactions that were still pending after an empty block. Proposers may not have
+   * received them, so they do not count as congestion.
    */
   private int passedOver;
 
   /**
-   * The number of transactions to linger for: those in the last block plus those it left pending.
+   * The number of transactions that the proposer briefly waits for before it builds a block: those
+   * in the last block plus those that remained pending.
    */
   private int expected;
 

@@ -114,8 +114,9 @@ record OpenChain(
     }
 
     /**
-     * Closes the store if opening fails. A clustered validator can lose its right to sign at any
-     * write, and then reopens the store in the same process.
+     * Runs {@code opening} and closes the store if it throws. The store must not leak, because a
+     * clustered validator can lose its right to sign at any write and then reopens the store in the
+     * same process.
      */
     private static <T> T closingAtFailure(LevelBlockStore store, Supplier<T> opening) {
       try {
@@ -251,7 +252,7 @@ record OpenChain(
         .ifPresent(split -> consensus.tell(new Consensus.CommitteeSplit(split, head.departed())));
   }
 
-  /** Notifies Delta's actors that a new Alpha block is available as an anchor. */
+  /** Notifies Delta's actors of a new final Alpha block, which Delta blocks may now reference. */
   void alphaAdvanced() {
     ledger().tell(new ChainLedger.AlphaAdvanced());
     peerSide.fetcher().tell(new BlockFetcher.AlphaAdvanced());

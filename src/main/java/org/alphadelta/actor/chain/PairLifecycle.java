@@ -70,8 +70,9 @@ record PairLifecycle(
   }
 
   /**
-   * Returns how long Delta's proposer waits for a transaction. It does not wait before Delta's
-   * first block or closing block, because an upgrade depends on both.
+   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. It
+   * does not wait for Delta's first block or for the source committee's last block, because an
+   * upgrade depends on both.
    */
   Optional<Duration> deltaEmptyBlockInterval() {
     boolean split = alpha.filter(a -> a.split().isPresent()).isPresent();

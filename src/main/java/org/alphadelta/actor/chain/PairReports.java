@@ -46,8 +46,8 @@ final class PairReports {
   }
 
   /**
-   * Reports a chain's head to the upgrade actor. If this validator has left the pair ({@code
-   * closed}), it also reports Delta's closing block.
+   * Reports a chain's head to the upgrade actor. If this validator has left the chain pair ({@code
+   * closed}), it also reports the source committee's last Delta block.
    */
   void progress(ChainKind kind, ChainLedger.View view, boolean closed) {
     tell(new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));

@@ -27,10 +27,10 @@ import org.alphadelta.store.disk.FreeSpaceCheck;
 /**
  * Writes state snapshots of a chain pair, from which new nodes can start.
  *
- * <p>A snapshot combines Alpha's state at a multiple of the configured interval with Delta's state
- * at its first block anchored at or above that height. A pruning node also counts Delta heights,
- * because Delta may produce many blocks per Alpha block. This actor may block, and shares only the
- * stores with consensus.
+ * <p>A snapshot holds Alpha's state at a multiple of the configured interval, and Delta's state
+ * after the first Delta block that references that Alpha height or a later one. A pruning node also
+ * counts Delta heights, because Delta may produce many blocks per Alpha block. This actor may
+ * block, and shares only the stores with consensus.
  */
 final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Command> {
   sealed interface Command extends LocalMessage {}
@@ -42,13 +42,14 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private static final int SPARE_MIB = 512;
 
   /**
-   * The number of Alpha blocks for which a pending snapshot waits for Delta before it is replaced.
+   * The number of Alpha blocks for which a pending snapshot waits for a matching Delta block. After
+   * that, a newer snapshot replaces it.
    */
   private static final int ANCHOR_LAG = 10;
 
   /**
-   * Serializes the writers of all pairs. A finished snapshot deletes unreferenced chunks, which
-   * would include another writer's unfinished work.
+   * The lock that lets only one chain pair write a snapshot at a time. A finished snapshot deletes
+   * unreferenced chunks, which would include another writer's unfinished work.
    */
   private static final Object ONE_AT_A_TIME = new Object();
 
@@ -117,8 +118,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   }
 
   /**
-   * Returns whether the pending snapshot should keep waiting for Delta. Delta's anchor lags a few
-   * blocks behind Alpha, so it would never reach a target that kept moving.
+   * Returns whether the pending snapshot should keep waiting for Delta instead of being replaced.
+   * Delta blocks reference Alpha blocks with a lag, so Delta would never catch up with a snapshot
+   * height that kept moving.
    */
   private boolean isAwaited(ChainHead alpha) {
     return due.filter(earlier -> alpha.height() - earlier.height() < ANCHOR_LAG).isPresent();

@@ -282,8 +282,9 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /**
-   * Returns whether transactions are gossiped to this peer. Untrusted peers never propose, and they
-   * would echo each transaction to all validators at the expense of joining nodes' CPU budget.
+   * Returns whether transactions are gossiped to this peer. Untrusted peers get none, because they
+   * never propose blocks. They would also echo each transaction to all validators, using up the CPU
+   * budget that they share with joining nodes.
    */
   private static boolean receivesGossip(PeerConnection peer) {
     return peer.peerClass() != PeerClass.STRANGER;

@@ -52,8 +52,8 @@ final class AttestationPool {
   }
 
   /**
-   * Adds a pair, or adds attestations to a known pair. Returns the newly added attestations,
-   * starting with those loaded from disk.
+   * Starts serving a genesis pair, or adds attestations to a pair that is already served. Returns
+   * the newly added attestations, starting with those loaded from disk.
    */
   List<SignedAttestation> hold(GenesisPair pair, List<SignedAttestation> attestations) {
     GenesisPairId id = pair.id();
@@ -176,8 +176,8 @@ final class AttestationPool {
   }
 
   /**
-   * Returns the attestations to serve. Both halves of each double attestation are included, so that
-   * a joining node can discount that governor.
+   * Returns the attestations to send to peers. If a governor has attested two different genesis
+   * pairs, both attestations are included, so that a joining node can discount that governor.
    */
   List<SignedAttestation> attestations() {
     Stream<SignedAttestation> kept =

@@ -50,8 +50,8 @@ final class FollowedSuccession {
   }
 
   /**
-   * Returns whether this validator has a signing state for the pair, which it needs before it can
-   * sign there.
+   * Returns whether this validator has a signing state for the chain pair. Without one it cannot
+   * sign on these chains.
    */
   private boolean works(GenesisPairId pair) {
     return environment

@@ -67,7 +67,10 @@ final class GenesisBootstrap {
   /** Whether the node has already started from a genesis, possibly of an earlier generation. */
   private boolean running;
 
-  /** Whether the state download was requested by {@link #findState}. */
+  /**
+   * Whether the state is being downloaded for the target chains of this validator's own upgrade
+   * ({@link #findState}).
+   */
   private boolean forUpgraded;
 
   /**

@@ -57,14 +57,15 @@ public final class GenesisFetcher
   public record Accuse(DoubleAttestation evidence) implements Command {}
 
   /**
-   * This validator's own upgrade has started a new pair, so the certificates must be evaluated
-   * again.
+   * This validator's own upgrade has started a new chain pair, so the upgrade certificates must be
+   * evaluated again.
    */
   public record Swapped() implements Command {}
 
   /**
-   * Searches for a snapshot of an upgraded pair that has no local blocks. The reply is {@link
-   * Searched}, or {@link Followed} if a later generation is found in the meantime.
+   * Searches peers for a state snapshot of an upgrade's target chains, when this node has none of
+   * their blocks. The reply is {@link Searched}, or {@link Followed} if a later generation is found
+   * in the meantime.
    */
   public record FindState(GenesisPair upgraded) implements Command {}
 

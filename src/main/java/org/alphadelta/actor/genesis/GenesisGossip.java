@@ -51,7 +51,10 @@ final class GenesisGossip {
     return connections.contains(connection);
   }
 
-  /** Gossips both halves of each double attestation that is new to the pool. */
+  /**
+   * Gossips both conflicting attestations of each governor that is newly known to have attested
+   * twice.
+   */
   void publish(DoubleAttestations evidence) {
     for (DoubleAttestation found : pool.contradicted(evidence)) {
       passOn(found.first(), Optional.empty());
@@ -101,8 +104,9 @@ final class GenesisGossip {
   }
 
   /**
-   * Asks an outbound peer for the certificate of its pair's upgrade. Inbound peers are not asked,
-   * because anyone could then make this node verify certificates at will.
+   * Asks an outbound peer for the certificate of an upgrade away from the connection's chain pair.
+   * Inbound peers are not asked, because anyone could then make this node verify certificates at
+   * will.
    */
   private static void askSuccessor(PeerConnection of) {
     of.pair()

@@ -258,8 +258,8 @@ final class GenesisSearch {
   }
 
   /**
-   * Returns the quorum for this pair, if it still holds. A double attestation can remove a governor
-   * from the count.
+   * Returns the quorum of attestations for this genesis pair, if there still is one. A governor
+   * that attests two pairs is removed from the count.
    */
   private Optional<AttestationTally.Result.Agreed> agreed(GenesisPairId pair) {
     return agreement.result() instanceof AttestationTally.Result.Agreed now
@@ -291,7 +291,7 @@ final class GenesisSearch {
     };
   }
 
-  /** Requests the missing chunks, or assembles the pair if none is missing. */
+  /** Requests the missing chunks, or assembles the genesis pair if none is missing. */
   private Found next() {
     Download<PeerConnection> running = download.orElseThrow();
     if (running.requests().complete()) {

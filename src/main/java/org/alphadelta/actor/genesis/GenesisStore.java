@@ -57,7 +57,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    */
   public record Certified(List<UpgradeCertificate> certificates) implements Command {}
 
-  /** Asks a pair's members and all outbound peers for the certificate of the pair's upgrade. */
+  /**
+   * Asks the committee members of {@code source} and all outbound peers for the certificate of the
+   * upgrade from that chain pair.
+   */
   public record FindSuccessor(GenesisPairId source) implements Command {}
 
   /** Fetches a parameter file. The reply is {@link Stored}, once the file is available. */
@@ -79,8 +82,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       implements Command {}
 
   /**
-   * Lists the journaled double attestations. Both halves are gossiped so that other nodes see the
-   * evidence.
+   * Lists the journaled cases in which a governor attested two different genesis pairs. Both
+   * attestations are gossiped so that other nodes see the evidence.
    */
   public record Contradicted(DoubleAttestations evidence) implements Command {}
 

@@ -62,8 +62,9 @@ final class HeldCertificates {
   }
 
   /**
-   * Returns whether a failed {@link #write} must stop the node. A joining node would otherwise
-   * start an outdated generation, and conflicting certificates would go unreported.
+   * Returns whether a failed {@link #write} must stop the node. It must if, without the unwritten
+   * certificates, a joining node would start an outdated generation or a conflict between
+   * certificates would go unreported.
    */
   boolean mustWrite() {
     return !unwritten.isEmpty()

@@ -39,8 +39,8 @@ final class SnapshotSearch {
   private static final int STALLED_TICKS = 2 * StateDownload.PERIOD_TICKS;
 
   /**
-   * The longer wait for offers after a restart. On a slow link they queue behind chunks that were
-   * requested earlier.
+   * The number of ticks to wait for snapshot offers after the search has restarted. It is long,
+   * because on a slow connection the offers queue behind chunks that were requested earlier.
    */
   private static final int BEHIND_CHUNKS_TICKS = 1_200;
 
@@ -61,7 +61,10 @@ final class SnapshotSearch {
    */
   private List<StateDownload> earlier = List.of();
 
-  /** Whether an offer has been chosen. A snapshot of empty state trees has no downloads. */
+  /**
+   * Whether a snapshot offer has been chosen. The list of downloads cannot show this, because it is
+   * empty for a snapshot of empty state trees.
+   */
   private boolean chosen;
 
   private int ticks;
@@ -205,8 +208,8 @@ final class SnapshotSearch {
   }
 
   /**
-   * Handles an outline or a chunk. Returns the reason if it is invalid and the peer should be
-   * dropped.
+   * Handles a state tree's outline (its list of chunks) or one of its chunks. Returns the reason if
+   * it is invalid and the peer should be dropped.
    */
   Optional<Rejection> take(
       PeerConnection from, Hash tree, StateMessage answer, Collection<PeerConnection> peers) {

@@ -37,12 +37,15 @@ final class StateDownload {
 
   static final int PERIOD_TICKS = 50;
 
-  /** The number of peers that are asked for their outline after a slow period. */
+  /**
+   * The number of peers that are asked for their outline (their list of the tree's chunks) after a
+   * period of slow progress.
+   */
   private static final int ASKED_AT_ONCE = 4;
 
   /**
-   * After this many ticks with one outline, slow peers are asked again, because the other peers may
-   * not have the tree at all.
+   * The number of ticks after which peers that were dropped for being slow are asked again, because
+   * the other peers may not have the tree at all.
    */
   private static final int FORGIVEN_TICKS = 6 * PERIOD_TICKS;
 
@@ -54,7 +57,8 @@ final class StateDownload {
   private final Set<PeerConnection> askedForAnother = new HashSet<>();
 
   /**
-   * The peers that have the current outline. {@link #slow} holds those whose outline was replaced.
+   * The peers that sent the outline (list of chunks) that is being downloaded. Peers whose outline
+   * was abandoned are in {@link #slow}.
    */
   private final Set<PublicKey> agreeing = new HashSet<>();
 
@@ -98,7 +102,8 @@ final class StateDownload {
   }
 
   /**
-   * Asks further peers for their outline. No peer is asked twice before all others have been asked.
+   * Asks more peers for their outline (their list of the tree's chunks). No peer is asked twice
+   * before all others have been asked.
    */
   private void askForAnother(Collection<PeerConnection> peers) {
     List<PeerConnection> others =
@@ -144,15 +149,19 @@ final class StateDownload {
     requests.forget(connection);
   }
 
-  /** Returns the outline once all of its chunks are stored. */
+  /**
+   * Returns the tree's outline (its list of chunks) if all of these chunks are stored, and
+   * otherwise empty.
+   */
   Optional<StateOutline> complete() {
     return outline.filter(all -> requests.complete());
   }
 
   /**
-   * Returns the reason if a stored chunk does not match a part. Only parts that this download has
-   * verified are skipped. Comparing hashes is not enough, because a forged tree can use the same
-   * hash at two positions.
+   * Checks a chunk that is already on disk against the part of the tree that it should hold, and
+   * returns the reason if they do not match. The check is skipped only if this download has already
+   * verified that part. Equal hashes are not enough, because a forged tree can use the same hash at
+   * two positions.
    */
   Optional<Rejection> mismatch(StatePart part, StateChunk stored) {
     return !proven.contains(part)

@@ -35,7 +35,8 @@ public record ApprovedUpgrades(
   }
 
   /**
-   * Returns a copy in which this validator has left the source chain, so no action is due there.
+   * Returns a copy that records that this validator has left the source chain, so that its
+   * certificate is no longer due.
    */
   public ApprovedUpgrades leave(GenesisPairId source) {
     return new ApprovedUpgrades(approved, held, with(left, source));
@@ -51,7 +52,10 @@ public record ApprovedUpgrades(
     return held.stream().filter(c -> approved.contains(c.proposal())).toList();
   }
 
-  /** Returns the certificates that this validator must act on, one per approved proposal. */
+  /**
+   * Returns the certificates of approved upgrades that this validator voted Yes on and has not
+   * acted on yet, one per proposal.
+   */
   public List<UpgradeCertificate> due(Optional<PublicKey> self) {
     List<UpgradeCertificate> due = new ArrayList<>();
     Set<Hash> done = new LinkedHashSet<>();

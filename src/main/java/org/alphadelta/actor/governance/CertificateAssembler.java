@@ -38,7 +38,7 @@ public final class CertificateAssembler
 
   public sealed interface Command permits Opened, Left, Ratifier.Approved, Private {}
 
-  /** The chains of this pair are open on this machine. */
+  /** The node has opened this chain pair, so its blocks can be read. */
   public record Opened(GenesisPairId pair, ActorRef<ChainPair.Command> chains) implements Command {}
 
   /**
@@ -58,7 +58,10 @@ public final class CertificateAssembler
 
   private record Again(Hash proposal) implements Private {}
 
-  /** Each upgrade adds one chain pair, and each pair approves at most one upgrade. */
+  /**
+   * The maximum number of chain pairs that are tracked. Each upgrade adds one pair, and each pair
+   * approves at most one upgrade.
+   */
   private static final int MAX_PAIRS = 16;
 
   private static final Duration AGAIN = Duration.ofMillis(500);
@@ -142,8 +145,8 @@ public final class CertificateAssembler
   }
 
   /**
-   * Handles an approval. It is repeated with every block, so it can be ignored until the pair is
-   * open.
+   * Starts assembling the certificate of an approved proposal. An approval for a chain pair that is
+   * not open yet is ignored, because it is repeated with every block.
    */
   private void approved(GenesisPairId source, Hash proposal) {
     approvals = approvals.approve(proposal);
@@ -183,8 +186,8 @@ public final class CertificateAssembler
   }
 
   /**
-   * Converts the store's reply. The store announces a new certificate only once, so every reply is
-   * also searched for it.
+   * Converts the genesis store's reply to a message for this actor. The store announces a new
+   * certificate only once, so each reply is also searched for the proposal's certificate.
    */
   private static Private answer(Hash proposal, Optional<ServedGenesis> served) {
     List<UpgradeCertificate> held = served.map(ServedGenesis::certificates).orElse(List.of());

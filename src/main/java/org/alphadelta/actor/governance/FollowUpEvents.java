@@ -44,7 +44,10 @@ final class FollowUpEvents {
     this.log = log;
   }
 
-  /** Forgets earlier failures, because a new parameter file has arrived. */
+  /**
+   * Clears the list of proposals whose genesis could not be built, so that they are retried. Call
+   * this when a new parameter file has arrived.
+   */
   void tryAgain() {
     unbuildable = Set.of();
   }

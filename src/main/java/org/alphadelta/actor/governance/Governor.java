@@ -62,8 +62,8 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private record YesDue() implements Command {}
 
   /**
-   * A Yes vote that waits for its parameter files. {@code unpinned} is the reply if a newer vote
-   * replaces it.
+   * A Yes vote that waits for the proposal's parameter files. {@code unpinned} is the refusal that
+   * the operator gets if a newer vote replaces this one.
    */
   private record EarlyYes(Cast cast, Rejection unpinned) {}
 
@@ -94,7 +94,10 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private final ActorRef<Command> selfRef;
   private Optional<EarlyYes> early = Optional.empty();
 
-  /** Each upgrade adds a chain. Evicting an old chain is harmless, because it no longer changes. */
+  /**
+   * The maximum number of Alpha chains that are tracked. Each upgrade adds one. Evicting an old
+   * chain is harmless, because it no longer changes.
+   */
   private static final int MAX_CHAINS = 16;
 
   /**

@@ -42,7 +42,10 @@ final class GovernorDuties {
     this.parameters = parameters;
   }
 
-  /** Sends a journaled vote of the operator, who gets the mempool's reply. */
+  /**
+   * Submits the operator's vote as a transaction, after it has been journaled. The mempool replies
+   * to the operator.
+   */
   void sendVote(Observe chain, Governor.Cast cast) {
     Payload vote = new Payload.CastVote(cast.proposal(), cast.ballot());
     sent.sent(vote, chain.snapshot().height());

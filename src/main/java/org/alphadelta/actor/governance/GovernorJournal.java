@@ -16,8 +16,9 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 
 /**
- * Adds snapshots to the journal stream {@code governor}. This is the only stream that other
- * validators' actions can grow without limit. The other streams are always replayed in full.
+ * The base class of the governor actor, which adds snapshots to its journal stream. Only this
+ * stream needs snapshots, because other validators' proposals and votes can make it grow without
+ * limit.
  *
  * @param <C> the command type
  */

@@ -12,12 +12,15 @@ import java.util.function.Consumer;
 import org.alphadelta.core.MonotonicClock;
 
 /**
- * A lease in the validator's database for Akka's split-brain resolver. When two machines lose
- * contact, the machine that gets the lease stays in the cluster. The lease expires by itself and is
+ * A lease (a lock that expires) in the validator's database, for Akka's split-brain resolver. When
+ * two machines lose contact, the machine that gets the lease stays in the cluster. The lease is
  * unrelated to the seat (the right to sign).
  */
 public final class DatabaseLease extends Lease {
-  /** Passes the database connection to the lease, which Akka creates through reflection. */
+  /**
+   * Gives a {@link DatabaseLease} access to the database. This goes through the actor system's
+   * setup, because Akka creates the lease by reflection.
+   */
   static final class Access extends Setup {
     private final MachinePort machine;
 
@@ -48,8 +51,8 @@ public final class DatabaseLease extends Lease {
   }
 
   /**
-   * Acquires the lease. {@code lost} is never called, because the resolver releases the lease long
-   * before it expires.
+   * Acquires the database lock for Akka's split-brain resolver. {@code lost} is never called,
+   * because the resolver releases the lock long before it expires.
    */
   @Override
   public CompletionStage<Boolean> acquire(Consumer<Optional<Throwable>> lost) {

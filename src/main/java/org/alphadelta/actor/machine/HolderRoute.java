@@ -30,13 +30,19 @@ public final class HolderRoute implements ValidatorPort {
   private volatile Optional<Holder> holder = Optional.empty();
   private volatile Optional<ValidatorPort> signing = Optional.empty();
 
-  /** Records that this machine now signs. Returns the target for local commands. */
+  /**
+   * Records that this machine now signs. Returns the port that executes the operator's commands on
+   * this machine.
+   */
   public ValidatorPort signs(ValidatorPort node) {
     signing = Optional.of(node);
     return node;
   }
 
-  /** Records that this machine no longer signs. Returns the target for local commands. */
+  /**
+   * Records that this machine no longer signs. Returns the port that forwards the operator's
+   * commands to the signing machine.
+   */
   public ValidatorPort follows() {
     signing = Optional.empty();
     return this;

@@ -25,17 +25,21 @@ public interface MachinePort {
   /** Sets this machine's entry in the database's list. */
   void list(Listed self);
 
-  /** Compares the other machines' current views with this machine's view. */
+  /**
+   * Compares the other machines' reports with this machine's own, to detect that they use different
+   * database servers.
+   */
   void compare(List<MachineView> others);
 
   /**
-   * Requests that the seat move to {@code machine}, unless {@code epoch} is outdated. Blocks, and
-   * does not report failures.
+   * Requests that the seat (the right to sign) move to {@code machine}, unless {@code epoch} is
+   * outdated. Blocks, and does not report failures.
    */
   void move(long epoch, String machine);
 
   /**
-   * Acquires or renews a lease that is free, expired or already held by {@code owner}. Blocks.
+   * Acquires or renews a lease, a named lock in the database that expires. It succeeds if the lease
+   * is free, expired or already held by {@code owner}. Blocks.
    *
    * @param time the duration by the database's clock; zero releases the lease
    * @return false if another owner holds the lease or the database does not respond

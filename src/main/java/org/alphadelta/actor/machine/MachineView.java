@@ -22,8 +22,9 @@ public record MachineView(
   }
 
   /**
-   * Returns whether this machine is in contact with more than twice as many validators as the seat
-   * holder. The margin prevents a minority of peers from moving the seat by going silent.
+   * Returns whether this machine is in contact with more than twice as many validators as the
+   * machine that signs. The margin prevents a minority of peers from forcing a failover by going
+   * silent.
    */
   boolean outdoes(MachineView holder) {
     return server.equals(holder.server)

@@ -41,7 +41,10 @@ public final class Membership implements AutoCloseable {
 
   private static final Duration ENDING = Duration.ofSeconds(10);
 
-  /** The lease is tested about once a minute, so that a fault shows before a network partition. */
+  /**
+   * The number of polls (about a minute) between tests of the split-brain resolver's database lock.
+   * The tests reveal a fault before a network partition makes the lock necessary.
+   */
   private static final int POLLS_BETWEEN_TRIALS = 120;
 
   private final MembershipSettings settings;

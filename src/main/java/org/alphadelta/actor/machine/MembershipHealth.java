@@ -15,13 +15,14 @@ final class MembershipHealth {
   static final int POLLS_FRESH = 6;
 
   /**
-   * The number of polls after which machines missing from the roster must be in another cluster.
+   * The number of polls after which a machine that the database lists, but the coordinator does
+   * not, is assumed to be in a separate cluster.
    */
   static final int POLLS_APART = 20;
 
   /**
-   * The number of polls without a reply before giving up. This is twice the time that the
-   * split-brain resolver and a new coordinator need.
+   * The number of polls without a reply from the coordinator after which the actor system is
+   * replaced. This is twice the time that the split-brain resolver and a new coordinator need.
    */
   static final int POLLS_UNANSWERED = 60;
 

@@ -44,7 +44,8 @@ public record MembershipSettings(
   public record Dns(String name, List<ListenAddress> servers) implements Discovery {}
 
   /**
-   * Returns whether the split-brain resolver needs a lease, because two machines have no majority.
+   * Returns whether the split-brain resolver must break ties with a lock in the database. This is
+   * needed with two machines, because neither is a majority alone.
    */
   boolean needsLease() {
     return machines == 2;

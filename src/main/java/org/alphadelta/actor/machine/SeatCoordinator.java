@@ -25,7 +25,10 @@ public final class SeatCoordinator {
   /** The time after which a report expires. */
   static final Duration FRESH = Duration.ofSeconds(2);
 
-  /** The time that a new seat holder gets to connect to its peers. */
+  /**
+   * The time that a machine gets to connect to its peers after it starts signing, before it can be
+   * replaced for poor connectivity.
+   */
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private record Received(Report report, long atMillis) {}
@@ -37,7 +40,10 @@ public final class SeatCoordinator {
   private final Map<String, Received> received = new TreeMap<>();
   private Optional<Outdone> outdone = Optional.empty();
 
-  /** Creates the actor, which blocks while it moves the seat. */
+  /**
+   * Creates the actor. It blocks on the database while it moves the seat (the right to sign) to
+   * another machine.
+   */
   static Behavior<Report> create(MachinePort machine, MonotonicClock clock) {
     return Behaviors.setup(
         context -> Behaviors.receiveMessage(new SeatCoordinator(machine, clock)::onReport));

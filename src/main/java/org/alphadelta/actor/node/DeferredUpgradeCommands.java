@@ -13,11 +13,14 @@ import org.alphadelta.core.chain.GenesisPairId;
  * Queues the upgrade actor's instructions that the node cannot carry out yet.
  *
  * <p>A new chain may start only after the node has started its first chain pair. In addition, a
- * validator that leaves a chain must first persist its terminal mark (the height above which it
- * never signs). Until then no new chain starts and no other build takes over.
+ * validator that leaves a chain must first persist the last height at which it may sign there.
+ * Until then no new chain starts and no other build takes over.
  */
 final class DeferredUpgradeCommands {
-  /** An upgrade needs two instructions per chain pair, so a longer queue indicates a bug. */
+  /**
+   * The maximum number of queued instructions. An upgrade needs only two per chain pair, so a
+   * longer queue indicates a bug.
+   */
   static final int MAX_WAITING = 16;
 
   private final List<UpgradeProtocol.Notification> waiting = new ArrayList<>();
@@ -25,13 +28,17 @@ final class DeferredUpgradeCommands {
   private final Set<GenesisPairId> leaving = new LinkedHashSet<>();
 
   /**
-   * Records that this validator is leaving a chain pair and its terminal mark is not durable yet.
+   * Records that this validator is leaving a chain pair, but has not yet persisted the last height
+   * at which it may sign there.
    */
   void leaves(GenesisPairId source) {
     leaving.add(source);
   }
 
-  /** Records that the terminal mark of a chain pair is durable. */
+  /**
+   * Records that this validator has persisted the last height at which it may sign on a chain pair
+   * that it is leaving.
+   */
   void marked(GenesisPairId source) {
     leaving.remove(source);
   }

@@ -106,12 +106,13 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   }
 
   /**
-   * How long the node keeps serving the source chains before it exits for a handover. If all
-   * validators leave, a validator that is slightly behind has no other source for the last blocks.
+   * How long the node keeps serving the source chains before it exits to let the mainnet build take
+   * over. If all validators leave, a validator that is slightly behind has no other source for the
+   * last blocks.
    */
   private static final Duration HANDOVER_DELAY = Duration.ofSeconds(5);
 
-  /** The shorter delay for a node that has no connected or configured peers. */
+  /** Replaces {@link #HANDOVER_DELAY} on a node that has no connected or configured peers. */
   private static final Duration HANDOVER_DELAY_WITHOUT_PEERS = Duration.ofSeconds(1);
 
   private final NodeSetup setup;

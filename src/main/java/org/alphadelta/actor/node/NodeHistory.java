@@ -21,8 +21,8 @@ record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates
   /**
    * The journaled facts about a signing state.
    *
-   * @param raised the height to which an operator has raised it
-   * @param lastHeight its terminal mark, above which it never signs
+   * @param raised the height up to which an operator has forbidden signing
+   * @param lastHeight the last height at which the key may sign, if it has left the chain
    */
   record Known(long raised, Optional<Long> lastHeight) {
     static final Known NEW = new Known(0, Optional.empty());

@@ -9,7 +9,7 @@ import org.alphadelta.journal.LinkChain;
  *
  * @param configuration the hash of all configuration keys and values
  * @param recovered descriptions of incomplete writes that were discarded after a crash
- * @param before the last links of the previous journal, if a new journal replaces it
+ * @param before the last record hashes of the previous journal, if a new journal replaces it
  * @param seat the state of the seat (the right to sign), for a clustered validator
  */
 public record NodeStart(

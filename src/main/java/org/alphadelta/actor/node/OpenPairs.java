@@ -48,7 +48,10 @@ final class OpenPairs {
     return Optional.ofNullable(pairs.get(id)).map(OpenPair::ref);
   }
 
-  /** Returns the current pair if it matches the name, or else the newest pair that matches. */
+  /**
+   * Returns the actor of the chain pair that {@code name} selects. If several pairs match, the
+   * current pair is preferred, and then the newest.
+   */
   Optional<ActorRef<ChainPair.Command>> named(PairName name) {
     return current.flatMap(
         now ->
@@ -60,7 +63,10 @@ final class OpenPairs {
                     .map(OpenPair::ref));
   }
 
-  /** Returns the pair that contains this chain, unless this validator has left it. */
+  /**
+   * Returns the actor of the chain pair that contains this chain, unless this validator has left
+   * that pair.
+   */
   Optional<ActorRef<ChainPair.Command>> workingOn(ChainId chain) {
     return pairs.values().stream()
         .filter(h -> !h.closed() && h.id().hash(chain.kind()).equals(chain.genesis()))

@@ -65,7 +65,10 @@ final class PairLauncher {
     }
   }
 
-  /** Updates the start gate, and starts the chains once the gate is open. */
+  /**
+   * Records that a condition for starting the chains has changed, and starts them once all
+   * conditions in {@link StartGate} hold.
+   */
   void update(UnaryOperator<StartGate> change) {
     gate = change.apply(gate);
     if (gate.isOpen() && pairs.current().isEmpty()) {
@@ -117,8 +120,9 @@ final class PairLauncher {
   }
 
   /**
-   * Opens a later generation that upgrade certificates prove. It becomes the current chain pair,
-   * unless this validator's own upgrade is already further. The earlier pair stays open.
+   * Opens the chain pair of a later generation, which upgrade certificates have proved. It becomes
+   * the current pair, unless this validator's own upgrade has already started the same or a later
+   * generation. The earlier pair stays open.
    */
   private void follow(GenesisFetcher.Verified later) {
     GenesisPairId id = later.pair().id();

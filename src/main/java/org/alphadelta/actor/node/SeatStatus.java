@@ -21,12 +21,15 @@ public record SeatStatus(
     int machines,
     long answerMillis,
     Optional<String> trouble) {
-  /** Returns whether this machine holds the seat and can sign. */
+  /** Returns whether this machine holds the seat (the right to sign) and can sign. */
   public boolean held() {
     return trouble.isEmpty() && holder.filter(machine::equals).isPresent();
   }
 
-  /** Returns whether some machine holds the seat and can sign. */
+  /**
+   * Returns whether any of the validator's machines holds the seat (the right to sign) and can
+   * sign.
+   */
   public boolean inOrder() {
     return trouble.isEmpty() && holder.isPresent();
   }

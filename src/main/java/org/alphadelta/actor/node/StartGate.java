@@ -35,9 +35,9 @@ record StartGate(
     }
 
     /**
-     * Returns whether the home's current-chain pointer may keep pointing at {@code to}. It may
-     * point at a later pair only if this validator's own upgrade could have moved it there,
-     * directly or by way of upgrade certificates.
+     * Returns whether the file {@code chains/current} may keep naming the chain pair {@code to}. It
+     * may name a later pair than the one to run only if this validator's own upgrade could have led
+     * to that pair, directly or through upgrade certificates.
      */
     boolean keepsPointer(GenesisPairId to, Optional<PublicKey> self) {
       boolean swaps = upgraded || self.filter(pair.committee()::contains).isPresent();
@@ -45,7 +45,10 @@ record StartGate(
     }
   }
 
-  /** Returns the initial gate. A build without upgrade code does not wait for the upgrade actor. */
+  /**
+   * Returns the initial state, in which no start condition is met. A build without upgrade code
+   * does not wait for the upgrade actor.
+   */
   static StartGate closed(boolean withUpgrade) {
     return new StartGate(false, false, !withUpgrade, Optional.empty(), Optional.empty());
   }
@@ -58,7 +61,10 @@ record StartGate(
     return new StartGate(governor, true, upgrade, upgraded, verified);
   }
 
-  /** Records the upgrade actor's recovery. {@code current} is the pair that it started, if any. */
+  /**
+   * Records that the upgrade actor has replayed its journal. {@code current} is the chain pair that
+   * an upgrade has started, if any.
+   */
   StartGate upgradeRecovered(Optional<GenesisPairId> current) {
     return new StartGate(governor, ratifier, true, current, verified);
   }
@@ -96,7 +102,10 @@ record StartGate(
         .orElse(List.of());
   }
 
-  /** Returns the pair's predecessors, newest first. Pairs that were only prepared are left out. */
+  /**
+   * Returns the chain pairs from which upgrades led to {@code pair}, newest first. Targets of
+   * upgrades that were prepared but never activated are left out.
+   */
   private static List<GenesisPair> predecessors(GenesisPair pair, List<GenesisPair> home) {
     List<GenesisPair> line = new ArrayList<>();
     Optional<Hash> before = pair.alpha().header().predecessor();

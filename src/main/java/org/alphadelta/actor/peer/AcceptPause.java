@@ -56,7 +56,10 @@ final class AcceptPause {
     }
   }
 
-  /** One eighth of the descriptors, and at least {@link #MIN_RESERVED}, is reserved. */
+  /**
+   * One eighth of the file descriptors, and at least {@link #MIN_RESERVED}, is not available to
+   * inbound connections.
+   */
   private static final int RESERVED_DIVISOR = 8;
 
   private static final int MIN_RESERVED = 32;

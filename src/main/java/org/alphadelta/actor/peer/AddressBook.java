@@ -109,7 +109,10 @@ final class AddressBook {
     return List.copyOf(own.values());
   }
 
-  /** Returns the endpoints that would be stored if their signatures are valid. */
+  /**
+   * Returns the gossiped endpoints that are worth verifying, because they would be stored if their
+   * signatures are valid.
+   */
   List<SignedEndpoint> newEndpoints(List<SignedEndpoint> gossiped, Object sender, long nowMillis) {
     return gossiped.stream().filter(endpoint -> isNew(endpoint, sender, nowMillis)).toList();
   }

@@ -27,8 +27,9 @@ record AddressGossip(AddressBook book, SignatureChecks checks) {
       PeerConnection.Received message, SignatureChecks.Checked<SignedEndpoint> endpoints) {}
 
   /**
-   * Handles a peer's message. Endpoints that are known, belong to another network or do not fit are
-   * dropped without a signature check. {@code then} receives the rest on another thread.
+   * Verifies the endpoints in a peer's message and passes the result to {@code then} on another
+   * thread. Endpoints are dropped without a signature check if they are known, belong to another
+   * network or exceed the address book's capacity.
    */
   void received(PeerConnection.Received message, long nowMillis, Consumer<Checked> then) {
     PeerConnection from = message.connection();

@@ -10,7 +10,10 @@ import org.alphadelta.actor.BoundedMap;
 final class Bans {
   static final long MILLIS = Duration.ofMinutes(1).toMillis();
 
-  /** The maximum number of bans. Fewer handshakes than this fit into one ban period. */
+  /**
+   * The maximum number of banned hosts. It exceeds the number of handshakes that are possible
+   * during one ban period.
+   */
   private static final int MAX = 4_096;
 
   private final BoundedMap<CostAccount, Long> untilMillis = new BoundedMap<>(MAX);

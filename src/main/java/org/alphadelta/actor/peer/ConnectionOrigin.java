@@ -11,7 +11,10 @@ sealed interface ConnectionOrigin {
   /** Returns the remote address, for logs and status. */
   String address();
 
-  /** Returns the account that is charged while the peer is untrusted. */
+  /**
+   * Returns the account to which this connection's CPU and memory use is charged while the peer is
+   * untrusted.
+   */
   CostAccount account();
 
   Side side();
@@ -33,7 +36,10 @@ sealed interface ConnectionOrigin {
       return Side.LISTENER;
     }
 
-    /** Returns a placeholder, because the dialer's hello determines the connection's purpose. */
+    /**
+     * Returns a placeholder. On an inbound connection the remote peer's hello message says which
+     * chain pair or genesis it wants.
+     */
     @Override
     public Wanted wanted(Pins pins) {
       return new Wanted.Unknown(pins.network(), pins.generation());

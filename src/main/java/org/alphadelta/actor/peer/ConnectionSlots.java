@@ -12,12 +12,12 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 
 /**
- * Decides which connections keep a slot after a handshake. The caller closes the evicted
- * connections. The rules are:
+ * Limits the number of peer connections by deciding which ones keep a connection slot after a
+ * handshake. The caller closes the evicted connections. The rules are:
  *
  * <ul>
  *   <li>If two nodes have two connections, both nodes keep the same one.
- *   <li>Committee members and pinned peers may evict untrusted peers.
+ *   <li>Committee members and pinned (configured) peers may evict untrusted peers.
  *   <li>Some slots are reserved for joiners, which are nodes that still need the genesis.
  *   <li>An IP range or subnet may use only a fraction of the slots.
  *   <li>When all slots are taken, the oldest untrusted connection is evicted after a grace period,
@@ -29,9 +29,9 @@ import org.alphadelta.wire.Scope;
  */
 record ConnectionSlots(PublicKey self, int limit) {
   /**
-   * The number of machines per validator that get a slot even when all slots are taken. A validator
-   * key can authenticate any number of nodes, so without this limit one member could take every
-   * slot.
+   * The number of nodes per validator that may connect even when the connection limit is reached. A
+   * validator key can authenticate any number of nodes, so without this limit one member could take
+   * every connection slot.
    */
   static final int RESERVED_PER_VALIDATOR = 3;
 
@@ -40,17 +40,17 @@ record ConnectionSlots(PublicKey self, int limit) {
 
   static final long JOINER_STAY_MILLIS = 20_000;
 
-  /** One eighth of the slots is reserved for joiners. */
+  /** One eighth of the connection slots is reserved for nodes that still need the genesis. */
   private static final int JOINERS_PART = 8;
 
-  /** Untrusted peers from one IP range get at most a quarter of the slots. */
+  /** Untrusted peers from one IP range get at most a quarter of the connection slots. */
   private static final int RANGE_PART = 4;
 
-  /** Untrusted peers from one subnet get at most half of the slots. */
+  /** Untrusted peers from one subnet get at most half of the connection slots. */
   private static final int NETWORK_PART = 2;
 
   /**
-   * A connection that holds or requests a slot.
+   * An established connection that counts, or is about to count, towards the connection limit.
    *
    * @param range the IP range whose quota it uses; empty for outbound connections and for hosts of
    *     configured peers, pinned governors and members
@@ -77,9 +77,9 @@ record ConnectionSlots(PublicKey self, int limit) {
   /**
    * The decision on a new connection.
    *
-   * @param stays whether the new connection gets a slot
-   * @param evictions the connections to close, in order, including the new connection if it gets no
-   *     slot
+   * @param stays whether the new connection is kept
+   * @param evictions the connections to close, in order, including the new connection if it is not
+   *     kept
    */
   record Allocation(boolean stays, List<Eviction> evictions) {
     Allocation {
@@ -88,7 +88,8 @@ record ConnectionSlots(PublicKey self, int limit) {
   }
 
   /**
-   * Allocates a slot to a new connection. {@code newcomer.sinceMillis} must be the current time.
+   * Decides whether a new connection is kept, and which connections must be closed. {@code
+   * newcomer.sinceMillis} must be the current time.
    */
   Allocation allocate(Slot newcomer, Collection<Slot> present) {
     List<Eviction> evictions = new ArrayList<>();
@@ -162,8 +163,8 @@ record ConnectionSlots(PublicKey self, int limit) {
   }
 
   /**
-   * Returns whether a slot is free for the newcomer. Outbound connections may use the joiners'
-   * slots, because they may lead to this node's only honest peer.
+   * Returns whether a connection slot is free for the new connection. Outbound connections may use
+   * the slots reserved for joining nodes, because they may lead to this node's only honest peer.
    */
   private boolean hasFree(Slot newcomer, List<Slot> others) {
     return others.size() < limit

@@ -62,13 +62,14 @@ final class FrameReceiver {
   }
 
   /**
-   * Returns whether a frame is waiting for memory. No more bytes may be fed in until it has some.
+   * Returns whether a frame is waiting for a memory reservation. The caller must not pass more
+   * bytes until it is granted.
    */
   boolean waits() {
     return reserved.filter(lease -> !lease.isHeld()).isPresent();
   }
 
-  /** Hands over the memory lease of the last frame. The caller must release it. */
+  /** Removes and returns the memory reservation of the last frame. The caller must release it. */
   Optional<PeerMemory.Lease> takeLease() {
     Optional<PeerMemory.Lease> taken = reserved;
     reserved = Optional.empty();

@@ -14,8 +14,8 @@ import org.alphadelta.wire.PeerClass;
  */
 final class FrameWriter {
   /**
-   * The number of frames is limited too, because each queued frame has about 150 bytes of overhead
-   * and a pong has only 6 bytes.
+   * The maximum number of frames queued for an untrusted peer. A limit in bytes is not enough,
+   * because a pong has only 6 bytes but takes about 150 bytes in the queue.
    */
   static final int MAX_UNTRUSTED_FRAMES = 512;
 
@@ -93,7 +93,7 @@ final class FrameWriter {
     leases.clear();
   }
 
-  /** Writes the next piece if the socket is writable. */
+  /** Writes the next bytes from the send queue if the socket is writable. */
   void flush() {
     if (!socket.isWritable()) {
       return;

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A queue that is served round-robin on two levels: over the groups of {@link CostAccount}s, and
- * over the holders within each group.
+ * A queue that is served round-robin on two levels: over groups (such as subnets), and over the
+ * holders within each group (such as IP ranges). Each item's {@link CostAccount} names both.
  */
 public final class GroupedQueue<T> {
   private final Map<Object, Map<Object, Deque<T>>> groups = new LinkedHashMap<>();
@@ -43,7 +43,10 @@ public final class GroupedQueue<T> {
     return first(first(groups).getValue()).getValue().getFirst();
   }
 
-  /** Removes the next item, round-robin over groups and then over their holders. */
+  /**
+   * Removes the next item, round-robin over groups (such as subnets) and then over the accounts in
+   * each group.
+   */
   public T remove() {
     Map.Entry<Object, Map<Object, Deque<T>>> group = first(groups);
     Map.Entry<Object, Deque<T>> holder = first(group.getValue());
@@ -73,8 +76,8 @@ public final class GroupedQueue<T> {
   }
 
   /**
-   * Removes the newest item of the largest holder in the largest group. Ties go to the candidate
-   * that is last in the queue.
+   * Removes the newest item of the account with the most items, in the group with the most items.
+   * Ties go to the candidate that is last in the queue.
    */
   T removeFromLargest() {
     Map.Entry<Object, Map<Object, Deque<T>>> group =

@@ -17,7 +17,10 @@ import org.alphadelta.wire.PeerClass;
  * @param <P> a connection whose handshake has started
  */
 final class Handshakes<C, P> {
-  /** The maximum number of concurrent handshakes, for untrusted hosts and for known hosts each. */
+  /**
+   * The maximum number of concurrent handshakes. It applies separately to untrusted hosts and to
+   * known hosts.
+   */
   static final int MAX_PER_KIND = 32;
 
   static final int MAX = 2 * MAX_PER_KIND;

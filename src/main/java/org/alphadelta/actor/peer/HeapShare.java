@@ -8,10 +8,13 @@ import org.alphadelta.wire.Limits;
  * allowance. Half of the rest is for members and pinned peers, and half is for untrusted peers.
  */
 public record HeapShare(long heapBytes, int percent, int maxPeers) {
-  /** The allowance for a connection's small frames, whether being read, unhandled or queued. */
+  /**
+   * The memory in bytes that each connection may use for small frames that are being read, waiting
+   * to be handled or queued for sending.
+   */
   static final int CONNECTION_BYTES = 256 * 1024;
 
-  /** The allowance for a connection that is still in its handshake. */
+  /** The memory in bytes that a connection may use during its handshake. */
   static final int HANDSHAKE_BYTES = 64 * 1024;
 
   private static final long LARGEST_FRAME =
@@ -20,7 +23,10 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
 
   private static final int MIB = 1024 * 1024;
 
-  /** Returns the size of each half, in bytes. */
+  /**
+   * Returns the size in bytes of each of the two shared memory pools, one for untrusted peers and
+   * one for all other peers.
+   */
   long part() {
     return (heapBytes * percent / 100 - connections()) / 2;
   }

@@ -15,8 +15,8 @@ import org.alphadelta.wire.PeerClass;
  */
 final class KnownHosts {
   /**
-   * The maximum number of unadvertised hosts per validator. It equals the validator's reserved
-   * slots.
+   * The maximum number of hosts per validator that are learned from its connections instead of its
+   * advertised address. It equals the number of connection slots reserved for a validator.
    */
   static final int MAX_PER_VALIDATOR = ConnectionSlots.RESERVED_PER_VALIDATOR;
 

@@ -33,7 +33,7 @@ final class MessageRouter {
   private final Deque<Arrived> waiting = new ArrayDeque<>();
   private Optional<List<Recipient<?>>> recipients = Optional.empty();
 
-  /** The memory for the response to the first held-back request. */
+  /** The memory reserved for the response to the first waiting request. */
   private Optional<PeerMemory.Lease> reserved = Optional.empty();
 
   /**

@@ -38,7 +38,10 @@ final class PeerMemory {
   /** How long a slow peer may hold memory while other peers are waiting for it. */
   static final long GRACE_MILLIS = 2_000;
 
-  /** A granted or pending memory reservation. Releasing it more than once has no effect. */
+  /**
+   * A granted or pending reservation of memory for one large frame or response. Releasing it more
+   * than once has no effect.
+   */
   final class Lease {
     private final Part part;
     private final CostOwner holder;
@@ -105,8 +108,8 @@ final class PeerMemory {
   }
 
   /**
-   * Counts a finished response until the peer has read it. This never waits, because the memory was
-   * reserved when the request arrived.
+   * Charges a response that is already built to the peer's memory until the peer has read it. This
+   * never waits, because the memory was reserved when the request arrived.
    */
   synchronized Lease ofAnswer(CostOwner holder, long bytes) {
     Lease lease = new Lease(holder, bytes, () -> {});
@@ -115,7 +118,7 @@ final class PeerMemory {
     return lease;
   }
 
-  /** Grants the lease now, or queues it and runs its callback when it is granted. */
+  /** Grants a memory reservation now, or queues it and runs its callback when it is granted. */
   private synchronized Lease ask(Lease lease, boolean awaitsPeer) {
     if (lease.bytes > limit) {
       throw new IllegalStateException(
@@ -162,7 +165,10 @@ final class PeerMemory {
     served.forEach(next -> next.then.run());
   }
 
-  /** Grants queued leases round-robin, as long as the next lease fits. */
+  /**
+   * Grants queued memory reservations round-robin, as long as the pool has enough free memory for
+   * the next one.
+   */
   private List<Lease> serve(Part part) {
     List<Lease> served = new ArrayList<>();
     GroupedQueue<Lease> queue = waiting(part);
@@ -177,7 +183,8 @@ final class PeerMemory {
   }
 
   /**
-   * Returns the connection to close for blocking other peers: the slow peer with the largest lease.
+   * Returns the connection to close because it holds memory that other peers are waiting for. This
+   * is the slow peer with the largest reservation.
    */
   synchronized Optional<ActorRef<Peer.Command>> slowest() {
     long now = clock.millis();

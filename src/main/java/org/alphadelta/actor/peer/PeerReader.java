@@ -36,8 +36,8 @@ final class PeerReader {
   }
 
   /**
-   * A long frame is charged in instalments of this size, because one large charge would delay all
-   * untrusted peers.
+   * The CPU cost of a long frame is charged each time this many bytes have arrived. A single large
+   * charge would delay all untrusted peers, because they share one budget.
    */
   private static final int INSTALMENT_BYTES = 16 * 1024;
 
@@ -53,8 +53,8 @@ final class PeerReader {
   private boolean stopped;
 
   /**
-   * Received bytes that are not charged yet. Untrusted inbound peers pay for all bytes, even if
-   * they never complete a frame.
+   * The received bytes whose CPU cost has not been charged to the peer yet. Untrusted inbound peers
+   * are charged for all bytes, even if they never complete a frame.
    */
   private long unpaidBytes;
 
@@ -85,8 +85,9 @@ final class PeerReader {
   }
 
   /**
-   * Sets the recipients of messages. Any earlier CPU debt of the peer applies first, or it could
-   * send one expensive message for free on each reconnection.
+   * Sets the recipients of messages and starts routing. Reading first pauses for any CPU time that
+   * the peer still owes from earlier connections, or it could send one expensive message for free
+   * on each reconnection.
    */
   void route(List<Recipient<?>> recipients) {
     router.open(recipients);

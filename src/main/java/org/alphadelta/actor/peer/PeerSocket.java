@@ -38,7 +38,7 @@ final class PeerSocket {
   /** Decrypted bytes. No more are delivered until {@link #askForMore} is called. */
   record Received(ByteString bytes) implements Event {}
 
-  /** The previous piece has been written, and the socket can take the next piece. */
+  /** The bytes of the previous write have been sent, and the socket can take more. */
   record Writable() implements Event {}
 
   /**
@@ -98,7 +98,7 @@ final class PeerSocket {
     return identified && !writing && !closed;
   }
 
-  /** Accepts a piece, which the next {@link #advance} writes. */
+  /** Queues bytes, which the next call of {@link #advance} writes to the socket. */
   void write(ByteString piece) {
     open.orElseThrow().tls().write(piece);
     writing = true;
@@ -116,7 +116,7 @@ final class PeerSocket {
     wake();
   }
 
-  /** Writes one piece and reads one buffer, as far as that is possible without blocking. */
+  /** Writes the queued bytes and reads one buffer, as far as that is possible without blocking. */
   List<Event> advance() {
     wakePending.set(false);
     List<Event> events = new ArrayList<>();

@@ -61,7 +61,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   public record ServeGenesis(Recipient<?> store, Consumer<List<UpgradeCertificate>> refusals)
       implements Command {}
 
-  /** Sets the current chain pair, which is named when a peer of another chain is refused. */
+  /**
+   * Sets the chain pair that this node runs. When the node refuses a peer of another chain, the
+   * refusal names this pair.
+   */
   public record Run(GenesisPairId current) implements Command {}
 
   /** Sets the upgrade certificates that are attached when a peer of another chain is refused. */
@@ -248,7 +251,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         .established(connection.peer())
         .ifPresent(attempt -> book.found(attempt.address(), connection.nodeKey()));
     book.classify(connection);
-    if (hosts.learn(connection, now())) { // it must reconnect to get the members' thread
+    if (hosts.learn(connection, now())) { // It must reconnect to be served on the thread for
+      // committee members.
       connection.close(GoodbyeReason.PLACE_NEEDED, "reconnect to be served as a committee member");
       return;
     }

@@ -49,7 +49,7 @@ final class RemotePeer {
     return origin.side() == Side.LISTENER && peerClass() == PeerClass.STRANGER;
   }
 
-  /** Returns the payer for this connection's resource use. */
+  /** Returns the owner of the budget to which this connection's CPU and memory use is charged. */
   CostOwner holder() {
     PeerClass current = peerClass();
     CostAccount account =

@@ -55,8 +55,8 @@ final class SendQueue {
   }
 
   /**
-   * Removes the next piece, taking the most urgent lanes first. The piece is empty if nothing is
-   * queued.
+   * Removes the bytes for the next socket write, taking the highest-priority frames first. The
+   * result has no bytes if nothing is queued.
    */
   Piece take() {
     ByteString bytes = ByteString.emptyByteString();

@@ -93,8 +93,9 @@ final class ServedPairs {
   }
 
   /**
-   * Visits the pairs for which this node dials peers. A closed pair is included until its successor
-   * runs, because a blocked upgrade may need a parameter file from a peer.
+   * Visits the chain pairs for which this node dials peers. A pair that the validator has left is
+   * included until its successor runs, because a blocked upgrade may need a parameter file from a
+   * peer.
    */
   void forEachDialed(BiConsumer<GenesisPairId, Peers.Serve> action) {
     served.forEach(

@@ -36,8 +36,8 @@ final class TlsChannel {
   }
 
   /**
-   * The size of a padded key update or alert. Such short records are charged by {@link TlsRecords}
-   * instead.
+   * The size in bytes of a padded TLS key update or alert. Records this short do not count towards
+   * {@link #MAX_CONTROL_BYTES}, because {@link TlsRecords} charges their CPU cost.
    */
   private static final int SHORT_RECORD_BYTES = 64;
 
@@ -51,7 +51,7 @@ final class TlsChannel {
   private final SocketChannel channel;
   private final SSLEngine engine;
 
-  /** Between calls, the buffers are flipped for reading. */
+  /** The encrypted input. Like the other buffers, it is flipped for reading between calls. */
   private final ByteBuffer in;
 
   private final ByteBuffer out;

@@ -13,8 +13,8 @@ import org.alphadelta.wire.Cost;
  */
 final class TlsRecords {
   /**
-   * The number of records that are charged together. An honest peer seldom reaches it, and the
-   * amount of uncharged work stays small.
+   * The number of TLS records whose CPU cost is charged to the peer at once. An honest peer seldom
+   * reaches it, and the amount of uncharged work stays small.
    */
   static final int PAID_TOGETHER = 64;
 

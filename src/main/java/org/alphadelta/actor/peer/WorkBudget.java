@@ -17,7 +17,10 @@ import org.alphadelta.wire.PeerClass;
  * accounts share their class's budget equally, so a single peer cannot starve its class.
  */
 final class WorkBudget {
-  /** The maximum credit that an idle account or class can accumulate. */
+  /**
+   * The maximum unused CPU time, in nanoseconds, that an idle account or peer class can save up for
+   * a burst.
+   */
   static final long BURST_NANOS = Duration.ofMillis(250).toNanos();
 
   private static final int WHOLE = 1_000;
@@ -52,7 +55,7 @@ final class WorkBudget {
     return Duration.ofNanos(Math.max(0, owed));
   }
 
-  /** The debt of one peer class as a whole, and of each account in it. */
+  /** The CPU time used by one peer class as a whole, and by each account in that class. */
   private static final class Spending {
     private final Map<CostAccount, TimeDebt> accounts = new HashMap<>();
     private final TimeDebt all;
@@ -61,7 +64,10 @@ final class WorkBudget {
       all = new TimeDebt(BURST_NANOS, now);
     }
 
-    /** Charges the account and its class. The account stays in debt as long as its class does. */
+    /**
+     * Charges CPU time to an account and to its peer class. The account must wait at least until
+     * the class is within its budget again.
+     */
     long shared(CostAccount holder, long slice, long now) {
       TimeDebt own = of(holder, now);
       long owed = own.charge(slice * sharers(holder, now), now);
@@ -75,8 +81,8 @@ final class WorkBudget {
     }
 
     /**
-     * Returns the divisor of this account's share: the number of busy groups times the number of
-     * busy accounts in its own group.
+     * Returns the number by which the class's CPU budget is divided to get this account's share. It
+     * is the number of busy groups times the number of busy accounts in this account's group.
      */
     private long sharers(CostAccount holder, long now) {
       Set<Object> groups = new HashSet<>(Set.of(holder.group()));

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * during HANDLING.
  */
 final class ClientConnection extends SocketChannelEndPoint {
-  /** Reading this many bytes costs as much of the reading share as one request. */
+  /** The number of bytes read that count as one request against the client's rate limit. */
   static final int BYTES_PER_CHARGE = 1024;
 
   /** How long a connection that is about to end stays open so that the client gets the response. */
@@ -133,7 +133,10 @@ final class ClientConnection extends SocketChannelEndPoint {
     enter(isOutputShutdown() ? Phase.CLOSING : Phase.IDLE);
   }
 
-  /** Reads from the socket within the client's share. Blocking is cheap on a virtual thread. */
+  /**
+   * Reads from the socket, first waiting if the client has exceeded its rate limit. Blocking is
+   * cheap on a virtual thread.
+   */
   @Override
   public int fill(ByteBuffer buffer) throws IOException {
     for (; unchargedBytes >= BYTES_PER_CHARGE; unchargedBytes -= BYTES_PER_CHARGE) {
@@ -205,7 +208,10 @@ final class ClientConnection extends SocketChannelEndPoint {
     }
   }
 
-  /** Runs work that is interrupted if the connection closes, so that it leaves every queue. */
+  /**
+   * Runs work that is interrupted if the connection closes, so that a closed connection does not
+   * keep waiting in any queue.
+   */
   private void interruptibly(Work work) throws IOException {
     Thread outer;
     synchronized (lock) {

@@ -13,16 +13,21 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.TimeDebt;
 
 /**
- * Limits all remote clients together to a fraction of the time. One client is served at a time,
- * followed by a delay in proportion to the time it took. Waiting clients are served round-robin,
- * first by network and then by address. Clients on 127.0.0.1 or ::1 never wait. This class is
- * thread-safe.
+ * Limits the fraction of time that the node spends serving remote HTTP clients. One client is
+ * served at a time, followed by a delay in proportion to the time it took. Waiting clients are
+ * served round-robin, first by subnet and then by address. Clients on 127.0.0.1 or ::1 never wait.
+ * This class is thread-safe.
  */
 final class ClientTimeShare {
-  /** The minimum charge for a request, which covers reading from and writing to the socket. */
+  /**
+   * The minimum time charged for a request, in nanoseconds. It covers reading from and writing to
+   * the socket.
+   */
   static final long LEAST_NANOS = 125_000;
 
-  /** The maximum credit that an idle port accumulates. */
+  /**
+   * The maximum unused time, in nanoseconds, that an idle port can save up for a burst of requests.
+   */
   static final long BURST_NANOS = Duration.ofMillis(250).toNanos();
 
   /**
@@ -46,7 +51,7 @@ final class ClientTimeShare {
   private final TimeDebt debt;
   private long nextNanos;
 
-  /** Creates a share of {@code 1 / part} of the time. */
+  /** Creates a limiter that gives remote clients {@code 1 / part} of the time. */
   ClientTimeShare(int part, MonotonicClock clock) {
     this.part = part;
     this.clock = clock;

@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.alphadelta.actor.peer.AddressRange;
 
 /**
- * Chooses the connection to close when a new client finds no free slot. A new client is always
- * admitted, so holding connections open cannot lock others out. The victim belongs to the new
- * client's address if that address is at its limit, and otherwise to the address with the most
+ * Chooses the connection to close when a new client would exceed a connection limit. A new client
+ * is always admitted, so holding connections open cannot lock others out. The victim belongs to the
+ * new client's address if that address is at its limit, and otherwise to the address with the most
  * connections.
  *
  * @param total the maximum number of connections to one port
@@ -53,7 +53,9 @@ public record ConnectionEviction(int total, int perAddress) {
     return new ConnectionEviction(most, Math.min(perAddress, most));
   }
 
-  /** Returns the connection to evict for a new client, or empty if a slot is free. */
+  /**
+   * Returns the connection to close for a new client, or empty if no connection limit is reached.
+   */
   <C> Optional<C> victim(Map<C, Slot> taken, AddressRange newcomer) {
     Map<AddressRange, Integer> counts = new HashMap<>();
     taken.values().forEach(slot -> counts.merge(slot.from(), 1, Integer::sum));
@@ -68,8 +70,8 @@ public record ConnectionEviction(int total, int perAddress) {
   }
 
   /**
-   * Returns the connection to evict among those that have awaited their client since before {@code
-   * nanos}.
+   * Returns the connection to close among those that have been waiting for their client to send or
+   * read since before the time {@code nanos}.
    */
   static <C> Optional<C> waitingSince(Map<C, Slot> taken, long nanos) {
     return taken.entrySet().stream()
@@ -86,8 +88,8 @@ public record ConnectionEviction(int total, int perAddress) {
   }
 
   /**
-   * The eviction order. The oldest idle connection goes first, but the newest queued request does,
-   * because older requests are about to be served.
+   * The order in which connections are closed. Among idle connections the oldest goes first. Among
+   * queued requests the newest goes first, because older ones are about to be served.
    */
   private static final Comparator<Slot> ORDER =
       Comparator.comparing(Slot::isTrusted)

@@ -12,7 +12,10 @@ import java.time.Duration;
  * @param write the time to read a response, plus one second for every {@code bytesPerSecond} bytes
  */
 record Deadlines(Duration idle, Duration head, Duration body, Duration write, int bytesPerSecond) {
-  /** The idle time is long because common clients reuse a connection after 30 s or more. */
+  /**
+   * The default deadlines. The idle time is long because common clients reuse a connection after 30
+   * s or more.
+   */
   static final Deadlines STANDARD =
       new Deadlines(
           Duration.ofSeconds(60),

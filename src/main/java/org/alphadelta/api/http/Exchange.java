@@ -37,7 +37,10 @@ final class Exchange {
   /** An unwanted body is discarded up to this size. A longer body ends the connection. */
   private static final long MAX_DISCARDED_BYTES = 4 << 20;
 
-  /** The JDK copies each write to native memory, so a large response is written in slices. */
+  /**
+   * The maximum number of bytes per write. A large response is written in slices, because the JDK
+   * copies each write to native memory.
+   */
   private static final int SLICE_BYTES = 64 * 1024;
 
   private static final MonotonicClock CLOCK = MonotonicClock.system();

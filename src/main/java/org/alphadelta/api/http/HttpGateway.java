@@ -31,7 +31,7 @@ public final class HttpGateway {
   /** The maximum number of pending requests with a body per address. */
   static final int MOST_SUBMITTED = 50;
 
-  /** Remote clients together may use an eighth of the time for having their requests read. */
+  /** Reading the requests of all remote clients together may take at most an eighth of the time. */
   static final int READING_PART = 8;
 
   private static final int VITAL_PART = 16;
@@ -68,7 +68,10 @@ public final class HttpGateway {
     this.gate = gate;
   }
 
-  /** Blocks until the client's share allows one more request, or one more kilobyte, to be read. */
+  /**
+   * Blocks until the rate limit allows one more request, or one more kilobyte, to be read from this
+   * client.
+   */
   void awaitReading(InetAddress client) throws InterruptedIOException {
     reading.take(client).close();
   }

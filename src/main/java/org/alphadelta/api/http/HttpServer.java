@@ -50,7 +50,10 @@ public final class HttpServer implements AutoCloseable {
         });
   }
 
-  /** The connection slots bound the number of threads, so the pool needs no limit of its own. */
+  /**
+   * Creates the Jetty server. Its thread pool needs no limit, because the connection limit bounds
+   * the number of threads.
+   */
   private static Server newJetty() {
     return new Server(
         new VirtualThreadPool(0), new ScheduledExecutorScheduler("http-deadlines", true), null);
@@ -97,7 +100,7 @@ public final class HttpServer implements AutoCloseable {
     return address.port();
   }
 
-  /** Returns the number of connections that hold a slot. */
+  /** Returns the number of open connections that count towards the connection limit. */
   int connections() {
     return connector.slots().size();
   }

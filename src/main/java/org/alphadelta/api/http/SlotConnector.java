@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts every new connection, and evicts an existing one when the slots are full. Jetty's own
- * connection limit stops accepting instead, which would let one client lock out all others.
+ * Accepts every new connection, and closes an existing one when the connection limit is reached.
+ * Jetty's own connection limit stops accepting instead, which would let one client lock out all
+ * others.
  */
 final class SlotConnector extends ServerConnector {
   private static final Logger LOGGER = LoggerFactory.getLogger(SlotConnector.class);
@@ -74,8 +75,9 @@ final class SlotConnector extends ServerConnector {
   }
 
   /**
-   * Accepts one connection and waits until it has a slot. Jetty opens connections on other threads,
-   * so a flood could otherwise use up descriptors faster than eviction frees them.
+   * Accepts one connection and waits until it is counted against the connection limit. Jetty opens
+   * connections on other threads, so a flood could otherwise use up file descriptors faster than
+   * eviction frees them.
    */
   @Override
   public void accept(int acceptorId) throws IOException {
@@ -136,8 +138,8 @@ final class SlotConnector extends ServerConnector {
   }
 
   /**
-   * Frees the spare descriptor or that of a silent client, so that a new client waits only about a
-   * second.
+   * Handles a failed accept by freeing a file descriptor. It closes the spare descriptor or a
+   * silent client's connection, so that a new client waits only about a second.
    */
   @Override
   protected boolean handleAcceptFailure(Throwable failure) {

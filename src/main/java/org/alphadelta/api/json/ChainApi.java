@@ -52,7 +52,10 @@ public interface ChainApi {
 
   record MemberJson(Address address, PublicKey key, Role role) {}
 
-  /** A validator set. {@code tolerates} is described at {@link #tolerance}. */
+  /**
+   * A validator set. {@code tolerates} is the number of Byzantine validators that it tolerates, or
+   * "none".
+   */
   record CommitteeJson(Hash hash, int size, String tolerates, List<MemberJson> members) {
     public static CommitteeJson of(NetworkId network, Committee committee) {
       List<MemberJson> members =
@@ -68,7 +71,10 @@ public interface ChainApi {
   record CommitteeAtJson(
       ChainIdJson chain, long height, @JsonUnwrapped CommitteeJson committee, Bytes canonical) {}
 
-  /** A block header. Only Delta blocks have an anchor, which names an Alpha block. */
+  /**
+   * A block header. Only Delta blocks have an {@code anchor}, the final Alpha block that they
+   * reference.
+   */
   record HeaderJson(
       ChainIdJson chain,
       long height,

@@ -27,7 +27,10 @@ import org.alphadelta.genesis.UpgradeCertificate;
 
 /** Genesis blocks, and the governors' attestations and upgrade certificates that vouch for them. */
 public interface GenesisApi {
-  /** The genesis hashes of an Alpha and a Delta chain. {@code name} is their data directory. */
+  /**
+   * The genesis hashes of an Alpha and a Delta chain. {@code name} is the name of their data
+   * directory.
+   */
   record PairJson(NetworkId network, int generation, Hash alpha, Hash delta, String name) {
     public static PairJson of(GenesisPairId id) {
       return new PairJson(id.network(), id.generation(), id.alpha(), id.delta(), id.directory());
@@ -139,7 +142,9 @@ public interface GenesisApi {
 
   record GovernorJson(Address address, PublicKey key, boolean attested) {}
 
-  /** The attestations and upgrade certificates that a joining node needs to trust a pair. */
+  /**
+   * The attestations and upgrade certificates that a joining node needs to trust a genesis pair.
+   */
   record GenesisCertificateJson(
       PairJson pair, List<AttestationJson> attestations, List<UpgradeCertificateJson> upgrades) {}
 

@@ -30,7 +30,10 @@ public interface GovernanceApi {
   /** All proposals in Alpha's state at {@code height}. */
   record ProposalsJson(long height, List<ProposalJson> proposals) {}
 
-  /** A proposal with its vote counts. The keys of the terms follow on the same level. */
+  /**
+   * A proposal with its vote counts. The fields of its terms appear directly in the same JSON
+   * object.
+   */
   record ProposalJson(
       Hash proposalId,
       ProposalStatus status,

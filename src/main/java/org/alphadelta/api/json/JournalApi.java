@@ -16,7 +16,7 @@ public interface JournalApi {
   /** A page of events. Request the following page with {@code ?from=next}. */
   record EventsJson(String stream, long next, List<EventJson> events) {}
 
-  /** A page of canonically encoded records, for clients that verify the hash links. */
+  /** A page of canonically encoded journal records, for clients that verify the hash chain. */
   record RecordsJson(String stream, long next, List<Bytes> records) {}
 
   /**
@@ -40,6 +40,9 @@ public interface JournalApi {
 
   record StreamStatesJson(List<StreamStateJson> streams) {}
 
-  /** The latest record of a stream, and the hash of the state after that record. */
+  /**
+   * The sequence number and hash ({@code link}) of a stream's latest record, and the hash of the
+   * actor's state after that record.
+   */
   record StreamStateJson(String stream, long sequence, Hash link, Hash stateHash) {}
 }

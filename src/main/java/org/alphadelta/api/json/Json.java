@@ -72,7 +72,10 @@ public final class Json {
   @JsonFormat(shape = JsonFormat.Shape.NUMBER)
   public @interface Numeric {}
 
-  /** The input is not JSON or does not fit the record. The message never quotes the input. */
+  /**
+   * Thrown if the input is not JSON or does not match the expected record type. The message never
+   * quotes the input.
+   */
   public static final class MalformedException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
     private final String field;

@@ -15,7 +15,8 @@ import org.alphadelta.core.Hash;
 /** Entries of the chain state and their Merkle proofs. */
 public interface StateApi {
   /**
-   * One key of a mapping at one height. Read it with {@link Json#readEntry}.
+   * One entry of the chain state at one height, identified by program, mapping and key. Read it
+   * with {@link Json#readEntry}.
    *
    * @param value empty only if a proof was requested and the key has no value
    */

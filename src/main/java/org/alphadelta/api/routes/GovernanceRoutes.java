@@ -149,7 +149,10 @@ public record GovernanceRoutes(NodeClient client) {
     return seen;
   }
 
-  /** Returns the voters: Alpha's genesis committee, even after validators left in an upgrade. */
+  /**
+   * Returns the validators that may vote on proposals. This is always Alpha's genesis committee,
+   * even after validators have left in an upgrade.
+   */
   private static Committee electorate(LedgerView view) {
     return view.genesis().parameters().committee();
   }

@@ -47,7 +47,10 @@ final class Health {
         open.isEmpty() ? "not open" : "open at height " + open.get(0).height());
   }
 
-  /** Fails if the chain of the current pair is stalled. A chain with no block due is healthy. */
+  /**
+   * Returns the readiness condition for one chain, which fails if the chain is stalled. A chain
+   * with no block due is healthy.
+   */
   private static ConditionJson progress(NodeStatus status, ChainKind kind) {
     Optional<ChainProgress> stalled =
         status.chains().stream()
@@ -60,7 +63,10 @@ final class Health {
         stalled.map(c -> c.liveness().sentence(status.network())).orElse("ok"));
   }
 
-  /** Fails while an upgrade is blocked, so that the operator notices before it activates. */
+  /**
+   * Returns the readiness condition that fails while an upgrade is blocked, so that the operator
+   * notices before activation.
+   */
   private static ConditionJson upgrade(NodeStatus status) {
     Optional<String> blocked = status.upgrade().flatMap(NodeStatus.UpgradeProgress::blocked);
     return new ConditionJson(

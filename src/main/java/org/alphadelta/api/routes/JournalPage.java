@@ -9,7 +9,7 @@ import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.journal.JournalRecord;
 
-/** A page of records of one journal stream. The hash links between them are not verified. */
+/** A page of records of one journal stream. The record hashes are not verified. */
 record JournalPage(String stream, long from, List<JournalRecord> records) {
   private static final int DEFAULT_RECORDS = 100;
 
@@ -50,7 +50,7 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
         .thenApply(records -> new JournalPage(stream, from, bounded(records)));
   }
 
-  /** Returns the leading records that fit the byte limit, and always the first record. */
+  /** Returns as many leading records as stay within {@link #MAX_BYTES}, but at least one. */
   static List<JournalRecord> bounded(List<JournalRecord> records) {
     long bytes = 0;
     int count = 0;

@@ -85,7 +85,10 @@ final class JsonSchemas {
     return builder.collectDefinitions("components/schemas");
   }
 
-  /** Drops the suffix "Json". The enum {@code Ballot} needs another name than its record. */
+  /**
+   * Returns a type's schema name, which is its class name without the suffix "Json". The enum
+   * {@code Ballot} gets a different name, because it would clash with {@code BallotJson}.
+   */
   private static String name(Class<?> type) {
     return type == Ballot.class ? "BallotChoice" : type.getSimpleName().replace("Json", "");
   }

@@ -88,7 +88,10 @@ public final class NodeClient {
         .withHint("GET /v1/node/status lists the node's chains.");
   }
 
-  /** Returns the pair named by {@code {network}} or {@code ?network=}, and {@code ?generation=}. */
+  /**
+   * Returns the chain pair that a request selects. The network comes from the path or from {@code
+   * ?network=}, and the generation from {@code ?generation=}.
+   */
   private PairName pair(Call call) {
     Optional<Integer> generation =
         call.text(GENERATION)

@@ -56,11 +56,11 @@ public record CertifiedHeader(Header claimed, CommitCertificate certificate) {
   }
 
   /**
-   * Returns whether {@code last}, a header certified by the genesis committee, names {@code
-   * remaining} as the next committee, and {@code later} is a later block of that committee.
+   * Returns whether the genesis committee passed the chain on to the committee {@code remaining}.
+   * This holds if its certified header {@code last} names {@code remaining} as the next committee,
+   * and {@code later} is a later block of that committee.
    *
-   * <p>A chain has at most one approved upgrade. Its committee therefore changes only once: after
-   * the activation height on Alpha, and after the closing block on Delta.
+   * <p>A chain has at most one approved upgrade, so its committee changes only once.
    */
   public static boolean handsOver(Header last, Committee remaining, Header later) {
     return last.height() < later.height()

@@ -79,8 +79,8 @@ public final class GenesisViews {
   }
 
   /**
-   * Returns the pair that the home runs, or else the pair in its genesis cache. Reading a damaged
-   * cache moves it to quarantine.
+   * Returns the genesis pair that the home runs, or else the pair in its genesis cache. Reading a
+   * damaged cache moves it to quarantine.
    */
   private static Optional<GenesisPair> held(HomeLayout layout, Pins pins) throws IOException {
     Disk disk = new FileDisk();

@@ -13,15 +13,18 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Detects missing records and broken hash links while a command reads a journal. Exports and node
- * responses have no checksums that would reveal such damage.
+ * Detects missing records and breaks in the hash chain while a command reads a journal. Exports and
+ * node responses have no checksums that would reveal such damage.
  */
 final class CheckedRecords extends ObservedRecords {
   private static final int MAX_FAULTS = 200;
 
   private final Set<String> faults = new LinkedHashSet<>();
 
-  /** The last record read from each stream, to check the link of the next record across pages. */
+  /**
+   * The last record read from each stream, so that the hash chain can be checked across page
+   * boundaries.
+   */
   private final Map<String, JournalRecord> last = new HashMap<>();
 
   CheckedRecords(RecordSource source) {

@@ -34,8 +34,8 @@ import org.alphadelta.store.disk.HomeLayout;
 /**
  * A journal that a command has opened for reading.
  *
- * @param findings problems found in the journal's files or in its anchor, the separate record of
- *     its newest links
+ * @param findings problems found in the journal's files or in its anchor, the separate file with
+ *     its newest record hashes
  * @param home the home that stores the journal; empty for an export, a remote node or a database
  * @param running whether the records come from a running node or a database
  */
@@ -135,8 +135,8 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
   }
 
   /**
-   * Opens the journal through the admin port. The anchor is read first, so that it cannot be ahead
-   * of the records.
+   * Opens a running node's journal through the admin port. The anchor file (the newest record
+   * hashes) is read first, so that it cannot be ahead of the records.
    */
   private static Journal ofRunning(Home home, HomeLayout layout) throws IOException {
     AnchorFindings.Comparison anchor = AnchorFindings.begin(layout);
@@ -145,8 +145,8 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
   }
 
   /**
-   * Handles a home without a journal. If the anchor lists records, the journal was lost and is
-   * reported as damaged.
+   * Handles a home without a journal. If the anchor file in {@code signing/} shows that there were
+   * records, the journal was lost and is reported as damaged.
    */
   private static Journal ofNothing(Home home, HomeLayout layout, StoppedJournal.Missing missing) {
     RecordSource nothing = RecordSource.of(List.of());

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 final class JournalRepairCommands {
   private JournalRepairCommands() {}
 
-  /** The newest link of a stream in JSON output. */
+  /** The sequence number and hash of a stream's newest record, in JSON output. */
   record Link(String stream, long sequence, Hash link) {}
 
   private static List<Link> json(List<LinkChain> links) {

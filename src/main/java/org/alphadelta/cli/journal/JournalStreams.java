@@ -7,7 +7,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.inspect.read.StreamSummary;
 import picocli.CommandLine.Command;
 
-/** {@code adn journal streams}: lists the streams with their length and newest hash link. */
+/** {@code adn journal streams}: lists the streams with their length and newest record hash. */
 @Command(
     name = "streams",
     description = "List the streams of the journal.",

@@ -105,8 +105,8 @@ final class JournalVerify extends ContextCommand {
   }
 
   /**
-   * Checks the home of one machine of a clustered validator. It uses the home's follower files,
-   * because the local copies of the signing state may be out of date.
+   * Checks the home of one machine of a clustered validator. It checks the files that the machine
+   * uses while it is not signing, because the local copies of the signing state may be out of date.
    */
   private static List<Finding> ofMachine(Home machine) {
     HomeLayout own = HomeFiles.layout(machine).follower();

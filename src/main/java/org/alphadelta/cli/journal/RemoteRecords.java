@@ -29,7 +29,10 @@ public record RemoteRecords(NodeHttpClient node, String path, Page page, List<St
     streams = streams.stream().sorted().toList();
   }
 
-  /** Returns the streams that the node serves to everybody. Hash links are not verified. */
+  /**
+   * Returns the streams that the node serves on its public port. The record hashes are not
+   * verified.
+   */
   public static RecordSource ofPublicPort(NodeHttpClient node) {
     return of(node, "/v1/journal/streams", RemoteRecords::events);
   }

@@ -18,7 +18,7 @@ import org.alphadelta.journal.JournalRecord;
 
 /**
  * Reads journal streams from a running node, a stopped node's files or a database. It does not
- * verify hash links.
+ * verify the record hashes.
  */
 sealed interface SwapJournal {
   /** Returns all records of a stream, or an empty list if the stream does not exist. */
