@@ -26,7 +26,8 @@ public final class NodeTls {
   private static final String[] SIGNATURE_SCHEMES = {"ed25519"};
 
   /**
-   * Only one group is offered, because a client generates a key for each group on every connection.
+   * The TLS key exchange groups. Only one is offered, because a client generates a key for each
+   * group on every connection.
    */
   private static final String[] NAMED_GROUPS = {"x25519"};
 

@@ -36,12 +36,15 @@ final class Pkcs8Encryption {
   static final int ITERATIONS = 80_000;
 
   /**
-   * The count for a generated passphrase, whose 256 random bits need no stretching. It is the
-   * minimum of RFC 8018, 4.2.
+   * The PBKDF2 iteration count for a generated passphrase, whose 256 random bits need no
+   * stretching. It is the minimum of RFC 8018, 4.2.
    */
   static final int ITERATIONS_UNGUESSABLE = 1_000;
 
-  /** Higher counts are rejected, so that a key file cannot delay a start for minutes. */
+  /**
+   * The maximum accepted PBKDF2 iteration count, so that a key file cannot delay a start for
+   * minutes.
+   */
   static final int MAX_ITERATIONS = 5_000_000;
 
   private static final int SALT_LENGTH = 16;

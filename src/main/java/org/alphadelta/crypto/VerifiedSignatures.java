@@ -27,7 +27,10 @@ public final class VerifiedSignatures implements SignatureVerifier {
   /** The number of entries per generation, enough for three full blocks (about 4 MB). */
   public static final int GENERATION = 32_768;
 
-  /** Smaller batches are not worth waking other threads for. */
+  /**
+   * The minimum batch size for verifying in parallel. Smaller batches are not worth waking other
+   * threads for.
+   */
   private static final int MANY = 8;
 
   private final SignatureVerifier verifier;

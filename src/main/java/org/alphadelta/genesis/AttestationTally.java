@@ -197,7 +197,10 @@ public final class AttestationTally {
     return counting;
   }
 
-  /** Lets the verifier check, as a batch, the attestations that could count. */
+  /**
+   * Passes the attestations that could count to the verifier in advance, so that it can verify
+   * their signatures as a batch.
+   */
   void expect(List<SignedAttestation> attestations, SignatureVerifier verifier) {
     verifier.expect(attestations.stream().filter(this::isNews).toList(), SignedAttestation::verify);
   }

@@ -39,8 +39,8 @@ public final class ChunkRequests<P, K> {
   private static final int MAX_FETCHING = 16;
 
   /**
-   * The number of peers asked at once while none has delivered. It grows after timeouts, up to the
-   * maximum below.
+   * The initial number of peers that are asked at once until one delivers a chunk. The number grows
+   * after timeouts.
    */
   private static final int FIRST_WIDTH = 8;
 

@@ -11,7 +11,9 @@ final class ChunkSource<K> {
   /** The maximum number of pending requests to a peer that has already delivered. */
   private static final int PIPELINE = 4;
 
-  /** A peer's timeout doubles each time it expires, up to this many times. */
+  /**
+   * The maximum number of times that a peer's timeout is doubled. It doubles each time it expires.
+   */
   private static final int MOST_DOUBLINGS = 5;
 
   /** A peer that delivers a chunk within this many ticks always counts as fast. */

@@ -43,8 +43,8 @@ public record DoubleAttestation(SignedAttestation first, SignedAttestation secon
   }
 
   /**
-   * Returns whether two pairs have the same network and generation, so that a governor may attest
-   * only one of them.
+   * Returns whether two genesis pairs have the same network and generation, so that a governor may
+   * attest only one of them.
    */
   public static boolean sameSlot(GenesisPairId one, GenesisPairId other) {
     return one.network() == other.network() && one.generation() == other.generation();

@@ -48,8 +48,8 @@ public record FollowRule(
 
   private boolean leaves(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
     boolean stays = validator.filter(upgrade.stayers()::contains).isPresent();
-    // A validator that signed on the source chain must run the upgrade itself, so that its
-    // terminal marks are durable before it signs on the target chain.
+    // A validator that signed on the source chain must run the upgrade itself, so that it is
+    // durably barred from signing there before it signs on the target chain.
     boolean isLed =
         validator.filter(upgrade.committee()::contains).isPresent()
             && works.test(UpgradeCertificates.source(upgrade));

@@ -42,7 +42,7 @@ public final class GenesisGenerator {
     return generate(expectKind(parameters, ChainKind.ALPHA), predecessor, Optional.empty());
   }
 
-  /** Generates Delta's genesis, anchored at Alpha's genesis. */
+  /** Generates Delta's genesis, which refers to Alpha's genesis by its hash. */
   public static Genesis delta(
       GenesisParameters parameters, Optional<Hash> predecessor, Hash alphaGenesis) {
     return generate(

@@ -13,7 +13,10 @@ import org.alphadelta.core.codec.Field;
  * verifies that they belong together.
  */
 public record GenesisPair(Genesis alpha, Genesis delta) implements Canonical {
-  /** The pair is limited only by the maximum array size, because each genesis has its own limit. */
+  /**
+   * The size limit of an encoded genesis pair. It is just the maximum array size, because each
+   * genesis has its own limit.
+   */
   public static final int MAX_BYTES = Integer.MAX_VALUE;
 
   public static final Codec<GenesisPair> CODEC =

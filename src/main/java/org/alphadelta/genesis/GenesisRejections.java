@@ -37,14 +37,18 @@ final class GenesisRejections {
   }
 
   /**
-   * Rejects a second, different pair for a network and generation. The node stops and keeps both.
+   * Rejects a second, different genesis pair for a network and generation. The node stops and keeps
+   * both.
    */
   static Rejection otherPairAccepted(GenesisPairId is, GenesisPairId accepted) {
     return Rejection.of(
         "genesis-contradiction", is.toString(), accepted + ", which this node accepted earlier");
   }
 
-  /** Rejects a pair that differs from the target of this generation's upgrade certificate. */
+  /**
+   * Rejects a genesis pair that differs from the target named in this generation's upgrade
+   * certificate.
+   */
   static Rejection notCertified(GenesisPairId is, GenesisPairId certified) {
     return Rejection.of(
         "genesis-not-certified",

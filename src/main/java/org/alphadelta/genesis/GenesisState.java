@@ -149,7 +149,10 @@ public final class GenesisState {
             GenesisRejections.conflicting(new DoubleAttestation(before, signed)));
   }
 
-  /** Returns one event for each newly caught governor, network and generation. */
+  /**
+   * Returns an event for each double attestation that is not journaled yet, at most one per
+   * governor, network and generation.
+   */
   private List<GenesisEvent> accuse(List<DoubleAttestation> found) {
     List<GenesisEvent> events = new ArrayList<>();
     GenesisState state = this;

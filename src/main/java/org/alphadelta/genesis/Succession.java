@@ -34,7 +34,9 @@ public sealed interface Succession {
       certificates = List.copyOf(certificates);
     }
 
-    /** Returns the target pair of the last certificate, or empty if there are no certificates. */
+    /**
+     * Returns the chain pair that the last upgrade created, or empty if there are no certificates.
+     */
     public Optional<GenesisPairId> newest() {
       return last().map(certificate -> UpgradeCertificates.successor(certificate.terms()));
     }
@@ -82,10 +84,10 @@ public sealed interface Succession {
   }
 
   /**
-   * Builds the longest verified series from unordered certificates, up to {@link #MAX_UPGRADES}.
-   * Certificates that do not fit anywhere are skipped.
+   * Builds the longest verified series of upgrades from unordered certificates, up to {@link
+   * #MAX_UPGRADES}. Certificates that do not continue the series are skipped.
    *
-   * @param source the pair of the pinned generation, if it is known
+   * @param source the genesis pair of the pinned generation, if it is known
    */
   static Succession longest(
       Pins pins,
@@ -119,8 +121,8 @@ public sealed interface Succession {
 
   /**
    * Orders certificates for a peer that runs {@code pair}, most useful first, because a message may
-   * fit only one. The upgrade from the peer's generation is first. The upgrade that led to that
-   * generation is second, because it may contradict the peer's. Later upgrades follow.
+   * have space for only one. The upgrade from the peer's generation is first. The upgrade that led
+   * to that generation is second, because it may contradict the peer's. Later upgrades follow.
    */
   static List<UpgradeCertificate> from(
       GenesisPairId pair, Collection<UpgradeCertificate> certificates) {
@@ -143,7 +145,10 @@ public sealed interface Succession {
     return from;
   }
 
-  /** Returns the governors of an upgrade's target committee, as pins for the target generation. */
+  /**
+   * Returns the governors of an upgrade's target committee, in the form of a pin file for the
+   * target generation.
+   */
   static Pins successors(ProposalTerms terms) {
     return new Pins(
         terms.targetNetwork(), terms.targetGeneration(), terms.successor().keys(Role.GOVERNOR));

@@ -158,7 +158,7 @@ public final class UpgradeCertificates {
     return Optional.empty();
   }
 
-  /** Returns the pair that approved the upgrade, as its governors attested it. */
+  /** Returns the id of the chain pair that approved the upgrade, as its governors attested it. */
   public static GenesisPairId source(UpgradeCertificate certificate) {
     return certificate.attestations().getFirst().attestation().pair();
   }
@@ -170,7 +170,7 @@ public final class UpgradeCertificates {
         Succession.successors(certificate.terms()));
   }
 
-  /** Returns the target pair that the terms name. */
+  /** Returns the id of the chain pair that an upgrade with these terms creates. */
   public static GenesisPairId successor(ProposalTerms terms) {
     return new GenesisPairId(
         terms.targetNetwork(),

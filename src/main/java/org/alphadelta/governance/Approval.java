@@ -37,8 +37,8 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
   /** One approval rule, with the number of validators needed and the number reached. */
   public record Rule(String name, long need, long have) implements Canonical {
     /**
-     * The {@code ok} field is redundant. It is encoded so that readers need not compare the
-     * numbers.
+     * The codec of a rule. It also writes an {@code ok} field, so that readers need not compare the
+     * two numbers.
      */
     public static final Codec<Rule> CODEC =
         Codec.of(

@@ -10,7 +10,8 @@ import org.alphadelta.core.codec.FieldType;
 
 /**
  * The tally of a proposal when it was closed: the size of the committee that voted, the number of
- * committed validators, and the result of each {@link Approval} rule.
+ * Yes voters that were in the target committee and ready, and the result of each {@link Approval}
+ * rule.
  */
 public record Decision(int committee, int committed, List<Approval.Rule> rules)
     implements Canonical {

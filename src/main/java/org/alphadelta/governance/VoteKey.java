@@ -8,7 +8,10 @@ public record VoteKey(Hash proposal, PublicKey voter) implements Comparable<Vote
 
   private static final PublicKey LOWEST = PublicKey.of(new byte[PublicKey.LENGTH]);
 
-  /** Returns the lowest key of a proposal, where its votes start in a sorted map. */
+  /**
+   * Returns the smallest possible key for a proposal. In a sorted map, the proposal's votes start
+   * at this key.
+   */
   static VoteKey first(Hash proposal) {
     return new VoteKey(proposal, LOWEST);
   }

@@ -52,8 +52,9 @@ final class AnchorRules {
   }
 
   /**
-   * Chooses the anchor for a new block: the newest executed Alpha block that the rules allow.
-   * Returns empty while Alpha has not reached the lowest allowed height.
+   * Chooses the Alpha block that a new Delta block refers to (its anchor): the newest executed
+   * Alpha block that the rules allow. Returns empty while Alpha has not reached the lowest allowed
+   * height.
    */
   static Optional<AlphaBlock> choose(ChainHead head, AlphaView alpha) {
     Anchor parent = head.anchor().orElseThrow();

@@ -9,7 +9,7 @@ import org.alphadelta.governance.GovernanceContext;
 
 /**
  * The context in which a block executes: its chain and parameters, its height and committee, and
- * for Delta the Alpha block that it is anchored at.
+ * for a Delta block the Alpha block that it refers to.
  */
 public record BlockContext(
     ChainId chain,

@@ -14,8 +14,8 @@ import org.alphadelta.core.chain.Header;
  */
 public interface BlockStore {
   /**
-   * A block sync response ends with the block that reaches this size, which bounds the memory used
-   * on both sides.
+   * The target size of a block sync response in bytes. A response ends with the block that reaches
+   * this size, which bounds the memory used on both sides.
    */
   int RESPONSE_BYTES = 256 * 1024;
 

@@ -22,9 +22,9 @@ import org.alphadelta.core.chain.Header;
  * @param hash the hash of the latest block, or of the genesis header
  * @param timeMillis the timestamp of the latest block, or 0 at the genesis
  * @param committee the committee of the next height; empty if the chain has concluded
- * @param anchor the anchor of the latest block; present only for Delta
- * @param split the last height of the source committee, once that block is final: the activation
- *     height on Alpha, or the height of the closing block on Delta
+ * @param anchor the Alpha block that the latest block refers to; present only for Delta
+ * @param split the height of the source committee's last block before an upgrade, once that block
+ *     is final; on Alpha this is the activation height
  */
 public record ChainHead(
     ChainOrigin origin,
@@ -128,7 +128,10 @@ public record ChainHead(
     return split.isPresent() && origin.founders().contains(key) && !committee.contains(key);
   }
 
-  /** Returns the context of the next block. For Delta, {@code alpha} is the block's anchor. */
+  /**
+   * Returns the context of the next block. For a Delta block, {@code alpha} is the Alpha block that
+   * it refers to.
+   */
   public BlockContext next(Optional<AlphaBlock> alpha) {
     return new BlockContext(
         chain(),

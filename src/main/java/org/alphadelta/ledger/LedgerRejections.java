@@ -155,7 +155,8 @@ public final class LedgerRejections {
   }
 
   /**
-   * Rejects an anchor above the activation height, until a block anchored exactly there is final.
+   * Rejects a Delta block that refers to an Alpha block above an upgrade's activation height. That
+   * is allowed only after a Delta block that refers to exactly the activation height is final.
    */
   static Rejection anchorPassesActivation(long anchor, long activation) {
     return Rejection.of(
@@ -166,7 +167,10 @@ public final class LedgerRejections {
             anchor, activation));
   }
 
-  /** Rejects a first Delta block that is anchored below {@code delta_min_alpha_blocks}. */
+  /**
+   * Rejects a first Delta block that refers to an Alpha height below {@code
+   * delta_min_alpha_blocks}.
+   */
   static Rejection belowGate(long anchor, long deltaMinAlphaBlocks) {
     return Rejection.of(
         "anchor-below-gate",

@@ -31,7 +31,8 @@ public sealed interface Payload extends Canonical {
    */
   record TransferPublic(PublicKey recipient, long amount, Bytes memo) implements Payload {
     /**
-     * The memo limit keeps a signed transfer at about 1 KiB, so that a full mempool stays small.
+     * The maximum memo size in bytes. It keeps a signed transfer at about 1 KiB, so that a full
+     * mempool stays small.
      */
     public static final int MAX_MEMO_BYTES = 896;
 

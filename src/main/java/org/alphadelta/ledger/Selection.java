@@ -9,7 +9,7 @@ import org.alphadelta.core.Rejection;
 
 /**
  * The transactions selected for a block, their execution result, and the rejected candidates by id.
- * Candidates that merely did not fit are not listed.
+ * Valid candidates that were left out because the block was full are not listed.
  */
 public record Selection(
     List<SignedTransaction> transactions, Executed executed, SortedMap<Hash, Rejection> refused) {

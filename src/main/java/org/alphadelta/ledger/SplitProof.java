@@ -62,9 +62,9 @@ public record SplitProof(
   }
 
   /**
-   * Returns whether a later state has the same governance data. Governance ends at the split, so
-   * this check keeps the remaining validators, possibly a single one, from forging votes or
-   * results.
+   * Returns whether the state with the tree roots {@code later} has the same governance data as
+   * this proof. Governance ends when an upgrade splits the committee, so this check keeps the
+   * remaining validators from forging votes or results.
    */
   boolean hasGovernanceOf(List<Hash> later) {
     return later.size() == trees.size()

@@ -90,8 +90,8 @@ public final class StoredAlphaView implements AlphaView {
   }
 
   /**
-   * Returns whether the first committee continues after this height. Headers below the store's
-   * initial snapshot are missing and count as true.
+   * Returns whether the genesis committee is still the committee at {@code height + 1}. It also
+   * returns true for heights below the store's initial snapshot, whose headers are missing.
    */
   private static boolean stays(Hash founders, BlockStore store, long height) {
     return store.header(height).map(Header::nextCommittee).orElse(founders).equals(founders);

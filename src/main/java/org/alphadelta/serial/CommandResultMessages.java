@@ -6,8 +6,8 @@ import org.alphadelta.serial.proto.CommandResultAccepted;
 import org.alphadelta.serial.proto.CommandResultRefused;
 
 /**
- * Codecs for command results, which the seat holder sends back to the machine that forwarded the
- * command.
+ * Codecs for command results, which a clustered validator's signing machine sends back to the
+ * machine that forwarded the command.
  */
 public final class CommandResultMessages {
   public static final List<MessageCodec<?, ?>> ALL =

@@ -11,8 +11,8 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Linked;
 
 /**
- * Serializes every journal event as the canonical bytes of its hash-linked record, under a single
- * manifest. The hash links are verified elsewhere, during replay and by the journal verifier.
+ * Serializes every journal event as the canonical bytes of its journal record, under a single Akka
+ * manifest. The record hashes are verified elsewhere, during replay and by the journal verifier.
  */
 public final class JournalSerializer extends SerializerWithStringManifest {
   private final EventCodecs codecs;

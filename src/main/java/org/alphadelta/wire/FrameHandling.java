@@ -80,7 +80,10 @@ enum FrameHandling {
   GENESIS_CHUNK_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(4), GENESIS_STORE),
   GENESIS_CHUNK(
       GENESIS, REST, answers(GENESIS_CHUNK_REQUEST, GENESIS_CHUNK_BYTES), NOTHING, GENESIS_SEARCH),
-  /** Expensive, because the whole parameter file is read and hashed for the response. */
+  /**
+   * A request for a parameter file. It is expensive, because the whole file is read and hashed for
+   * the response.
+   */
   PARAMETERS_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(50), GENESIS_STORE),
   PARAMETERS_RESPONSE(
       GENESIS,

@@ -7,8 +7,8 @@ import org.alphadelta.core.Rejection;
 
 /**
  * Splits a byte stream into frames, without decoding their content. Feed it the received bytes,
- * then call {@link #next} until it needs more. Each call takes the gate, because a frame can change
- * the connection's phase.
+ * then call {@link #next} until it needs more. Each call takes a {@link FrameGate} that says which
+ * frames are allowed, because this can change after any frame.
  *
  * <p>A frame's kind and length are checked on its first bytes. The buffer grows with the bytes
  * received, not with the declared length. After a rejection the reader ignores all input.
@@ -17,7 +17,10 @@ public final class FrameReader {
   /** The smallest possible envelope: one tag byte and one length byte. */
   static final int LEAST_CONTENT = 2;
 
-  /** A tag takes one byte up to kind 15, two up to kind 2047. */
+  /**
+   * The maximum length of a protobuf tag in bytes. A tag takes one byte up to frame kind 15, and
+   * two up to kind 2047.
+   */
   private static final int MOST_TAG_BYTES = 2;
 
   private static final int FIRST_CAPACITY = 1024;
@@ -26,7 +29,10 @@ public final class FrameReader {
   private int start;
   private int end;
 
-  /** The total length of the incomplete frame that the gate has accepted, or 0 if there is none. */
+  /**
+   * The total length of the frame that is being received and has passed the checks of kind and
+   * length, or 0 if there is none.
+   */
   private int target;
 
   private FrameRead last = new FrameRead.NeedsMore();
@@ -41,7 +47,7 @@ public final class FrameReader {
     end += chunk.length();
   }
 
-  /** Returns the next frame, if it is complete and the gate accepts it. */
+  /** Returns the next frame, if it is complete and {@code gate} allows its kind and length. */
   public FrameRead next(FrameGate gate) {
     if (last instanceof FrameRead.Broken) {
       return last;

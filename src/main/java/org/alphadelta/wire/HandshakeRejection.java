@@ -83,7 +83,9 @@ public sealed interface HandshakeRejection extends Rejection {
         "the " + key + " key's signature over this connection's transcript");
   }
 
-  /** Rejects a granted scope that does not fit what the dialer asked for. */
+  /**
+   * Rejects a granted scope (the set of allowed messages) that does not match the dialer's request.
+   */
   static Fault wrongScope(Scope scope, Wanted wanted) {
     return new Fault(
         RefusalCode.UNEXPECTED_MESSAGE, "wrong-scope", scope.toString(), "a scope for " + wanted);

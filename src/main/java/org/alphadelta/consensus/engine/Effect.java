@@ -42,7 +42,7 @@ public sealed interface Effect {
   record Decided(long height, Hash value, Bytes body, CommitCertificate certificate)
       implements Effect {}
 
-  /** Reports that the terminal mark is durable, so this key will never sign above this height. */
+  /** Reports that the signing state now durably forbids this key to sign above this height. */
   record Marked(long height) implements Effect {}
 
   /**

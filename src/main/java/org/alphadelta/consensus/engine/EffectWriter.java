@@ -142,8 +142,8 @@ final class EffectWriter {
 
   /**
    * Starts the propose timer when re-proposing an earlier value (consensus rule 5). The paper has
-   * no timer here, but our re-proposal is ignored without its polka, so the step could otherwise
-   * last forever.
+   * no timer here, but a re-proposal has no effect until its polka is known, so the step could
+   * otherwise last forever.
    */
   private void armForOldValue(HeightState height, DriverOutput.Propose o) {
     if (o.validRound().isPresent()) {
@@ -218,8 +218,8 @@ final class EffectWriter {
   }
 
   /**
-   * Starts the log for a new height. The previous block is durable, so its height's messages no
-   * longer need a sync.
+   * Starts the log for a new height. The previous block is durable, so the previous height's log
+   * entries need not be synced.
    */
   void startHeight(long height) throws IOException {
     log.startHeight(height);

@@ -260,9 +260,9 @@ public final class Engine {
   }
 
   /**
-   * Sends the open height query to a committee member that has just connected. After a start or an
-   * upgrade, consensus runs before peers connect, and waiting for the next repair timer would be
-   * slow.
+   * Sends the pending request for this height's votes to a committee member that has just
+   * connected. After a start or an upgrade, consensus runs before peers connect, and waiting for
+   * the next resend timer would be slow.
    */
   private void meet(HeightState height, PeerIdentity peer) {
     if (height.isAsking() && peer.validator().filter(height.committee::contains).isPresent()) {

@@ -28,8 +28,8 @@ public sealed interface EngineInput {
   }
 
   /**
-   * Sets the terminal mark, so that this key never signs above this height on this chain. The mark
-   * is durable when the call returns.
+   * Permanently forbids this key to sign above this height on this chain. The limit is durable when
+   * the call returns.
    */
   record StopAfter(long height) implements EngineInput {}
 

@@ -54,8 +54,8 @@ final class HeightState {
      */
     CLOSED,
     /**
-     * Closed before the start-up exchange finished. Still sends a height query back to validators
-     * that send one.
+     * The height was decided before enough members had sent their votes at start-up. The node still
+     * asks any validator that queries this height for its votes in return.
      */
     OVERTAKEN
   }
@@ -138,13 +138,18 @@ final class HeightState {
     phase = to;
   }
 
-  /** Records that a height query was sent to all peers. Each peer may respond once. */
+  /**
+   * Records that all peers were asked for their votes at this height. Each peer may respond once.
+   */
   void ask() {
     answering = Optional.of(new TreeSet<>());
     limits.reset();
   }
 
-  /** Returns whether a height query is open and responses to it are still useful. */
+  /**
+   * Returns whether this node has asked its peers for their votes at this height, and their
+   * responses are still useful.
+   */
   boolean isAsking() {
     return answering.isPresent() && !isClosed();
   }
@@ -227,14 +232,18 @@ final class HeightState {
     }
   }
 
-  /** Returns whether the start-up exchange still lacks a response from this validator. */
+  /**
+   * Returns whether this node, which asks for the members' votes before it first signs, still lacks
+   * this validator's response.
+   */
   boolean awaitsAnswer(PublicKey validator) {
     return (is(Phase.EXCHANGING) || is(Phase.OVERTAKEN)) && !answered.contains(validator);
   }
 
   /**
-   * Returns whether the start-up exchange is complete: other members with more than a third of the
-   * weight have responded, or there are no other members (consensus rule 25).
+   * Returns whether enough members have sent their votes for this node to start signing after a
+   * restart. They must hold more than a third of the weight, unless there are no other members
+   * (consensus rule 25).
    */
   boolean exchanged(PublicKey self) {
     long others = answered.stream().filter(k -> !k.equals(self) && committee.contains(k)).count();

@@ -58,8 +58,8 @@ public sealed interface LogEntry extends Canonical {
   }
 
   /**
-   * The node started to take part ({@code true}), or to only listen after a restart ({@code
-   * false}). The first {@code true} starts the rounds.
+   * Records whether the node takes part in consensus ({@code true}) or only listens after a restart
+   * ({@code false}). The first {@code true} starts the rounds.
    */
   record Acting(boolean acting) implements LogEntry {}
 

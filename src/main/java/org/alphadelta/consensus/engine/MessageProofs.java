@@ -56,8 +56,8 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns the proposal with its certificate replaced by the locally known polka, if any, because
-   * the received certificate was then not verified.
+   * Returns the proposal with its polka certificate replaced by this node's own, if it has one for
+   * that round. In that case the received certificate was not verified and must not be used.
    */
   SignedProposal proven(HeightState height, SignedProposal signed) {
     return new SignedProposal(

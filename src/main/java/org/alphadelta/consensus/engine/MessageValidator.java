@@ -34,7 +34,10 @@ final class MessageValidator {
 
   static final int MAX_ANSWER_PROPOSALS = 400;
 
-  /** The maximum number of buffered next-height votes that are verified for one response. */
+  /**
+   * The maximum number of buffered votes for the next height that are verified to answer one height
+   * query.
+   */
   static final int MAX_WAITING_VOTES = 256;
 
   private final EffectWriter writer;

@@ -157,10 +157,7 @@ public sealed interface ConsensusMessage extends Canonical {
       List<SignedVote> votes,
       List<PolkaCertificate> polkas)
       implements ConsensusMessage {
-    /**
-     * The maximum number of proposals in a response. The next two constants limit its votes and
-     * polkas.
-     */
+    /** The maximum number of proposals in a response to a height query. */
     public static final int MAX_PROPOSALS = 64;
 
     public static final int MAX_VOTES = 8192;

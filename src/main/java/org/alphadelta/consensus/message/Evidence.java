@@ -21,7 +21,7 @@ public sealed interface Evidence extends Canonical {
   /** The maximum number of offences kept per key. More evidence would add nothing. */
   int MAX_PER_OFFENDER = 16;
 
-  /** Each kind of evidence uses its own field numbers. */
+  /** The codec of all kinds of evidence. Each kind uses its own field numbers. */
   Codec<Evidence> CODEC =
       Codec.union("evidence", MAX_BYTES, Evidence.class)
           .with(DoubleVote.class, doubleVote())

@@ -14,7 +14,7 @@ import org.alphadelta.core.codec.FieldType;
  * state. A proposal is stored without its polka certificate.
  */
 public sealed interface OwnMessage extends Canonical {
-  /** A proposal is encoded in fields 1 and 2, and a vote in field 3. */
+  /** The codec, which encodes a proposal in fields 1 and 2, and a vote in field 3. */
   Codec<OwnMessage> CODEC =
       Codec.union("own message", 2 * Codec.SMALL_BYTES, OwnMessage.class)
           .with(OfProposal.class, ofProposal())

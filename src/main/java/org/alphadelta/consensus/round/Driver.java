@@ -133,7 +133,7 @@ public final class Driver {
         .isPresent();
   }
 
-  /** Returns whether a vote can still have an effect, which is until its value has a quorum. */
+  /** Returns whether a vote can still have an effect. It cannot once its value has a quorum. */
   public boolean useful(Vote vote) {
     return !votes.quorum(vote.type(), vote.round(), vote.value());
   }
@@ -176,7 +176,7 @@ public final class Driver {
         || backed(value);
   }
 
-  /** Returns whether the round is in the past, the current round or the next round. */
+  /** Returns whether the round is at most the current round + 1. */
   private boolean isDue(int of) {
     return of == 0 || !round.isLater(of - 1);
   }

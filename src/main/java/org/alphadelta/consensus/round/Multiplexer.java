@@ -177,7 +177,10 @@ public final class Multiplexer {
         : Optional.empty();
   }
 
-  /** Returns the latest polka from an earlier round that would update the valid value. */
+  /**
+   * Returns the input for the latest polka of an earlier round, if that polka would update the
+   * valid value.
+   */
   private Optional<RoundInput> latePolka(int here) {
     int first = state.valid().map(v -> v.round() + 1).orElse(0);
     if (first >= here) {

@@ -149,8 +149,8 @@ public final class MessageSigner {
     SignRecord here = open();
     Position end = logged.isEmpty() ? Position.NONE : logged.getLast().position();
     if (here.last().isEmpty() && end.compareTo(here.watermark()) <= 0) {
-      // Nothing has been signed yet, or the operator raised the watermark. There is no message to
-      // restore, even if the log lacked its last message at that time.
+      // Nothing has been signed yet, or the operator has forbidden signing up to some position.
+      // There is no message to restore, even if the log lacked its last message at that time.
       if (here.watermark().height() == height) {
         record = Optional.of(here.counting(logged.size()));
       }

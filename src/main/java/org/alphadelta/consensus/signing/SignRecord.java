@@ -14,7 +14,8 @@ import org.alphadelta.core.codec.FieldType;
 
 /**
  * The signing state of one key on one chain, which prevents double signing (consensus rules 21,
- * 24). The watermark is the position (height, round, step) of the last signature.
+ * 24). The watermark is the position (height, round, step) of the last signature. The terminal mark
+ * is the last height at which the key may ever sign on this chain.
  *
  * <p>These are the legal transitions. The watermark never falls.
  *
@@ -30,8 +31,7 @@ import org.alphadelta.core.codec.FieldType;
  *     raised the watermark
  * @param ordinal the number of messages signed at the watermark's height, used to detect that the
  *     write-ahead log lacks exactly the last message
- * @param lastHeight the terminal mark: the last height at which this key may ever sign on this
- *     chain
+ * @param lastHeight the terminal mark, if the key has left the chain
  */
 public record SignRecord(
     ChainId chain,
@@ -79,7 +79,10 @@ public record SignRecord(
     return new SignRecord(chain, key, Position.NONE, Optional.empty(), 0, Optional.empty());
   }
 
-  /** Returns whether the operator raised the watermark and nothing has been signed since. */
+  /**
+   * Returns whether the operator has raised the watermark (the position up to which signing is
+   * refused) and nothing has been signed since.
+   */
   public boolean isRaised() {
     return last.isEmpty() && !watermark.equals(Position.NONE);
   }
@@ -115,7 +118,7 @@ public record SignRecord(
     return new SignRecord(chain, key, watermark, last, messages, lastHeight);
   }
 
-  /** Returns whether the height is above the terminal mark, so that nothing may be signed there. */
+  /** Returns whether the height is above the last height at which this key may ever sign. */
   boolean isPastMark(long height) {
     return lastHeight.filter(last -> height > last).isPresent();
   }
@@ -131,9 +134,9 @@ public record SignRecord(
   }
 
   /**
-   * Returns whether a valid signature of this key contradicts the record: it is above the
-   * watermark, or at the watermark with different content. Then another process uses the key, or
-   * this disk is out of date.
+   * Returns whether a valid signature of this key contradicts the record. It does if it is later
+   * than the last signed position, or at that position with different content. Then another process
+   * uses the key, or this disk is out of date.
    */
   public boolean contradicts(OwnMessage seen) {
     int order = seen.position().compareTo(watermark);
@@ -141,8 +144,8 @@ public record SignRecord(
   }
 
   /**
-   * Sets the terminal mark, after which the key never signs above {@code height}. An existing mark
-   * can only be lowered.
+   * Returns a record that permanently forbids signing above {@code height}. An existing limit can
+   * only be lowered.
    */
   public SignRecord stoppedAfter(long height) {
     long mark = Math.min(height, lastHeight.orElse(height));
@@ -150,9 +153,10 @@ public record SignRecord(
   }
 
   /**
-   * Raises the watermark at the operator's request.
+   * Returns a record that refuses to sign up to the position {@code raised}, at the operator's
+   * request.
    *
-   * @throws IllegalArgumentException if the new watermark is not above the current watermark
+   * @throws IllegalArgumentException if that position is not above the current watermark
    */
   public SignRecord raisedTo(Position raised) {
     if (raised.compareTo(watermark) <= 0) {

@@ -8,7 +8,7 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The Alpha block that a Delta block refers to. Delta's genesis is anchored at Alpha's genesis,
+ * The final Alpha block that a Delta block refers to. Delta's genesis refers to Alpha's genesis,
  * height 0.
  */
 public record Anchor(long height, Hash hash) implements Canonical {

@@ -6,8 +6,8 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
 /**
- * The two chains of a network. Alpha has accounts and governance. Delta has accounts, and its
- * blocks are anchored at Alpha blocks.
+ * The two chains of a network. Alpha has accounts and governance. Delta has accounts, and each of
+ * its blocks refers to a final Alpha block.
  */
 public enum ChainKind implements Numbered, Labeled {
   ALPHA,

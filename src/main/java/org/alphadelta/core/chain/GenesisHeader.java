@@ -13,8 +13,8 @@ import org.alphadelta.core.codec.FieldType;
  * The header of a chain's genesis block. Its hash identifies the chain.
  *
  * @param predecessor the Alpha genesis hash of the source chain, if an upgrade created this chain
- * @param deltaMinAlphaBlocks the lowest Alpha height at which Delta's block 1 may be anchored
- * @param anchor Alpha's genesis at height 0; present only for Delta
+ * @param deltaMinAlphaBlocks the height that Alpha must reach before Delta can produce block 1
+ * @param anchor a reference to Alpha's genesis at height 0; present only for Delta
  */
 public record GenesisHeader(
     NetworkId network,
@@ -54,7 +54,7 @@ public record GenesisHeader(
     }
   }
 
-  /** Checks the two numbers that appear both in a genesis header and in its parameters. */
+  /** Checks that the generation and {@code deltaMinAlphaBlocks} are not negative. */
   public static void requireNotNegative(int generation, long deltaMinAlphaBlocks) {
     if (generation < 0 || deltaMinAlphaBlocks < 0) {
       throw new IllegalArgumentException(

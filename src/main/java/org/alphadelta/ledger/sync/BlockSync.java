@@ -44,7 +44,10 @@ public final class BlockSync<P> {
   static final long REST_MILLIS = 3_000;
   private static final int MOST_DOUBLINGS = 4;
 
-  /** A time before all others. Zero would not do, because a monotonic clock may be negative. */
+  /**
+   * A timestamp that is earlier than all others. Zero cannot serve, because a monotonic clock may
+   * be negative.
+   */
   private static final long NEVER = Long.MIN_VALUE;
 
   /** The delay after a failure before a suspended peer may be asked. */

@@ -17,8 +17,9 @@ import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.tree.StateTree;
 
 /**
- * Snapshots of both chains of a pair. The Delta block is anchored at or above the Alpha block, so a
- * node that starts here can get every Alpha block that later Delta blocks refer to.
+ * Snapshots of the Alpha and Delta chains of one network. The Delta snapshot's block refers to the
+ * Alpha snapshot's height or a later one. A node that starts here can therefore get every Alpha
+ * block that later Delta blocks refer to.
  */
 public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements Canonical {
   public static final int MAX_BYTES = 2 * StateSnapshot.MAX_BYTES + Codec.SMALL_BYTES;
@@ -46,7 +47,10 @@ public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements 
         .distinct();
   }
 
-  /** Verifies both snapshots and Delta's anchor. Returns empty if a node may start from them. */
+  /**
+   * Verifies both snapshots, and that the Delta block refers to an Alpha height at or above the
+   * Alpha snapshot. Returns empty if a node may start from them.
+   */
   public Optional<Rejection> check(
       GenesisPairId pair, Committee founders, SignatureVerifier verifier) {
     long anchor = delta.header().anchor().map(Anchor::height).orElse(0L);
