@@ -112,10 +112,10 @@ public final class UpgradeProtocol {
   public record RetireSource(GenesisPairId source, long height) implements Notification {}
 
   /**
-   * Tells the node to run the new Alpha chain. Its directory, signing state and the current-chain
-   * pointer are already durable.
+   * Tells the node to run the new Alpha chain. Its directory, signing state and {@code
+   * chains/current} are already durable.
    *
-   * @param attestation this validator's attestation, if it is a governor of the new pair
+   * @param attestation this validator's attestation, if it is a governor of the new chain pair
    */
   public record StartAlpha(GenesisPair pair, Optional<SignedAttestation> attestation)
       implements Notification {}

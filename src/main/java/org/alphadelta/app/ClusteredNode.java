@@ -98,7 +98,10 @@ final class ClusteredNode {
   /** Stops the node that is currently running. */
   private volatile Runnable stop = () -> {};
 
-  /** The seat event that the next follower node writes to its journal when it starts. */
+  /**
+   * The event that says why this machine stopped signing. The next non-signing node writes it to
+   * its journal when it starts.
+   */
   private final AtomicReference<Optional<NodeEvent>> change =
       new AtomicReference<>(Optional.empty());
 
@@ -310,8 +313,8 @@ final class ClusteredNode {
   }
 
   /**
-   * Throws {@link SeatLost} if the node failed because it lost the seat, so that the process
-   * continues as a follower.
+   * Throws {@link SeatLost} if the node failed because it lost the seat (the right to sign), so
+   * that the process continues as a follower.
    */
   private static void requireHeld(HeldSeat seat, Node.Stop why) {
     if (why.exitCode() != ExitCode.DONE) {

@@ -38,8 +38,8 @@ import org.alphadelta.store.signing.FileSignState;
 
 /**
  * Warms up the consensus code by deciding a few heights in memory with throwaway keys. A machine
- * without the seat never runs consensus, and the first run of that code takes longer than a block.
- * Without the warm-up, most failovers would miss a vote.
+ * without the seat (the right to sign) never runs consensus, and the first run of that code takes
+ * longer than a block. Without the warm-up, most failovers would miss a vote.
  */
 final class ConsensusWarmUp {
   static final int HEIGHTS = 8;

@@ -95,6 +95,7 @@ final class NodeProcess {
    * The keys of a node: the node key identifies it to peers, and the validator key signs votes.
    *
    * @param self the validator that this node belongs to, even while another machine holds the seat
+   *     (the right to sign)
    */
   record Keys(KeyPair node, Optional<KeyPair> validator, Optional<PublicKey> self) {
     Keys(KeyPair node, Optional<KeyPair> validator) {

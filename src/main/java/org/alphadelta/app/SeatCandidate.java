@@ -41,7 +41,10 @@ final class SeatCandidate {
   /** After a database rollback, how long to wait for a machine that still has the lost data. */
   private static final Duration OTHER_MACHINES = Duration.ofSeconds(5);
 
-  /** How long to wait after giving up the seat, so that a better prepared machine can take it. */
+  /**
+   * How long to wait after giving up the seat (the right to sign), so that a better prepared
+   * machine can take it.
+   */
   private static final Duration OTHERS_FIRST = Duration.ofSeconds(1);
 
   private final HomeLayout home;
@@ -54,7 +57,8 @@ final class SeatCandidate {
   private final MonotonicClock clock = MonotonicClock.system();
 
   /**
-   * A seat that this machine has taken, and the files that it shares through the database.
+   * A seat (the right to sign) that this machine has taken, and the files that it shares through
+   * the database.
    *
    * @param reason why the previous holder no longer has the seat
    */
@@ -75,9 +79,9 @@ final class SeatCandidate {
   }
 
   /**
-   * Waits for the seat to be free, takes it, and catches up with the previous holder. Returns null
-   * if the follower node must restart, because heights that peers reported before a suspected
-   * database rollback cannot be trusted.
+   * Waits for the seat (the right to sign) to be free, takes it, and catches up with the previous
+   * holder. Returns null if the follower node must restart, because heights that peers reported
+   * before a suspected database rollback cannot be trusted.
    *
    * @param beganMillis a monotonic time before the follower node's first peer connection
    */

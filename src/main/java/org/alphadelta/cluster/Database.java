@@ -95,7 +95,10 @@ public final class Database {
     return sessions.open(Optional.empty());
   }
 
-  /** Opens a read-only session for the validator's files and journal, without taking the seat. */
+  /**
+   * Opens a read-only session for the validator's files and journal, without taking the seat (the
+   * right to sign).
+   */
   HeldSeat reader() throws SQLException {
     Connection connection = sessions.open(Optional.empty());
     return new HeldSeat(connection, seat(connection));
@@ -137,8 +140,8 @@ public final class Database {
   }
 
   /**
-   * Reads the current state of the seat. First checks whether the database was rolled back, by
-   * comparing it with this home's files.
+   * Reads the current state of the seat (the right to sign). First checks whether the database was
+   * rolled back, by comparing it with this home's files.
    */
   public SeatPoll look(HomeLayout home) throws SQLException {
     try (Connection connection = watch()) {
@@ -316,8 +319,8 @@ public final class Database {
   }
 
   /**
-   * Terminates the database sessions of the machine that held the seat before. If that machine was
-   * paused during a write, its locks would block the new holder.
+   * Terminates the database sessions of the machine that held the seat (the right to sign) before.
+   * If that machine was paused during a write, its locks would block the new holder.
    */
   private static void endSessions(Connection connection, long epoch) throws SQLException {
     try (PreparedStatement query =
@@ -331,8 +334,8 @@ public final class Database {
   }
 
   /**
-   * Assigns the seat to {@code holder} and increments its epoch, with a compare-and-set on the
-   * seat's row.
+   * Assigns the seat (the right to sign) to {@code holder} and increments its epoch, with a
+   * compare-and-set on the seat's row.
    */
   private static Seat raise(Connection connection, long epoch, String validator, String holder)
       throws SQLException {

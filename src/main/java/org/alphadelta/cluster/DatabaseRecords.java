@@ -13,7 +13,7 @@ import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Reads a clustered validator's journal and signing files from its database, without taking the
- * seat.
+ * seat (the right to sign).
  */
 public final class DatabaseRecords {
   private DatabaseRecords() {}

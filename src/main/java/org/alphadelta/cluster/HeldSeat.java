@@ -39,7 +39,7 @@ public final class HeldSeat implements AutoCloseable {
     return seat;
   }
 
-  /** Returns a stage that completes with the reason when the seat is lost. */
+  /** Returns a stage that completes with the reason when the seat (the right to sign) is lost. */
   public CompletionStage<String> lost() {
     return lost.copy();
   }
@@ -66,8 +66,8 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Gives up the seat for the rest of this epoch, because a database session has failed. Returns
-   * the exception to throw.
+   * Gives up the seat (the right to sign) for the rest of this epoch, because a database session
+   * has failed. Returns the exception to throw.
    */
   public SeatLost lose(String why) {
     String reason = why.lines().findFirst().orElse("");
@@ -77,8 +77,8 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Verifies that this machine still holds the seat. Returns whether the operator has asked to move
-   * it to another machine.
+   * Verifies that this machine still holds the seat (the right to sign). Returns whether the
+   * operator has asked to move it to another machine.
    */
   public boolean check() {
     return run(
@@ -98,7 +98,8 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Releases the seat, either to the machine that the operator chose or to the first one that asks.
+   * Releases the seat (the right to sign), either to the machine that the operator chose or to the
+   * first one that asks.
    */
   public void giveUp() {
     run(
@@ -116,7 +117,7 @@ public final class HeldSeat implements AutoCloseable {
 
   /**
    * Records in the database that it has lost a signature, which pauses signing on all machines, and
-   * gives up the seat. Returns the exception to throw.
+   * gives up the seat (the right to sign). Returns the exception to throw.
    */
   SeatLost doubt(String reason) {
     run(
@@ -131,8 +132,8 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Ends a rollback recovery, so that signing can resume, and releases the seat. Call this once the
-   * database has all signatures again.
+   * Ends a rollback recovery, so that signing can resume, and releases the seat (the right to
+   * sign). Call this once the database has all signatures again.
    */
   void trust() {
     run(
@@ -147,7 +148,7 @@ public final class HeldSeat implements AutoCloseable {
         });
   }
 
-  /** Permanently prevents every machine from taking the seat. */
+  /** Permanently prevents every machine from taking the seat (the right to sign). */
   void halt(String reason) {
     run(
         session -> {

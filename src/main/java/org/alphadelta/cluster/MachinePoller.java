@@ -19,8 +19,8 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * The thread on each machine of a clustered validator that polls the seat through {@link SeatWatch}
- * and writes this machine's heartbeat to the database.
+ * The thread on each machine of a clustered validator that polls the seat (the right to sign)
+ * through {@link SeatWatch} and writes this machine's heartbeat to the database.
  *
  * <p>Mistaking a live holder for dead is safe: it loses the seat, and the database refuses its next
  * write.
@@ -100,7 +100,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     this.thread = Thread.ofPlatform().daemon().name("machines").start(this::run);
   }
 
-  /** Returns the seat's status as of the last poll. */
+  /** Returns the status of the seat (the right to sign) as of the last poll. */
   public SeatStatus status() {
     return status;
   }

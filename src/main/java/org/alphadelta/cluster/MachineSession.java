@@ -21,8 +21,8 @@ import org.alphadelta.wire.ListenAddress;
 import org.postgresql.PGConnection;
 
 /**
- * The database session in which a machine polls the seat and writes its heartbeat. It cannot write
- * the validator's files or journal.
+ * The database session in which a machine polls the seat (the right to sign) and writes its
+ * heartbeat. It cannot write the validator's files or journal.
  *
  * @param process a random id for a node, or empty for a command
  */
@@ -144,17 +144,20 @@ public record MachineSession(Connection open, String name, String process) imple
     execute("SELECT forget_stored_blocks()");
   }
 
-  /** Subscribes to changes of the seat, for {@link #awaitChange}. */
+  /** Subscribes to changes of the seat (the right to sign), for {@link #awaitChange}. */
   public void listen() throws SQLException {
     execute("LISTEN seat");
   }
 
-  /** Waits for a change of the seat. Returns false on timeout. */
+  /** Waits for a change of the seat (the right to sign). Returns false on timeout. */
   public boolean awaitChange(Duration atMost) throws SQLException {
     return open.unwrap(PGConnection.class).getNotifications((int) atMost.toMillis()).length > 0;
   }
 
-  /** Asks the holder of an epoch to stop signing cleanly and release the seat to this machine. */
+  /**
+   * Asks the holder of an epoch to stop signing cleanly and release the seat (the right to sign) to
+   * this machine.
+   */
   public void askForSeat(long epoch) throws SQLException {
     try (PreparedStatement ask =
         open.prepareStatement("UPDATE machine SET follows = ? WHERE name = ?")) {

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The status of a clustered validator: the seat, every known machine, and the database settings
- * that affect durability.
+ * The status of a clustered validator: the seat (the right to sign), every known machine, and the
+ * database settings that affect durability.
  *
  * @param since when the seat was last taken or released, by the database's clock
  */
@@ -24,7 +24,10 @@ public record Overview(
    */
   private static final double SILENCE = 3;
 
-  /** The largest lag in blocks that a machine can make up quickly when it takes the seat. */
+  /**
+   * The largest lag in blocks that a machine can make up quickly when it takes the seat (the right
+   * to sign).
+   */
   private static final long MAX_LAG = 100;
 
   private static final String MACHINES =

@@ -16,9 +16,9 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 
 /**
- * Stores the validator's shared files in PostgreSQL, split into fixed-size blocks. Only the seat's
- * holder can write. Each write names the version that it replaces, so a lost write is detected by
- * the next one.
+ * Stores the validator's shared files in PostgreSQL, split into fixed-size blocks. Only the machine
+ * that currently signs can write. Each write names the version that it replaces, so a lost write is
+ * detected by the next one.
  */
 public final class PostgresStore implements SharedStore {
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of one poll of the seat.
+ * The result of one poll of the seat (the right to sign).
  *
  * @param server identifies the running database server, and differs even for a copy of it
  * @param running the number of running machines
@@ -17,9 +17,10 @@ import java.util.Optional;
 public record SeatPoll(
     Seat seat, RollbackDetector now, String server, int running, Optional<String> free) {
   /**
-   * The query that decides whether the seat is free. A killed holder's session ends at once, while
-   * a paused or disconnected holder stops sending heartbeats. A new holder gets three seconds to
-   * open its session. After a server start, the machines get three seconds to check for a rollback.
+   * The query that decides whether the seat (the right to sign) is free. A killed holder's session
+   * ends at once, while a paused or disconnected holder stops sending heartbeats. A new holder gets
+   * three seconds to open its session. After a server start, the machines get three seconds to
+   * check for a rollback.
    */
   private static final String QUERY =
       "SELECT "

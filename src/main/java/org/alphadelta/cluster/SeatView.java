@@ -3,13 +3,17 @@ package org.alphadelta.cluster;
 import java.sql.SQLException;
 import java.util.List;
 
-/** The database operations that a machine can use without holding the seat. All calls block. */
+/**
+ * The database operations that a machine can use without holding the seat (the right to sign). All
+ * calls block.
+ */
 public interface SeatView {
   SeatPoll look() throws SQLException;
 
   /**
-   * Marks the database as rolled back and raises the epoch above {@code epoch}, unless the seat has
-   * changed since {@code seen}. Recovery then waits for reports from {@code machines}.
+   * Marks the database as rolled back and raises the epoch above {@code epoch}, unless the seat
+   * (the right to sign) has changed since {@code seen}. Recovery then waits for reports from {@code
+   * machines}.
    */
   void doubt(Seat seen, long epoch, String reason, List<String> machines) throws SQLException;
 

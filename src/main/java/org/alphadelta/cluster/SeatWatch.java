@@ -12,8 +12,8 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Decides what one machine should do about the seat, and detects database rollbacks. It owns no
- * thread or connection, so the node and the simulator run the same code.
+ * Decides what one machine should do about the seat (the right to sign), and detects database
+ * rollbacks. It owns no thread or connection, so the node and the simulator run the same code.
  *
  * <p>Each poll finds the database in one of two states:
  *
@@ -37,10 +37,13 @@ public final class SeatWatch {
     SeatPoll look();
   }
 
-  /** Take the seat, because it has no live holder. */
+  /** Take the seat (the right to sign), because it has no live holder. */
   public record Free(SeatPoll look, String reason) implements Call {}
 
-  /** Take the seat to restore the signatures that the database lost, or to finish the recovery. */
+  /**
+   * Take the seat (the right to sign) to restore the signatures that the database lost, or to
+   * finish the recovery.
+   */
   public record Remind(SeatPoll look, String doubt) implements Call {}
 
   /**
@@ -82,8 +85,9 @@ public final class SeatWatch {
   }
 
   /**
-   * Polls the seat once and decides what this machine should do. If the database lacks data that
-   * this machine has seen or signed, records that the database was rolled back.
+   * Polls the seat (the right to sign) once and decides what this machine should do. If the
+   * database lacks data that this machine has seen or signed, records that the database was rolled
+   * back.
    */
   public Seen look(SeatView database) throws SQLException {
     SeatPoll look = database.look();

@@ -38,8 +38,8 @@ record Sessions(ClusterSettings settings) {
   }
 
   /**
-   * Returns the PostgreSQL application name for the sessions of one seat epoch. The next holder of
-   * the seat uses it to find and terminate them.
+   * Returns the PostgreSQL application name for the sessions of one epoch (one period in which a
+   * machine signs). The next signing machine uses it to find and terminate them.
    */
   static String name(long epoch) {
     return "adn seat " + epoch;

@@ -21,8 +21,8 @@ import org.alphadelta.journal.JournalFormat;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * The validator's journal in the database. Akka Persistence JDBC writes it under the seat's epoch,
- * and this class reads it without actors.
+ * The validator's journal in the database. Akka Persistence JDBC writes it on the machine that
+ * currently signs, and this class reads it without actors.
  */
 public final class SharedJournal implements RecordSource {
   /** The number of records held in memory at a time. */
@@ -35,8 +35,8 @@ public final class SharedJournal implements RecordSource {
   }
 
   /**
-   * Returns the Akka settings for an actor system that uses this journal. Without a seat, the
-   * system can only read.
+   * Returns the Akka settings for an actor system that uses this journal. Without a seat (the right
+   * to sign), the system can only read.
    */
   public static Map<String, Object> settings(Database database, Optional<Seat> seat) {
     Map<String, Object> values = new LinkedHashMap<>();

@@ -62,10 +62,13 @@ public interface SharedStore extends SharedBlocks {
 
   /**
    * Records that the database was rolled back, which pauses signing on all machines, and releases
-   * the seat. Returns the exception to throw.
+   * the seat (the right to sign). Returns the exception to throw.
    */
   SeatLost doubt(String reason);
 
-  /** Records that recovery from a database rollback is complete, and releases the seat. */
+  /**
+   * Records that recovery from a database rollback is complete, and releases the seat (the right to
+   * sign).
+   */
   void trust();
 }

@@ -70,7 +70,8 @@ public final class AttestationTally {
   /** The current result of the tally. */
   public sealed interface Result {
     /**
-     * At least 67 % of the governors attest this pair. The manifests list the chunks to download.
+     * At least 67 % of the governors attest this genesis pair. The manifests list the chunks to
+     * download.
      */
     record Agreed(
         GenesisPairId pair, Manifest alpha, Manifest delta, List<SignedAttestation> attestations)
@@ -234,7 +235,7 @@ public final class AttestationTally {
         : new Result.Disputed(have, pins.needed(), answers);
   }
 
-  /** Groups the attestations by pair and manifests, with the most attested group first. */
+  /** Groups the attestations by genesis pair and manifests, with the most attested group first. */
   private List<Answer> answers() {
     SortedMap<Bytes, List<SignedAttestation>> groups = new TreeMap<>();
     for (SignedAttestation one : counted()) {

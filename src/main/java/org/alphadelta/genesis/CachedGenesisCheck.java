@@ -19,8 +19,8 @@ public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifie
   }
 
   /**
-   * Verifies the pair, and returns empty if it can be accepted. {@code attestations} is empty for
-   * an imported pair.
+   * Verifies the genesis pair, and returns empty if it can be accepted. {@code attestations} is
+   * empty for an imported pair.
    */
   public Optional<Rejection> check(GenesisPair pair, List<SignedAttestation> attestations) {
     Optional<Rejection> unsound =
@@ -43,7 +43,7 @@ public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifie
         .map(certified -> GenesisRejections.notCertified(pair, certified));
   }
 
-  /** Counts the attestations that were cached with a pair. */
+  /** Counts the attestations that were cached with a genesis pair. */
   public AttestationTally agreement(List<SignedAttestation> attestations) {
     return AttestationTally.of(pins()).withAll(attestations, verifier);
   }

@@ -20,8 +20,8 @@ public final class Download<P> {
   public record Piece(ChainKind kind, int index) {}
 
   /**
-   * A chunk that a peer sent for the pair with this Alpha genesis hash. Empty content means that
-   * the peer does not have it.
+   * A chunk that a peer sent for the genesis pair with this Alpha genesis hash. Empty content means
+   * that the peer does not have it.
    */
   public record Chunk(Hash alpha, Piece piece, Bytes content) {}
 
@@ -43,7 +43,8 @@ public final class Download<P> {
   /**
    * Starts a download.
    *
-   * @param vouched tests whether a peer sent attestations of this pair, and so probably has it
+   * @param vouched tests whether a peer sent attestations of this genesis pair, and so probably has
+   *     it
    * @param held tests whether a chunk is already stored from an earlier run
    */
   public Download(

@@ -16,7 +16,7 @@ import org.alphadelta.core.codec.FieldType;
 public sealed interface GenesisEvent extends Canonical {
   GenesisPairId pair();
 
-  /** The operator imported this pair, and it matches the pin file. */
+  /** The operator imported this genesis pair, and it matches the pin file. */
   record GenesisImported(GenesisPairId pair) implements GenesisEvent {
     public static final Codec<GenesisImported> CODEC =
         Codec.of(
@@ -27,8 +27,8 @@ public sealed interface GenesisEvent extends Canonical {
   }
 
   /**
-   * Enough governors attested this pair. {@code pinned} is the number of governors in the pin file,
-   * and {@code attestations} are those that were counted.
+   * Enough governors attested this genesis pair. {@code pinned} is the number of governors in the
+   * pin file, and {@code attestations} are those that were counted.
    */
   record GenesisAccepted(GenesisPairId pair, int pinned, List<SignedAttestation> attestations)
       implements GenesisEvent {
@@ -54,7 +54,7 @@ public sealed interface GenesisEvent extends Canonical {
     }
   }
 
-  /** This node attested the pair as a governor. */
+  /** This node attested the genesis pair as a governor. */
   record GenesisAttested(GenesisPairId pair, SignedAttestation attestation)
       implements GenesisEvent {
     public static final Codec<GenesisAttested> CODEC =
@@ -67,7 +67,7 @@ public sealed interface GenesisEvent extends Canonical {
   }
 
   /**
-   * A governor attested two different pairs, so its attestations no longer count for that
+   * A governor attested two different genesis pairs, so its attestations no longer count for that
    * generation.
    */
   record AttestedTwice(DoubleAttestation evidence) implements GenesisEvent {
@@ -85,8 +85,8 @@ public sealed interface GenesisEvent extends Canonical {
   }
 
   /**
-   * The cached pair failed verification at start-up and was moved to quarantine. The node fetches
-   * it again.
+   * The cached genesis pair failed verification at start-up and was moved to quarantine. The node
+   * fetches it again.
    */
   record CacheQuarantined(GenesisPairId pair, String reason) implements GenesisEvent {
     public static final Codec<CacheQuarantined> CODEC =

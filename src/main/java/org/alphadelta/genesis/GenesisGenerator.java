@@ -30,7 +30,7 @@ public final class GenesisGenerator {
 
   /**
    * Generates both genesis blocks of a network and generation. {@code predecessor} is the source
-   * chain's Alpha genesis hash, if an upgrade creates the pair.
+   * chain's Alpha genesis hash, if an upgrade creates the genesis pair.
    */
   public static GenesisPair pair(
       GenesisParameters alpha, GenesisParameters delta, Optional<Hash> predecessor) {
@@ -121,8 +121,8 @@ public final class GenesisGenerator {
   }
 
   /**
-   * Verifies the pair as {@link #check(GenesisPair)} does, and checks that its network, generation
-   * and governors match the pin file.
+   * Verifies the genesis pair as {@link #check(GenesisPair)} does, and checks that its network,
+   * generation and governors match the pin file.
    */
   public static Optional<Rejection> check(GenesisPair pair, Pins pins) {
     GenesisHeader alpha = pair.alpha().header();

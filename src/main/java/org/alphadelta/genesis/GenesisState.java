@@ -60,12 +60,14 @@ public final class GenesisState {
     this.contradictions = contradictions;
   }
 
-  /** Returns the event with which this node accepted the pair of a network and generation. */
+  /**
+   * Returns the event with which this node accepted the genesis pair of a network and generation.
+   */
   public Optional<GenesisEvent> accepted(NetworkId network, int generation) {
     return Optional.ofNullable(accepted.get(new Slot(network, generation)));
   }
 
-  /** Returns whether this node has accepted this pair. */
+  /** Returns whether this node has accepted this genesis pair. */
   public boolean hasAccepted(GenesisPairId pair) {
     return accepted(pair.network(), pair.generation())
         .filter(event -> event.pair().equals(pair))
@@ -101,7 +103,7 @@ public final class GenesisState {
 
   /**
    * Returns the event that records a damaged cache for the pinned generation. There is none if no
-   * pair was accepted.
+   * genesis pair was accepted.
    */
   public List<GenesisEvent> quarantine(Pins pins, String reason) {
     return accepted(pins.network(), pins.generation()).stream()

@@ -31,8 +31,8 @@ public record HeapShortage(long genesis, long found, long needed) {
   private static final long RESERVE = 20;
 
   /**
-   * Returns the shortage if the heap is too small for a pair whose two genesis files total {@code
-   * genesis} bytes.
+   * Returns the shortage if the heap is too small for a genesis pair whose two genesis files total
+   * {@code genesis} bytes.
    */
   public static Optional<HeapShortage> of(long genesis, long heap) {
     long running = (BASE + RUNNING * genesis) * 100 / (100 - MOST_FOR_PEERS);

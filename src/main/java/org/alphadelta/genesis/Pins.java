@@ -19,12 +19,12 @@ public record Pins(NetworkId network, int generation, SortedSet<PublicKey> gover
     governors = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(governors));
   }
 
-  /** Returns whether a pair has the pinned network and generation. */
+  /** Returns whether a genesis pair has the pinned network and generation. */
   public boolean areOf(GenesisPairId pair) {
     return pair.network() == network && pair.generation() == generation;
   }
 
-  /** Returns the number of governors that must attest the same pair. */
+  /** Returns the number of governors that must attest the same genesis pair. */
   public long needed() {
     return Quorum.governanceNeeded(governors.size());
   }

@@ -52,8 +52,8 @@ public sealed interface Succession {
     }
 
     /**
-     * Returns the part of the series that ends at the pair's generation, or empty if the series
-     * does not reach it.
+     * Returns the part of the series that ends at the chain pair's generation, or empty if the
+     * series does not reach it.
      */
     public Optional<Line> until(GenesisPairId pair) {
       return IntStream.rangeClosed(0, certificates.size())
@@ -73,8 +73,8 @@ public sealed interface Succession {
    */
   record Contradiction(UpgradeCertificate one, UpgradeCertificate other) implements Succession {
     /**
-     * Describes the contradiction for the operator, naming the source pair and both activation
-     * blocks.
+     * Describes the contradiction for the operator, naming the source chain pair and both
+     * activation blocks.
      */
     public String sentence() {
       return lenientFormat(

@@ -115,7 +115,7 @@ public final class UpgradeCertificates {
 
   /**
    * Verifies a certificate against the trusted governors. If {@code source} is present, the
-   * certificate must also be from that pair.
+   * certificate must also be from that chain pair.
    */
   public static UpgradeVerdict verify(
       UpgradeCertificate certificate,

@@ -6,7 +6,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 /** The result of verifying an upgrade certificate against a set of trusted governors. */
 public sealed interface UpgradeVerdict {
   /**
-   * The {@code source} pair approved the upgrade to {@code successor}. {@code pins} holds the
+   * The {@code source} chain pair approved the upgrade to {@code successor}. {@code pins} holds the
    * governors of the new generation.
    */
   record Verified(GenesisPairId source, GenesisPairId successor, Pins pins)

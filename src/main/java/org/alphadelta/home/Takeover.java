@@ -125,7 +125,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
    * Returns the governors of {@code pair} by following the home's upgrade certificates from the
    * pinned governors.
    *
-   * @throws StoreDamage if no certificates lead to the pair, or if two contradict each other
+   * @throws StoreDamage if no certificates lead to the chain pair, or if two contradict each other
    */
   public Pins pins(Pins pinned, GenesisPairId pair) {
     if (pinned.network() == pair.network() && pinned.generation() == pair.generation()) {

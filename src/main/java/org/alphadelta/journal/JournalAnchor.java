@@ -58,7 +58,10 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
     return new JournalAnchor(Optional.empty(), List.of(), sorted(before));
   }
 
-  /** Returns the anchor for an existing journal with these positions. */
+  /**
+   * Returns the anchor of an existing journal, given the newest sequence number and record hash of
+   * each stream.
+   */
   public static JournalAnchor of(Optional<Hash> journal, List<LinkChain> newest) {
     return new JournalAnchor(journal, sorted(newest), List.of());
   }

@@ -67,7 +67,7 @@ public final class Limits {
   /** The limit for a response with the outline of the largest state tree. */
   public static final int STATE_OUTLINE_BYTES = StateOutline.MAX_BYTES + KIB;
 
-  /** The limit for a response with the snapshots of both chains of a pair. */
+  /** The limit for a response with the snapshots of both chains of a chain pair. */
   public static final int SNAPSHOT_BYTES = PairSnapshot.MAX_BYTES + KIB;
 
   /** The limit for a response with one chunk of a state tree. */

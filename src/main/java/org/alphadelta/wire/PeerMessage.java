@@ -26,7 +26,7 @@ public sealed interface PeerMessage extends WireMessage
         PeerMessage.Goodbye,
         PeerMessage.UpgradeScheduled,
         GenesisMessage {
-  /** A message about one chain of the connection's pair. */
+  /** A message about one chain of the connection's chain pair. */
   sealed interface OfChain extends PeerMessage {
     ChainKind chain();
   }

@@ -68,7 +68,7 @@ public sealed interface StateMessage extends GenesisMessage {
     }
   }
 
-  /** Requests the newest snapshot of a pair. */
+  /** Requests the newest snapshot of a chain pair. */
   record SnapshotRequest(GenesisPairId pair) implements StateMessage, Request {
     public static final Codec<SnapshotRequest> CODEC =
         Codec.of(

@@ -115,7 +115,7 @@ public final class ChainSwapState {
         .findFirst();
   }
 
-  /** Returns the latest upgrade whose target pair this build runs. */
+  /** Returns the latest upgrade whose target chain pair this build runs. */
   public Optional<Upgrade> running() {
     return line().stream().filter(u -> u.step().isStarted()).reduce((earlier, later) -> later);
   }

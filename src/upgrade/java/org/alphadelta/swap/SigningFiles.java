@@ -19,12 +19,13 @@ import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Manages a validator's signing states for the target pair and, for a governor, its attestation.
+ * Manages a validator's signing states for the target chain pair and, for a governor, its
+ * attestation.
  */
 record SigningFiles(NodeEnvironment environment) {
   /**
-   * Attests the pair once if the key is a governor of the target committee. A mainnet pair is
-   * attested later, by the mainnet build.
+   * Attests the target genesis pair once if the key is a governor of the target committee. A
+   * mainnet pair is attested later, by the mainnet build.
    */
   Optional<Obstacle> attest(Upgrade upgrade, GenesisPair pair, Signer key) {
     boolean governor =
@@ -96,8 +97,8 @@ record SigningFiles(NodeEnvironment environment) {
   }
 
   /**
-   * Returns the key that signs on the target pair. It is empty for an observer, including a Yes
-   * voter that is not in the target committee.
+   * Returns the key that signs on the target chain pair. It is empty for an observer, including a
+   * Yes voter that is not in the target committee.
    */
   Optional<Signer> signer(Upgrade upgrade) {
     return environment
@@ -105,7 +106,7 @@ record SigningFiles(NodeEnvironment environment) {
         .filter(key -> upgrade.terms().successor().contains(key.publicKey()));
   }
 
-  /** Returns this validator's attestation of the target pair, if it made one. */
+  /** Returns this validator's attestation of the target genesis, if it made one. */
   Optional<SignedAttestation> attestation(Upgrade upgrade) {
     return signer(upgrade).flatMap(key -> slot(upgrade.target(), key).read());
   }

@@ -177,7 +177,8 @@ public final class SwapFiles {
   }
 
   /**
-   * Writes the files that the target pair needs before it can run. Returns the obstacle, if any.
+   * Writes the files that the target chain pair needs before it can run. Returns the obstacle, if
+   * any.
    */
   public Optional<Obstacle> place(Upgrade upgrade) {
     try {
@@ -247,7 +248,7 @@ public final class SwapFiles {
                     }));
   }
 
-  /** Reads and verifies the stored genesis of a pair. */
+  /** Reads and verifies the stored genesis of a chain pair. */
   public GenesisPair stored(GenesisPairId pair) {
     GenesisPair genesis =
         directory(pair)
@@ -272,7 +273,7 @@ public final class SwapFiles {
     return stored(upgrade.target()).delta().hash();
   }
 
-  /** Returns this validator's attestation of the target pair, if it made one. */
+  /** Returns this validator's attestation of the target genesis, if it made one. */
   public Optional<SignedAttestation> attestation(Upgrade upgrade) {
     return signing.attestation(upgrade);
   }

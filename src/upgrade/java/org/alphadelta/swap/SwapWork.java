@@ -91,8 +91,8 @@ final class SwapWork {
   }
 
   /**
-   * Repairs the upgrade's files and returns the notifications that tell the node which pair to run.
-   * The node starts no chain before it receives them.
+   * Repairs the upgrade's files and returns the notifications that tell the node which chain pair
+   * to run. The node starts no chain before it receives them.
    */
   List<Notification> afterRecovery(ChainSwapState state) {
     Optional<Upgrade> running = state.running();

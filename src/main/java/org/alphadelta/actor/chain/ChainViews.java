@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.alphadelta.actor.chain.ChainPair.AskView;
 import org.alphadelta.core.chain.ChainKind;
 
-/** Holds the newest view of each chain of a pair, and answers requests for these views. */
+/** Holds the newest view of each chain of a chain pair, and answers requests for these views. */
 final class ChainViews {
   private static final int MAX_WAITING_REQUESTS = 64;
   private final Map<ChainKind, ChainLedger.View> views = new EnumMap<>(ChainKind.class);

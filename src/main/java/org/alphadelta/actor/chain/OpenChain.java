@@ -74,7 +74,7 @@ record OpenChain(
   /** A chain's open store, its head, and the Alpha blocks that its blocks may reference. */
   record Loaded(LevelBlockStore store, ChainHead head, StoredAlphaView alpha) {}
 
-  /** Opens the chains of a pair and starts their actors as children of {@code parent}. */
+  /** Opens the chains of a chain pair and starts their actors as children of {@code parent}. */
   record Opener(
       ActorContext<?> parent,
       GenesisPair pair,

@@ -14,8 +14,8 @@ import org.alphadelta.ledger.ChainHead;
  * <pre>
  * Alpha: AGREEING -> STOPPED   the validator leaves at the activation height of an upgrade
  * Delta: AGREEING -> CLOSING   the validator has left Alpha
- * Delta: CLOSING  -> STOPPED   the closing block is final
- * both:  STOPPED  -> ARCHIVED  it has left both chains and both terminal marks are durable
+ * Delta: CLOSING  -> STOPPED   the source committee's last Delta block is final
+ * both:  STOPPED  -> ARCHIVED  it has left both chains and is durably barred from signing
  * both:  SYNCING  -> STOPPED   the chain ends (only non-members are SYNCING)
  * </pre>
  *

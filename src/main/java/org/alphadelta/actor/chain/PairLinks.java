@@ -16,8 +16,8 @@ import org.alphadelta.wire.Scope;
 /**
  * The actors that a {@link ChainPair} talks to.
  *
- * @param governance is called on the pair's thread after each Alpha block, with the governance
- *     state and the address for transactions that this validator must sign
+ * @param governance is called on the chain pair's thread after each Alpha block, with the
+ *     governance state and the address for transactions that this validator must sign
  */
 public record PairLinks(
     ActorRef<ChainPair.Notification> node,
@@ -31,8 +31,8 @@ public record PairLinks(
   }
 
   /**
-   * Registers the pair with {@link Peers}. Once this validator has left the pair, it is served
-   * read-only and takes no transactions.
+   * Registers the chain pair with {@link Peers}. Once this validator has left the pair, it is
+   * served read-only and takes no transactions.
    */
   void serve(GenesisPair pair, Map<ChainKind, OpenChain> chains, boolean closed) {
     chains.forEach(

@@ -13,8 +13,8 @@ import org.alphadelta.ledger.ChainHead;
 import org.slf4j.Logger;
 
 /**
- * Tracks the consensus round and the liveness of both chains of a pair. It logs a line when a chain
- * stalls, when it loses its quorum, and when it resumes.
+ * Tracks the consensus round and the liveness of both chains of a chain pair. It logs a line when a
+ * chain stalls, when it loses its quorum, and when it resumes.
  */
 final class PairMonitor {
   private final GenesisPairId pair;

@@ -79,7 +79,7 @@ final class AttestationPool {
 
   /**
    * Returns whether an attestation is worth verifying. It must be unknown and come from a governor
-   * of a served pair of the same network and generation.
+   * of a served genesis pair of the same network and generation.
    */
   boolean isNew(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();
@@ -167,7 +167,7 @@ final class AttestationPool {
     return pairs.keySet();
   }
 
-  /** Returns the pair whose Alpha genesis has this hash. */
+  /** Returns the genesis pair whose Alpha genesis has this hash. */
   Optional<GenesisPair> ofAlpha(Hash genesis) {
     return pairs.values().stream()
         .map(Held::pair)
@@ -189,7 +189,7 @@ final class AttestationPool {
     return Stream.concat(kept, twice).distinct().toList();
   }
 
-  /** Returns the genesis files of the served pairs. */
+  /** Returns the files of the served genesis pairs. */
   Map<GenesisPairId, StoredGenesis> files() {
     Map<GenesisPairId, StoredGenesis> files = new LinkedHashMap<>();
     pairs.forEach((id, held) -> files.put(id, held.stored()));

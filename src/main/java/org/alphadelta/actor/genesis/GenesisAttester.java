@@ -23,11 +23,12 @@ final class GenesisAttester {
   sealed interface Outcome {}
 
   /**
-   * The disk is ready. {@code attestation} is present if this validator is a governor of the pair.
+   * The disk is ready. {@code attestation} is present if this validator is a governor of the
+   * genesis pair.
    */
   record Prepared(Optional<SignedAttestation> attestation) implements Outcome {}
 
-  /** The files on disk show that it is unsafe for this validator to sign for the pair. */
+  /** The files on disk show that it is unsafe for this validator to sign for the genesis pair. */
   record Refused(String reason) implements Outcome {}
 
   private final NodeEnvironment environment;
@@ -56,8 +57,8 @@ final class GenesisAttester {
   }
 
   /**
-   * Creates missing signing states, or returns an error. If the pair was accepted or opened before,
-   * a missing signing state means that the disk was restored from a backup.
+   * Creates missing signing states, or returns an error. If the genesis pair was accepted or opened
+   * before, a missing signing state means that the disk was restored from a backup.
    */
   private Optional<String> ensureSignStates(
       GenesisPairId id, PublicKey key, boolean acceptedBefore) {

@@ -90,7 +90,7 @@ public final class GenesisFetcher
 
   /**
    * The count of attestations, for the node's status. {@code agreed} is true once enough governors
-   * attest the same pair and its download has started.
+   * attest the same genesis pair and its download has started.
    */
   public record Progress(long have, long needed, String sentence, boolean agreed)
       implements Notification {}

@@ -34,7 +34,10 @@ final class GenesisProgress {
     return have + " of " + needed + " needed";
   }
 
-  /** Lists each attested pair with its governors, so that the operator knows whom to contact. */
+  /**
+   * Lists each attested genesis pair with its governors, so that the operator knows whom to
+   * contact.
+   */
   private static String differing(String count, List<AttestationTally.Answer> answers) {
     List<String> sides = new ArrayList<>();
     for (AttestationTally.Answer answer : answers) {

@@ -38,8 +38,8 @@ import org.alphadelta.wire.GoodbyeReason;
 
 /**
  * Searches for a genesis among peers. It counts attestations from any peer. Once enough governors
- * agree, it downloads the pair, preferring peers that sent its attestations. Chunks are stored as
- * they arrive, so the download resumes after a restart.
+ * agree, it downloads the genesis pair, preferring peers that sent its attestations. Chunks are
+ * stored as they arrive, so the download resumes after a restart.
  */
 final class GenesisSearch {
   /** The outcome of a step of the search. */
@@ -48,12 +48,12 @@ final class GenesisSearch {
   /** The search continues. */
   record Nothing() implements Found {}
 
-  /** The attested pair has been downloaded completely. */
+  /** The attested genesis pair has been downloaded completely. */
   record Whole(GenesisPair pair, AttestationTally.Result.Agreed agreed) implements Found {}
 
   /**
-   * The attested data is not a valid genesis, or is not the pair that the upgrade certificates
-   * name.
+   * The attested data is not a valid genesis, or is not the genesis pair that the upgrade
+   * certificates name.
    */
   record Contradicted(String reason) implements Found {}
 

@@ -173,7 +173,9 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
             .toList());
   }
 
-  /** Returns the requested chunk. Its content is empty if the pair or the index is unknown. */
+  /**
+   * Returns the requested chunk. Its content is empty if the genesis pair or the index is unknown.
+   */
   private GenesisMessage.GenesisChunk chunk(GenesisMessage.GenesisChunkRequest ask) {
     Bytes content =
         orEmpty(

@@ -107,7 +107,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   /** A parameter file has been verified against its content id and stored. */
   public record Stored(Cid cid, long size) implements LocalMessage {}
 
-  /** A governor has validly attested both a served pair and a conflicting pair. */
+  /** A governor has validly attested both a served genesis pair and a conflicting pair. */
   record ContradictionFound(DoubleAttestation evidence) implements LocalMessage {}
 
   /** The complete list of stored upgrade certificates. */

@@ -20,7 +20,7 @@ import org.alphadelta.store.signing.CertificateStore;
 
 /**
  * Verifies and stores upgrade certificates. A certificate must be proven either by the governors of
- * a served pair, or by a certificate chain that starts at the pinned governors.
+ * a served genesis pair, or by a certificate chain that starts at the pinned governors.
  */
 final class HeldCertificates {
   private final NodeEnvironment environment;

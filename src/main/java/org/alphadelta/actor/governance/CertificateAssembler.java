@@ -78,7 +78,9 @@ public final class CertificateAssembler
   private final BoundedMap<GenesisPairId, ActorRef<ChainPair.Command>> pairs =
       new BoundedMap<>(MAX_PAIRS);
 
-  /** The approved proposals that still lack a certificate, with the pair that approved each. */
+  /**
+   * The approved proposals that still lack a certificate, with the chain pair that approved each.
+   */
   private final BoundedMap<Hash, GenesisPairId> assembling = new BoundedMap<>(MAX_PAIRS);
 
   private ApprovedUpgrades approvals = ApprovedUpgrades.NONE;

@@ -31,7 +31,7 @@ final class OpenPairs {
     current = Optional.of(id);
   }
 
-  /** Records that this validator has left both chains of the pair. */
+  /** Records that this validator has left both chains of the chain pair. */
   void close(GenesisPairId id) {
     pairs.computeIfPresent(id, (key, open) -> new OpenPair(id, open.ref(), true));
   }

@@ -11,8 +11,8 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 
 /**
- * Decides when a node may start its chains, and which chain pair it runs. The gate goes from closed
- * to open once all of the following have happened, in any order, and never closes again:
+ * Decides when a node may start its chains, and which chain pair it runs. The start is allowed once
+ * all of the following have happened, in any order, and stays allowed:
  *
  * <ul>
  *   <li>The {@code Governor} actor has replayed its journal.
@@ -78,7 +78,8 @@ record StartGate(
   }
 
   /**
-   * Selects the pairs to open from the verified genesis and the pairs in the home directory.
+   * Selects the genesis pairs to open from the verified genesis and the pairs in the home
+   * directory.
    *
    * @throws IllegalStateException if the pair to run is not among them
    */
@@ -94,7 +95,7 @@ record StartGate(
     return new Start(pair, predecessors(pair, home), upgraded.isPresent());
   }
 
-  /** Returns the attestations with which this pair was verified. */
+  /** Returns the attestations with which this genesis pair was verified. */
   List<SignedAttestation> attestations(GenesisPairId pair) {
     return verified
         .filter(v -> v.pair().id().equals(pair))

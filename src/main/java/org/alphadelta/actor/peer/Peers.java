@@ -74,7 +74,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     }
   }
 
-  /** Announces to peers that this pair will activate an upgrade at the given Alpha height. */
+  /** Announces to peers that this chain pair will activate an upgrade at the given Alpha height. */
   public record Schedule(GenesisPairId pair, long activation) implements Command {}
 
   public record Connected(ActorRef<Connections> replyTo) implements Command {}
@@ -82,8 +82,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   /**
    * The established connections.
    *
-   * @param upgrade the peers' announcements of an upgrade of the current pair; empty if no pair
-   *     runs yet
+   * @param upgrade the peers' announcements of an upgrade of the current chain pair; empty if no
+   *     pair runs yet
    */
   public record Connections(List<PeerConnection> all, Optional<UpgradeAnnouncements> upgrade) {
     public Connections {

@@ -34,7 +34,9 @@ final class ServedPairs {
     this.pinned = pinned;
   }
 
-  /** Adds or updates a served pair. Returns the recipients that were not registered before. */
+  /**
+   * Adds or updates a served chain pair. Returns the recipients that were not registered before.
+   */
   List<Recipient<?>> serve(Peers.Serve serve) {
     Optional<Peers.Serve> before = Optional.ofNullable(served.put(serve.pair(), serve));
     return serve.recipients().stream()
@@ -62,19 +64,19 @@ final class ServedPairs {
     certificates = found;
   }
 
-  /** Records the activation height of a pair's upgrade. Returns whether the height is new. */
+  /** Records the activation height of a chain pair's upgrade. Returns whether the height is new. */
   boolean schedule(GenesisPairId pair, long activation) {
     return !Long.valueOf(activation).equals(activations.put(pair, activation));
   }
 
-  /** Sends a peer the activation height of its pair's upgrade, if an upgrade is scheduled. */
+  /** Sends a peer the activation height of its chain pair's upgrade, if an upgrade is scheduled. */
   void announceUpgrade(PeerConnection to) {
     to.pair()
         .map(activations::get)
         .ifPresent(activation -> to.send(new PeerMessage.UpgradeScheduled(activation)));
   }
 
-  /** Returns the peers' announcements of an upgrade of the current pair. */
+  /** Returns the peers' announcements of an upgrade of the current chain pair. */
   Optional<UpgradeAnnouncements> announcements(Collection<PeerConnection> connections) {
     return current
         .flatMap(pair -> Optional.ofNullable(served.get(pair)))
@@ -107,8 +109,8 @@ final class ServedPairs {
   }
 
   /**
-   * Returns the networks of the pin file, the served pairs and the sources of known upgrades. There
-   * are several only after an upgrade to another network.
+   * Returns the networks of the pin file, the served chain pairs and the sources of known upgrades.
+   * There are several only after an upgrade to another network.
    */
   Set<NetworkId> networks() {
     Set<NetworkId> networks = EnumSet.of(pinned);

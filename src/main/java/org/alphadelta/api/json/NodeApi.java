@@ -54,7 +54,9 @@ public interface NodeApi {
       List<Address> offenders,
       List<String> warnings,
       @JsonInclude(NON_ABSENT) Optional<SeatJson> seat) {
-    /** Returns the status of a chain of the current pair, or empty if that chain is not open. */
+    /**
+     * Returns the status of a chain of the current chain pair, or empty if that chain is not open.
+     */
     public Optional<ChainStatusJson> chain(ChainKind kind) {
       Optional<Hash> hash = pair.map(p -> kind == ChainKind.ALPHA ? p.alpha() : p.delta());
       return chains.stream().filter(c -> hash.equals(Optional.of(c.genesisHash()))).findFirst();

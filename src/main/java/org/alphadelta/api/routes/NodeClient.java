@@ -64,7 +64,9 @@ public final class NodeClient {
     return chain(call, call.chain(), query);
   }
 
-  /** Runs a query on a chain of the requested pair. Fails with a problem if it is not open. */
+  /**
+   * Runs a query on a chain of the requested chain pair. Fails with a problem if it is not open.
+   */
   <T> CompletionStage<T> chain(Call call, ChainKind kind, Function<LedgerView, T> query) {
     PairName pair = pair(call);
     return node.read(pair, kind, query)

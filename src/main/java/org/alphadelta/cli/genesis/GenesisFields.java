@@ -29,7 +29,7 @@ final class GenesisFields {
     return fields;
   }
 
-  /** Returns the fields that differ between the pairs or that exist in only one of them. */
+  /** Returns the fields that differ between the genesis pairs or that exist in only one of them. */
   static List<Difference> differences(GenesisPair a, GenesisPair b) {
     Map<String, String> left = of(a);
     Map<String, String> right = of(b);

@@ -53,8 +53,8 @@ final class JournalRepairCommands {
     @Option(
         names = "--accept",
         description =
-            "Reset the anchor to match the current journal. Use this only if the home has "
-                + "no anchor yet, or if you know that the journal is correct.")
+            "Reset the anchor (the saved newest record hashes) to match the current journal. Use "
+                + "this only if the home has no anchor yet, or if you know that the journal is correct.")
     private boolean accept;
 
     Anchor(Shell shell) {

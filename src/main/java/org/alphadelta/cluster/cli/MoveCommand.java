@@ -27,7 +27,9 @@ import picocli.CommandLine.Parameters;
             + "over between two blocks and becomes a follower.",
     footer = "  adn cluster seat move m2 --home node1")
 final class MoveCommand extends DatabaseCommand {
-  /** The time that the holder has to release the seat before it is taken away. */
+  /**
+   * The time that the holder has to release the seat (the right to sign) before it is taken away.
+   */
   private static final Duration HANDOFF_TIMEOUT = Duration.ofSeconds(6);
 
   @Parameters(
@@ -78,7 +80,8 @@ final class MoveCommand extends DatabaseCommand {
   }
 
   /**
-   * Waits until the seat satisfies {@code wanted} or stops changing, and returns its last state.
+   * Waits until the seat (the right to sign) satisfies {@code wanted} or stops changing, and
+   * returns its last state.
    */
   private static Seat await(MachineSession session, Predicate<Seat> wanted) throws SQLException {
     Seat seat = Database.seat(session.open());

@@ -43,14 +43,12 @@ public record GenesisPairId(NetworkId network, int generation, Hash alpha, Hash 
     };
   }
 
-  /** Returns whether this pair comes after {@code other} in upgrade order. */
+  /** Returns whether this chain pair comes after {@code other} in upgrade order. */
   public boolean isLaterThan(GenesisPairId other) {
     return BY_SUCCESSION.compare(this, other) > 0;
   }
 
-  /**
-   * Returns the name of the directory for this pair's chains, such as {@code testnet-g0-3f9c21aa}.
-   */
+  /** Returns the name of the directory for this chain pair, such as {@code testnet-g0-3f9c21aa}. */
   public String directory() {
     return network.label() + "-g" + generation + "-" + alpha.brief();
   }

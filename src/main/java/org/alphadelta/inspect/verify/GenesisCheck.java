@@ -17,9 +17,10 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks the stream {@code genesis}. Only one pair may be accepted and attested per network and
- * generation. Accepting it needs attestations from enough distinct governors, none of them known to
- * have attested two pairs. Each double attestation must be provable and recorded only once.
+ * Checks the stream {@code genesis}. Only one genesis pair may be accepted and attested per network
+ * and generation. Accepting it needs attestations from enough distinct governors, none of them
+ * known to have attested two pairs. Each double attestation must be provable and recorded only
+ * once.
  *
  * <p>The journal records how many governors were pinned, but not their keys.
  */

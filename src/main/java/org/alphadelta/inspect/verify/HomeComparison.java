@@ -60,7 +60,7 @@ final class HomeComparison implements SemanticCheck {
 
   private final SortedSet<Cid> parameters = new TreeSet<>();
 
-  /** The pairs in this home, each with the journal's events about its Alpha chain. */
+  /** The chain pairs in this home, each with the journal's events about its Alpha chain. */
   private final Map<GenesisSummary, ChainFacts> pairs = new LinkedHashMap<>();
 
   HomeComparison(HomeLayout home, Optional<Pins> pins, SignatureVerifier verifier) {

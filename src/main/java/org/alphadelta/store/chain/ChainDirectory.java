@@ -50,7 +50,7 @@ public final class ChainDirectory {
   }
 
   /**
-   * Returns the stored genesis, verified against the pair's hashes.
+   * Returns the stored genesis, verified against the chain pair's hashes.
    *
    * @throws StoreDamage if the file is damaged
    */
@@ -72,7 +72,7 @@ public final class ChainDirectory {
   }
 
   /**
-   * Returns the genesis of every pair in this home, sorted by directory name.
+   * Returns the genesis of every chain pair in this home, sorted by directory name.
    *
    * @throws StoreDamage if a genesis file is damaged
    */

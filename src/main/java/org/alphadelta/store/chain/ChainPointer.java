@@ -32,7 +32,7 @@ public final class ChainPointer {
   }
 
   /**
-   * Returns the current pair, or empty before the first genesis is accepted.
+   * Returns the current chain pair, or empty before the first genesis is accepted.
    *
    * @throws StoreDamage if the file is malformed
    */

@@ -95,12 +95,12 @@ public final class SnapshotFiles {
             });
   }
 
-  /** Returns the snapshot from which the pair's local chains start. */
+  /** Returns the snapshot from which this node starts the chain pair. */
   public Optional<PairSnapshot> begin(GenesisPairId pair) {
     return snapshot(pair, BEGIN);
   }
 
-  /** Makes the pair's chains start from a snapshot whose trees are already stored. */
+  /** Makes the chain pair start from a snapshot whose trees are already stored. */
   public void beginWith(GenesisPairId pair, PairSnapshot snapshot) {
     file(pair, BEGIN).replace(snapshot.canonical());
   }

@@ -74,7 +74,9 @@ public record HomeLayout(Path home, Path records) {
     return blocks(pair.directory(), kind);
   }
 
-  /** Like {@link #blocks(GenesisPairId, ChainKind)}, given the name of the pair's directory. */
+  /**
+   * Like {@link #blocks(GenesisPairId, ChainKind)}, given the name of the chain pair's directory.
+   */
   public Path blocks(String pairDirectory, ChainKind kind) {
     return chains().resolve(pairDirectory).resolve(kind.label()).resolve("blocks");
   }
@@ -93,7 +95,7 @@ public record HomeLayout(Path home, Path records) {
     return pair(pair).resolve(genesisName());
   }
 
-  /** Returns the name of the genesis file in a pair's directory. */
+  /** Returns the name of the genesis file in a chain pair's directory. */
   public String genesisName() {
     return "genesis.pair";
   }

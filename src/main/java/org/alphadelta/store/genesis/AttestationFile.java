@@ -23,8 +23,9 @@ import org.alphadelta.wire.Phase;
 import org.alphadelta.wire.WireMessage;
 
 /**
- * The file {@code attestations} in a pair's directory, which holds the governors' attestations as
- * wire frames. Reading verifies no signatures. Lost attestations can be fetched from peers again.
+ * The file {@code attestations} in a chain pair's directory, which holds the governors'
+ * attestations as wire frames. Reading verifies no signatures. Lost attestations can be fetched
+ * from peers again.
  */
 public final class AttestationFile {
   /** The maximum file size in bytes. It allows one frame for each governor's attestation. */

@@ -26,7 +26,8 @@ public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestatio
   }
 
   /**
-   * Encodes the pair and then each attestation, each prefixed by its length (4 bytes, big endian).
+   * Encodes the genesis pair and then each attestation, each prefixed by its length (4 bytes, big
+   * endian).
    */
   Bytes form() {
     List<Bytes> parts = new ArrayList<>();

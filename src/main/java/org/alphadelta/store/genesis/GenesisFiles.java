@@ -32,7 +32,7 @@ public final class GenesisFiles {
   private final Disk disk;
   private final HomeLayout home;
 
-  /** The pairs with an intact genesis file, by directory name. */
+  /** The chain pairs with an intact genesis file, by directory name. */
   private final SortedMap<String, GenesisSummary> pairs = new TreeMap<>();
 
   private final List<Fault> faults = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class GenesisFiles {
     return List.copyOf(faults);
   }
 
-  /** Returns the pairs whose genesis is intact in their directory or in the cache. */
+  /** Returns the chain pairs whose genesis is intact in their directory or in the cache. */
   public Collection<GenesisSummary> pairs() {
     SortedMap<String, GenesisSummary> known = new TreeMap<>(pairs);
     cached
@@ -117,8 +117,8 @@ public final class GenesisFiles {
   }
 
   /**
-   * Copies a genesis between the cache and a pair's directory. In the cache it has a length prefix
-   * and is followed by attestations.
+   * Copies a genesis between the cache and a chain pair's directory. In the cache it has a length
+   * prefix and is followed by attestations.
    */
   private String copy(Disk writable, Path from, Path to) {
     boolean cache = to.equals(home.genesisCache());

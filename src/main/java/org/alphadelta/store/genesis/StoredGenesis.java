@@ -18,8 +18,8 @@ import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Serves a pair's genesis file to peers, one chunk at a time. Each chunk is verified first, because
- * a peer that received a damaged chunk would never ask this node again.
+ * Serves a chain pair's genesis file to peers, one chunk at a time. Each chunk is verified first,
+ * because a peer that received a damaged chunk would never ask this node again.
  */
 public final class StoredGenesis {
   private record Content(long position, Manifest manifest) {}

@@ -97,8 +97,8 @@ public final class SigningFolder {
   }
 
   /**
-   * Returns an entry for each chain of the given pair that has no signing state although the home
-   * has a validator key.
+   * Returns an entry for each chain of the given chain pair that has no signing state although the
+   * home has a validator key.
    */
   List<Damaged> lacking(GenesisPairId pair) {
     if (!disk.exists(home.validatorKey())) {
