@@ -381,7 +381,7 @@ class BadInputIT {
             "--home",
             validator().home().toString()),
         NO,
-        List.of(""));
+        List.of("impossible-heights"));
     assertThat(validator().get("/v1/proposals").body().path("proposals")).hasSize(before);
   }
 
