@@ -82,7 +82,10 @@ final class AgreementBench extends Benchmark {
               + "0 skips the baseline (default: the same times as for the network).")
   private int floorSeconds = LoadOptions.MOST_SECONDS;
 
-  /** The report of one load. Only that of the first load has {@code then} and {@code overload}. */
+  /**
+   * The results for one load. The first load's report also holds the reports of the later loads
+   * ({@code then}) and of the overload test.
+   */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record Report(
       @JsonUnwrapped LoadedNetwork.Measured measured,

@@ -23,8 +23,8 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 
 /**
- * The inputs that a non-voting node's consensus driver receives for a height that is decided in
- * round 0.
+ * Generates the consensus messages that a non-voting node receives for one height that is decided
+ * in round 0.
  */
 record BenchHeight(Committee committee) {
   private static final long HEIGHT = 1;

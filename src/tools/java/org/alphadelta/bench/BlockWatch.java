@@ -20,6 +20,8 @@ final class BlockWatch implements AutoCloseable {
   private long height;
 
   /**
+   * Starts following a node.
+   *
    * @param peer a connection to the node that nothing else reads from
    */
   BlockWatch(WireClient peer, LiveMember node) throws IOException {

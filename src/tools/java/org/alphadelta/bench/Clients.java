@@ -65,6 +65,9 @@ final class Clients implements AutoCloseable {
       long done, long doneBytes, long refused, long unsent, double p50Millis, double p99Millis) {}
 
   /**
+   * Creates the load generator.
+   *
+   * @param bytes the size of each transfer
    * @param entries the channels to each node; every channel gets its own sending thread
    */
   Clients(Senders senders, int bytes, List<List<SubmitChannel>> entries) {

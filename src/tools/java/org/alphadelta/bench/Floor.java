@@ -14,8 +14,8 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.harness.Ports;
 
 /**
- * Measures the floor: the performance of a minimal consensus protocol ({@link FloorRound}) on this
- * machine. It is the baseline for real validators. Each validator runs in its own process.
+ * Runs the baseline benchmark, which measures a minimal consensus protocol ({@link FloorRound}) on
+ * this machine for comparison with real validators. Each validator runs in its own process.
  */
 final class Floor {
   private Floor() {}

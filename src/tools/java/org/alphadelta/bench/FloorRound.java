@@ -56,6 +56,8 @@ final class FloorRound {
   record Files(DiskFile votes, DiskFile blocks) {}
 
   /**
+   * Creates the protocol state of one validator.
+   *
    * @param self this validator's index in {@code validators}
    * @param broadcast sends a message to all other validators, and also delivers proposals to this
    *     one

@@ -17,9 +17,9 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 
 /**
- * The process of one {@link Floor} validator. It prints its {@link FloorResult} when the
- * measurement is over. It then keeps running until it is killed, because the others may still need
- * its votes.
+ * The process of one validator in the baseline benchmark ({@link Floor}). It prints its {@link
+ * FloorResult} when the measurement is over. It then keeps running until it is killed, because the
+ * others may still need its votes.
  */
 final class FloorValidator {
   private static final long POLL_MILLIS = 100;

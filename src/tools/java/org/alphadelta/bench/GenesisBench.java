@@ -37,7 +37,7 @@ final class GenesisBench extends Benchmark {
   private static final int MOST_VALIDATORS = 16;
   private static final int MOST_ACCOUNTS = 5_000_000;
 
-  /** Long, because the validators share the CPU with the joiner. */
+  /** The block interval. It is long so that the validators leave CPU time for the joining node. */
   private static final long BLOCK_INTERVAL_MILLIS = 1_000;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -67,7 +67,9 @@ final class GenesisBench extends Benchmark {
         .or(() -> outside("--validators", List.of(validators), 1, MOST_VALIDATORS));
   }
 
-  /** The result for one account count. Names that end in S are seconds. */
+  /**
+   * The result for one account count. Fields whose names end in {@code S} are durations in seconds.
+   */
   record Report(
       int accounts,
       double firstStartS,

@@ -42,7 +42,7 @@ final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
     }
   }
 
-  /** A fixed timestamp whose encoding is as long as that of a real one. */
+  /** A fixed timestamp for all events. It encodes to as many bytes as a real timestamp. */
   private static final Instant RECORDED = Instant.parse("2026-01-01T00:00:00Z");
 
   private final Recovery recovery;

@@ -140,7 +140,7 @@ final class JournalBench extends Benchmark {
     }
   }
 
-  /** Returns the seconds that the startup check of the journal's files and hash links takes. */
+  /** Returns the seconds needed for the startup check of the journal's files and hash chain. */
   private double checked(HomeLayout home) {
     long begin = clock.nanos();
     new JournalRepair(new FileDisk(), home).accept();

@@ -31,7 +31,10 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
   private static final int MOST_CONNECTIONS = 16;
   private static final int MOST_DIALS = 10;
 
-  /** Just below the number of connections that the HTTP port allows from one address. */
+  /**
+   * The number of HTTP connections for the overload test, just below a node's limit per client
+   * address.
+   */
   private static final int OVERLOAD_CONNECTIONS = 60;
 
   private static final int SAMPLE_SECONDS = 30;
@@ -47,7 +50,10 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
       int warmUpS,
       int measuredS) {}
 
-  /** The result of an open loop. {@code answers} counts the responses by HTTP status. */
+  /**
+   * The result of sending at a fixed rate (open loop). {@code answers} counts the responses by HTTP
+   * status.
+   */
   record Overload(
       @JsonUnwrapped Measured measured,
       Map<Integer, Integer> answers,
@@ -91,7 +97,10 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     return member.height(ChainKind.DELTA) >= 1 && member.height(ChainKind.ALPHA) >= 1;
   }
 
-  /** Measures a closed loop, and then waits until all its transfers are in blocks. */
+  /**
+   * Measures the network with a fixed number of transfers in flight, and then waits until all of
+   * them are in blocks.
+   */
   Measured closedLoop(Load load, int warmUp, int seconds) throws IOException {
     int connections =
         Math.min(Math.ceilDiv(load.window(), network.members().size()), MOST_CONNECTIONS);
@@ -111,8 +120,8 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
   }
 
   /**
-   * Measures an open loop over REST. Transfers may still be pending afterwards, so this must be the
-   * last load.
+   * Measures the network while sending transfers over REST at a fixed rate. Transfers may still be
+   * pending afterwards, so this must be the last load.
    */
   Overload openLoop(double perSecond, int bytes, int warmUp, int seconds) throws IOException {
     Map<Integer, Integer> statuses = new ConcurrentHashMap<>();

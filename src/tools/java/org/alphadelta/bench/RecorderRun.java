@@ -36,6 +36,8 @@ final class RecorderRun implements AutoCloseable {
   }
 
   /**
+   * Starts the actor on the given journal store and blocks until it has recovered.
+   *
    * @param journal the Akka Persistence settings that select the journal store
    */
   RecorderRun(Map<String, Object> journal, Path snapshots, int snapshotEvents) {

@@ -62,8 +62,8 @@ final class SeatBench extends Benchmark {
   }
 
   /**
-   * Median write times in microseconds. {@code ofBare} is the signer's time divided by that of the
-   * plain UPDATE.
+   * Median write times in microseconds. {@code ofBare} is the ratio of the signer's write time to
+   * the plain UPDATE's time.
    */
   record Report(int bareUpdateUs, int signerWriteUs, int ofThatOwnFileUs, BigDecimal ofBare) {}
 

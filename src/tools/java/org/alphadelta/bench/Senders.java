@@ -22,7 +22,10 @@ import org.alphadelta.ledger.Transaction;
  * uses the same node, so that node has seen its earlier transfers. Thread-safe.
  */
 final class Senders {
-  /** Large enough for a transfer with any sequence number and the header of a memo field. */
+  /**
+   * The smallest transfer size in bytes. It leaves space for any sequence number and the header of
+   * a memo field.
+   */
   static final int LEAST_BYTES = 200;
 
   static final int MOST_BYTES = 1_024;

@@ -43,9 +43,7 @@ import picocli.CommandLine.Spec;
 final class UpgradeBench implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /**
-   * The benchmark fast-forwards through most of the voting period, so its length costs little time.
-   */
+  /** The voting period in blocks. The benchmark fast-forwards through most of it. */
   private static final long VOTING_PERIOD = 200;
 
   /** This many blocks before the activation height are produced at the normal rate. */

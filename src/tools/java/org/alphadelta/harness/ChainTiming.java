@@ -25,7 +25,8 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
   public static final ChainTiming ON_DEMAND = new ChainTiming(86_400_000, 12);
 
   /**
-   * The freeze and one block for each of four validators, which is the least that the chain allows.
+   * The minimum notice period in blocks that the chain allows: the freeze period plus one block for
+   * each of four validators.
    */
   private static final int NOTICE = 6;
 

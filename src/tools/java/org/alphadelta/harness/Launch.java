@@ -28,7 +28,10 @@ public record Launch(
   private static final String LOGGING = "logback.configurationFile";
   private static final int FEATURE_WITH_WARNINGS = 24;
 
-  /** C1 only: a test network runs for minutes, and C2 would take processor time from the chains. */
+  /**
+   * Limits the JIT to the C1 compiler. A test network runs only for minutes, and C2 would take CPU
+   * time from the chains.
+   */
   private static final String QUICK = "-XX:TieredStopAtLevel=1";
 
   public Launch {

@@ -174,7 +174,10 @@ public final class LiveNetwork implements AutoCloseable {
         .get((int) (height % members.size()));
   }
 
-  /** Returns the pacemaker of a chain that the members run. It stops with the network. */
+  /**
+   * Returns the {@link Pacemaker} that makes this chain produce blocks on demand. It stops with the
+   * network.
+   */
   public synchronized Pacemaker pacemaker(ChainId chain) {
     return pacemakers.computeIfAbsent(
         chain,

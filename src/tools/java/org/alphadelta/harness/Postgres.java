@@ -187,7 +187,7 @@ public final class Postgres implements AutoCloseable {
   /**
    * Starts an asynchronous standby.
    *
-   * @param way a port that leads to this server
+   * @param way the port through which the standby connects to this server
    */
   public Postgres standby(int way) throws IOException {
     Postgres standby = inNewFolder();

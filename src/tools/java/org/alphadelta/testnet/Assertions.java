@@ -121,7 +121,7 @@ final class Assertions {
   }
 
   /**
-   * Checks that the source committee produced exactly one Delta block that is anchored at the
+   * Checks that the source committee produced exactly one Delta block that refers to Alpha's
    * activation height (the closing block).
    *
    * @param blocks Delta's newest headers, oldest first, without gaps
@@ -149,8 +149,7 @@ final class Assertions {
   }
 
   /**
-   * Checks that the Delta genesis is anchored at the Alpha genesis and that both name the source
-   * chain.
+   * Checks that the Delta genesis refers to the Alpha genesis and that both name the source chain.
    */
   static Check crossReferences(GenesisJson alpha, GenesisHeaderJson delta, Hash predecessor) {
     boolean ok =
@@ -169,7 +168,9 @@ final class Assertions {
             .formatted(brief(alpha.hash()), brief(predecessor)));
   }
 
-  /** Checks that Delta's first block is anchored at a final Alpha block of at least this height. */
+  /**
+   * Checks that Delta's first block refers to a final Alpha block at or above {@code minHeight}.
+   */
   static Check gate(HeaderJson firstDelta, Hash alphaBlock, long minHeight) {
     boolean ok =
         firstDelta.height() == 1
@@ -190,7 +191,7 @@ final class Assertions {
         .orElse("no block");
   }
 
-  /** Returns the Alpha height at which a Delta block is anchored, or -1 if it has no anchor. */
+  /** Returns the height of the Alpha block that a Delta block refers to, or -1 if there is none. */
   static long anchor(HeaderJson header) {
     return header.anchor().map(Anchor::height).orElse(-1L);
   }

@@ -102,8 +102,8 @@ final class ChainParameterFlags {
   }
 
   /**
-   * Returns the options of {@code adn genesis create}. A paced chain gets the longest block
-   * interval.
+   * Returns the options of {@code adn genesis create}. If {@code paced} is set, transfers trigger
+   * the blocks, so the longest block interval is used.
    */
   List<String> arguments(int validators, boolean paced) {
     return List.of(

@@ -12,7 +12,7 @@ import org.alphadelta.harness.Participant;
 
 /**
  * Checks that the source chains end when no validator remains on them. Alpha must end at the
- * activation height, and Delta with the block that is anchored there.
+ * activation height, and Delta with the block that refers to that height.
  */
 final class ConcludedStep {
   private static final String STEP = "concluded";

@@ -21,7 +21,10 @@ record HomeChains(String pointer, List<String> pairs) {
     pairs = pairs.stream().sorted().toList();
   }
 
-  /** Reads a home. A pair counts if its genesis is intact and both chains have a block store. */
+  /**
+   * Reads which chains a home stores. A chain pair counts if its genesis is intact and both chains
+   * have a block store.
+   */
   static HomeChains of(Path home) {
     FileDisk disk = new FileDisk();
     HomeLayout layout = new HomeLayout(home);
@@ -45,7 +48,10 @@ record HomeChains(String pointer, List<String> pairs) {
         .allMatch(kind -> layout.blocks(pair, kind).toFile().isDirectory());
   }
 
-  /** Checks that the home runs {@code current} and stores exactly that pair and {@code others}. */
+  /**
+   * Checks that the home runs the chain pair {@code current}, and stores only this pair and {@code
+   * others}.
+   */
   static Check check(String name, Path home, CreatedGenesis current, CreatedGenesis... others) {
     HomeChains expected =
         new HomeChains(

@@ -25,8 +25,8 @@ final class LateNodes {
   private final Participant restored;
 
   /**
-   * Creates the step. {@code restored} takes part in the upgrade and is later started from its
-   * backup.
+   * Creates the step. The node {@code restored} takes part in the upgrade and is later started from
+   * its backup.
    */
   LateNodes(
       RunContext run,

@@ -116,7 +116,7 @@ final class LateStep {
 
   /**
    * Checks that the node continues the source chains past the activation height and stores no other
-   * pair.
+   * chains.
    */
   private void continuesSourceChains(Participant late) {
     long alpha = voted.activation() + FURTHER;

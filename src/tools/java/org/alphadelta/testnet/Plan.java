@@ -24,8 +24,8 @@ record Plan(
   }
 
   /**
-   * Returns whether the run drives the source chains, see {@link SourcePace}. A network that is
-   * kept must run by itself.
+   * Returns whether the run controls block production on the source chains (see {@link
+   * SourcePace}). It does not if the network is to keep running afterwards.
    */
   boolean isPaced() {
     return !keep && !numbers.hasBlockInterval();

@@ -26,7 +26,10 @@ record RunContext(
     LongSupplier nanos,
     Archives archives) {
 
-  /** A build with Maven on a busy machine takes minutes. */
+  /**
+   * The timeout of a system command. It is long because a Maven build on a busy machine takes
+   * minutes.
+   */
   private static final Duration COMMAND_PATIENCE = Duration.ofMinutes(15);
 
   Watch watch(Collection<Participant> participants) {

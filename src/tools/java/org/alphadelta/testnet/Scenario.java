@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 final class Scenario {
   private static final int LEAST_VALIDATORS = 4;
 
-  /** Each validator is a process, and all run on one machine. */
+  /** The maximum number of validators. It is low because each is a process on this machine. */
   private static final int MOST_VALIDATORS = 16;
 
   private static final int VALIDATORS = 5;

@@ -23,7 +23,7 @@ final class SplitStep {
   /** The number of blocks that the remaining validators must produce alone on each chain. */
   private static final long ALONE = 2;
 
-  /** The number of Delta blocks to check that are anchored below the activation height. */
+  /** The number of Delta blocks to check before the source committee's last Delta block. */
   private static final int BEFORE = 3;
 
   private final RunContext run;

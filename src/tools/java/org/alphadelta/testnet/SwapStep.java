@@ -77,7 +77,8 @@ final class SwapStep {
   }
 
   /**
-   * Checks that every departing validator has completed the upgrade and still stores both pairs.
+   * Checks that every departing validator has completed the upgrade and still stores both the
+   * source and the target chains.
    */
   private void completed(Watch watch) {
     watch.untilTrue(

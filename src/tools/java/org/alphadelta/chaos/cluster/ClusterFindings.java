@@ -30,7 +30,10 @@ final class ClusterFindings {
     return all().isEmpty();
   }
 
-  /** Waits for a condition, and records a timeout as a problem that names {@code what}. */
+  /**
+   * Waits for a condition. On timeout, records a problem that contains the description {@code
+   * what}.
+   */
   boolean await(String what, BooleanSupplier condition) {
     return found(what, Waiting.until(patience, condition));
   }

@@ -12,15 +12,15 @@ import org.alphadelta.harness.SystemCommand;
  * the seat (the exclusive right to sign).
  */
 enum MachineFault {
-  /** The holder is killed. */
+  /** The machine that signs is killed. */
   KILL,
-  /** The holder is suspended and later resumes, unaware of the gap. */
+  /** The machine that signs is suspended and later resumes, unaware that time has passed. */
   PAUSE,
-  /** The holder cannot reach the database, but still reaches the other validators. */
+  /** The machine that signs cannot reach the database, but still reaches the other validators. */
   DATABASE_CUT,
-  /** The holder cannot reach any other validator, but still reaches the database. */
+  /** The machine that signs cannot reach any other validator, but still reaches the database. */
   PEERS_CUT,
-  /** The holder and the other machines do not reach each other. */
+  /** The machine that signs is cut off from the validator's other machines. */
   MACHINES_CUT,
   /** The database is killed and started again. */
   DATABASE_RESTART,
@@ -28,7 +28,10 @@ enum MachineFault {
   DATABASE_RESTORE,
   /** The database is replaced by a standby, which lacks the last signatures. */
   FAILOVER,
-  /** A failover in which the holder also dies, so no running machine knows the last signatures. */
+  /**
+   * The database fails over and the machine that signs dies too, so no running machine knows the
+   * last signatures.
+   */
   HOLDER_AND_PRIMARY,
   /** The database's disk is rolled back to a snapshot with the same identifier and timeline. */
   DISK_SNAPSHOT,
@@ -36,17 +39,17 @@ enum MachineFault {
   STANDBY_LOST,
   /** A standby is promoted while the primary still runs, and one machine is redirected to it. */
   TWO_PRIMARIES,
-  /** A connection pooler is placed between the holder and the database. */
+  /** A connection pooler is placed between the machine that signs and the database. */
   POOLER,
-  /** The wall clock of the holder is an hour off. */
+  /** The wall clock of the machine that signs is an hour off. */
   CLOCK,
-  /** The disk of the holder is full. */
+  /** The disk of the machine that signs is full. */
   FULL_DISK,
-  /** A second node is started from a copy of the holder's home. */
+  /** A second node is started from a copy of the signing machine's home. */
   SECOND_START,
-  /** An operator moves the seat. */
+  /** An operator moves the seat (the right to sign) to another machine. */
   MOVE,
-  /** An operator stops the holder and starts it again. */
+  /** An operator stops the machine that signs and starts it again. */
   RESTART;
 
   /** Returns the prerequisite of this fault that this computer lacks, if any. */

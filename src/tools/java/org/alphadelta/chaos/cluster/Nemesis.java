@@ -44,8 +44,8 @@ final class Nemesis {
   private final LongSupplier signed;
 
   /**
-   * Creates a nemesis. {@code signed} supplies the newest Alpha height at which the validator was
-   * seen to sign.
+   * Creates the fault injector. {@code signed} supplies the newest Alpha height at which the
+   * validator was seen to sign.
    */
   Nemesis(
       LiveCluster cluster,
@@ -125,8 +125,8 @@ final class Nemesis {
   }
 
   /**
-   * Cuts the holder off from its peers. The database sees no fault, so the coordinator must move
-   * the seat.
+   * Cuts the signing machine off from its peers. The database sees no fault, so the coordinator
+   * must let another machine sign.
    */
   private Strike cutPeers(LiveMachine holder) {
     Strike strike = cut(holder.toPeers());
@@ -171,8 +171,8 @@ final class Nemesis {
   }
 
   /**
-   * Partitions the machines. The split-brain resolver removes the holder, which keeps signing and
-   * later rejoins.
+   * Cuts the signing machine off from the other machines. Akka's split-brain resolver removes it
+   * from the cluster, but it keeps signing and later rejoins.
    */
   private Strike cutMachines(LiveMachine holder) {
     awaitJoined();
@@ -299,7 +299,7 @@ final class Nemesis {
         });
   }
 
-  /** Starts a second node from the holder's initial home, on other ports. */
+  /** Starts a second node on other ports, from a copy of the signing machine's initial home. */
   private Strike startAgain(LiveMachine holder) {
     LiveMember first = holder.member();
     String name = first.name() + "-again" + random.nextInt(Integer.MAX_VALUE);

@@ -23,7 +23,8 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.WireMessage;
 
 /**
- * One attacker's connections to one victim node, with the attacker's address and keys.
+ * One attacker's connections to the node under attack (the victim), with the attacker's address and
+ * keys.
  *
  * <p>The session counts how much of the attack the victim has handled. It only counts proof that
  * comes from the victim: a response, a pong for a ping that followed a batch of messages, or a
@@ -69,7 +70,8 @@ final class AttackSession {
   }
 
   /**
-   * Waits for the given time. If the burst ends first, closes all connections and returns early.
+   * Waits for the given time. If the attack is stopped first, closes all connections and returns
+   * early.
    */
   void pause(long millis) throws InterruptedException {
     boolean ended = over.await(millis, TimeUnit.MILLISECONDS);
@@ -83,7 +85,7 @@ final class AttackSession {
     pause(bytes * 1000 / MOST_BYTES_PER_SECOND);
   }
 
-  /** Records that the victim has handled {@code count} more messages or connections. */
+  /** Records that the attacked node has handled {@code count} more messages or connections. */
   void handled(long count) {
     handled.addAndGet(count);
   }
@@ -100,7 +102,7 @@ final class AttackSession {
     return socket;
   }
 
-  /** Opens a plain TCP connection to a port of the victim. */
+  /** Opens a plain TCP connection to a port of the attacked node. */
   Socket connect(int port) throws IOException {
     Socket socket = socket();
     socket.setTcpNoDelay(true);
@@ -108,19 +110,18 @@ final class AttackSession {
     return socket;
   }
 
-  /** Connects to the victim's peer port and completes the handshake. */
+  /** Connects to the attacked node's peer port and completes the handshake. */
   WireClient handshake() throws IOException {
     return WireClient.dial(
         socket(), victim.p2pPort(), pair, attacker.nodeKey(), attacker.validator());
   }
 
   /**
-   * Starts a thread that reads the victim's frames, waits {@code pauseMillis} after each, and
-   * responds to pings.
+   * Starts a thread that reads the attacked node's frames, waits {@code pauseMillis} after each,
+   * and responds to pings.
    *
-   * <p>A frame of the {@code awaited} kind counts as one handled message. A pong counts as many
-   * messages as its nonce says, because attacks put the size of a batch into the ping that follows
-   * it.
+   * <p>A frame of the {@code awaited} kind counts as one handled message. A pong confirms a whole
+   * batch, and its nonce is the number of messages in that batch.
    */
   Thread listen(WireClient connection, FrameKind awaited, long pauseMillis) {
     return Thread.ofPlatform()

@@ -12,8 +12,8 @@ import org.alphadelta.wire.PeerMessage;
  * Encoded frames that an attacker sends repeatedly.
  *
  * @param messages the number of messages or items in {@code bytes}
- * @param forged the offsets of signatures that are randomized in every copy. The victim then cannot
- *     reuse a cached result, and must pay for a full verification each time.
+ * @param forged the offsets of signatures that are randomized in every copy. The receiver then
+ *     cannot reuse a cached result, and must verify each copy in full.
  */
 record FloodBatch(byte[] bytes, int messages, int[] forged) {
   /**

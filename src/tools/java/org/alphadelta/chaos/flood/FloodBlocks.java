@@ -11,8 +11,8 @@ import org.alphadelta.wire.PeerMessage;
 
 /**
  * An attack in which a committee member follows Alpha and proposes a full block whenever it is the
- * proposer. The block's transfers count as handled once the victim has responded to the ping that
- * follows the proposal.
+ * proposer. The block's transfers count as handled once the attacked node has responded to the ping
+ * that follows the proposal.
  */
 record FloodBlocks(FullBlocks chain) implements FloodAttack {
   private static final int MOST_BLOCKS = 50;

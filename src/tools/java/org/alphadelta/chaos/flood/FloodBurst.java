@@ -13,7 +13,8 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 
 /**
- * Runs all attackers of one flood kind, from construction until {@link #close}.
+ * One period of attack (a burst). It runs all attackers of one flood kind, from construction until
+ * {@link #close}.
  *
  * <p>Untrusted peers connect from 127.0.1.0/24 and the Byzantine committee member from 127.0.2.4.
  * Honest nodes use other addresses.
@@ -71,12 +72,12 @@ final class FloodBurst implements AutoCloseable {
     }
   }
 
-  /** Returns the number of messages or connections that the victims have handled so far. */
+  /** Returns the number of messages or connections that the attacked nodes have handled so far. */
   long handled() {
     return handled.get();
   }
 
-  /** Closes all connections. Bytes that the victims have not read yet are discarded. */
+  /** Closes all connections. Bytes that the attacked nodes have not read yet are discarded. */
   @Override
   public void close() {
     over.countDown();

@@ -23,7 +23,7 @@ import org.alphadelta.wire.PeerMessage;
 
 /**
  * Attacks on connection slots, handshakes and timeouts. Most of them send little data but tie up
- * the victim's resources.
+ * the node's resources.
  */
 final class FloodConnections {
   private static final int PIECE = 64 * 1024;
@@ -43,7 +43,7 @@ final class FloodConnections {
 
   /**
    * Returns an attack that sends a frame of maximum size except for its last byte, cycling through
-   * the given kinds. It counts frames that the victim buffered or refused.
+   * the given kinds. It counts frames that the node buffered or refused.
    */
   static FloodAttack unfinishedFrames(FrameKind... kinds) {
     AtomicInteger cursor = new AtomicInteger();
@@ -109,7 +109,7 @@ final class FloodConnections {
   }
 
   /**
-   * Returns an attack that replays one TLS ClientHello. Each copy costs the victim a key generation
+   * Returns an attack that replays one TLS ClientHello. Each copy costs the node a key generation
    * and a signature, and costs the attacker nothing. It counts responses.
    */
   static FloodAttack handshakes(KeyPair key) {

@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures the attackers' CPU use and burns the same amount between bursts.
+ * Measures the attackers' CPU use during attacks, and burns the same amount of CPU between attacks.
  *
  * <p>Attackers and nodes share one machine. Without this, the attackers' own CPU use would be
  * mistaken for an effect of the flood.
@@ -30,12 +30,12 @@ final class FloodEffort {
     };
   }
 
-  /** Returns the average number of cores that the bursts used. */
+  /** Returns the average number of cores that the attackers used while attacking. */
   double share() {
     return burstNanos == 0 ? 0 : (double) burstCpuNanos / burstNanos;
   }
 
-  /** Burns as much CPU as the bursts did, until the result is closed. */
+  /** Burns CPU at the attackers' average rate until the returned object is closed. */
   Measured idle() {
     CountDownLatch over = new CountDownLatch(1);
     Thread.ofPlatform().daemon().name("flood-idle").start(() -> spend(over));
@@ -59,7 +59,7 @@ final class FloodEffort {
     }
   }
 
-  /** A period that ends when it is closed. */
+  /** A period of measuring or burning CPU, which {@link #close} ends. */
   interface Measured extends AutoCloseable {
     @Override
     void close();

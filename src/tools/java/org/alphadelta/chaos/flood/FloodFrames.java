@@ -8,11 +8,11 @@ import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * An attack that cycles through prepared batches, as fast as the victim reads and the rate limit
- * allows.
+ * An attack that cycles through prepared batches of frames, as fast as the node reads and the rate
+ * limit allows.
  *
  * @param awaited the kind of response that counts as handled. If it is PONG, a ping follows each
- *     batch, and the pong proves that the victim has read the batch.
+ *     batch, and the pong proves that the node has read the batch.
  * @param readPauseMillis the time to wait after reading each frame
  */
 record FloodFrames(
@@ -22,7 +22,7 @@ record FloodFrames(
     batches = List.copyOf(batches);
   }
 
-  /** Returns an attack with messages that the victim does not respond to. */
+  /** Returns an attack with messages that need no response. */
   static FloodFrames unsolicited(List<FloodBatch> batches) {
     return new FloodFrames(batches, FrameKind.PONG, 0, new AtomicInteger());
   }

@@ -3,8 +3,8 @@ package org.alphadelta.chaos.flood;
 import java.util.Locale;
 
 /**
- * The kinds of flood. Each kind defines who attacks, and how much the victims must handle per
- * second to prove that the flood reached them.
+ * The kinds of flood. Each kind defines who attacks, and how much the attacked nodes must handle
+ * per second to prove that the flood reached them.
  *
  * <p>Attackers are either untrusted peers with fresh keys, or a Byzantine committee member that
  * holds the fourth validator's key.
@@ -33,7 +33,7 @@ public enum FloodKind {
   ENDPOINTS(Network.WHOLE, 2, 1, 100),
   /** Genesis attestations that no pinned governor signed. Counts attestations. */
   ATTESTATIONS_OF_STRANGERS(Network.WHOLE, 2, 0, 100),
-  /** More idle connections than the victim has connection slots. Counts accepted connections. */
+  /** More idle connections than the node has connection slots. Counts accepted connections. */
   IDLE_PLACES(Network.WHOLE, 80, 0, 1),
   /** Replayed TLS ClientHello messages. Counts responses. */
   HANDSHAKE_STORM(Network.WHOLE, 4, 0, 20),
@@ -69,13 +69,13 @@ public enum FloodKind {
   FUTURE_HEIGHT(Network.WITHOUT_FOURTH, 0, 1, 100),
   /** Correctly signed votes at the current height in rounds up to 10^9. */
   FUTURE_ROUND(Network.WITHOUT_FOURTH, 0, 1, 100),
-  /** Votes with invalid signatures, and malformed frames. The victim disconnects the sender. */
+  /** Votes with invalid signatures, and malformed frames. The node disconnects the sender. */
   GARBAGE(Network.WITHOUT_FOURTH, 0, 1, 1),
   /** Conflicting, correctly signed votes for the current height. */
   EVIDENCE(Network.WITHOUT_FOURTH, 0, 1, 100),
   /**
-   * A mix of the four vote floods. It needs a new network, because evidence that the victims
-   * already hold would make it cheaper to handle.
+   * A mix of the four vote floods. It needs a new network, because evidence left from earlier
+   * floods would make it cheaper to handle.
    */
   ALL(Network.NEW_WITHOUT_FOURTH, 0, 1, 100);
 
@@ -99,8 +99,10 @@ public enum FloodKind {
   private final int leastPerSecond;
 
   /**
-   * @param untrustedPeers the number of connections that untrusted peers open to each victim
-   * @param members the number of connections that the Byzantine member opens to each victim
+   * Defines a flood kind.
+   *
+   * @param untrustedPeers the number of connections that untrusted peers open to each attacked node
+   * @param members the number of connections that the Byzantine member opens to each attacked node
    */
   FloodKind(Network network, int untrustedPeers, int members, int leastPerSecond) {
     this.network = network;
@@ -121,7 +123,9 @@ public enum FloodKind {
     return members;
   }
 
-  /** Returns how many messages or connections the victims must handle per second, in total. */
+  /**
+   * Returns how many messages or connections the attacked nodes together must handle per second.
+   */
   int leastPerSecond() {
     return leastPerSecond;
   }

@@ -35,8 +35,10 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   private long seenNanos;
 
   /**
+   * Creates a meter.
+   *
    * @param observer the node whose heights are read: the fourth validator if it runs, otherwise the
-   *     first victim
+   *     first attacked node
    */
   FloodMeter(FloodResources resources, LiveMember observer) {
     this.resources = resources;
@@ -81,7 +83,9 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     return (to - from) * 1e9 / (System.nanoTime() - begin);
   }
 
-  /** Returns whether every victim soon passes the observer's current height on both chains. */
+  /**
+   * Returns whether every attacked node soon passes the observer's current height on both chains.
+   */
   boolean bothChainsAdvance() {
     long alpha = observer.height(ChainKind.ALPHA);
     long delta = observer.height(ChainKind.DELTA);
@@ -96,7 +100,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
                                 && v.height(ChainKind.DELTA) > delta));
   }
 
-  /** Returns the highest peak of any victim's resident memory since {@link #resetPeaks}, in MiB. */
+  /** Returns the highest resident memory of any attacked node since {@link #resetPeaks}, in MiB. */
   long resident() throws IOException {
     long most = 0;
     for (LiveMember victim : resources.victims()) {
@@ -106,7 +110,8 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   }
 
   /**
-   * Resets the kernel's record of each victim's peak resident memory (see clear_refs in proc(5)).
+   * Resets the kernel's record of each attacked node's peak resident memory (see clear_refs in
+   * proc(5)).
    */
   void resetPeaks() throws IOException {
     for (LiveMember victim : resources.victims()) {
@@ -117,7 +122,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     }
   }
 
-  /** Returns the largest number of evidence items that any victim holds. */
+  /** Returns the largest number of evidence items that any attacked node holds. */
   long evidence() {
     return resources.victims().stream()
         .mapToLong(v -> statusOf(v).map(StatusJson::evidence).orElse(0))
@@ -138,8 +143,8 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   }
 
   /**
-   * Calls {@code /readyz} and {@code adn status} on every victim and returns the slowest call's
-   * duration in milliseconds. Adds failed calls to {@code problems}.
+   * Calls {@code /readyz} and {@code adn status} on every attacked node and returns the slowest
+   * call's duration in milliseconds. Adds failed calls to {@code problems}.
    */
   long status(List<String> problems) {
     long slowest = 0;

@@ -12,8 +12,8 @@ import org.alphadelta.wire.FrameReader;
 import org.alphadelta.wire.Phase;
 
 /**
- * Creates frames with randomly changed bytes. A victim disconnects at the first malformed frame, so
- * most of the frames still decode, and only a few are malformed.
+ * Creates frames with randomly changed bytes. Only a few of them are malformed, because a node
+ * disconnects at the first malformed frame.
  */
 final class FloodMutations {
   private static final int BATCHES = 64;
@@ -51,8 +51,8 @@ final class FloodMutations {
   }
 
   /**
-   * Changes up to three bytes. The length prefix is left intact, so that the victim finds the next
-   * frame.
+   * Changes up to three bytes. The length prefix is left intact, so that the receiver finds the
+   * next frame.
    */
   private static byte[] mutated(byte[] frame, Random random) {
     byte[] mutated = frame.clone();

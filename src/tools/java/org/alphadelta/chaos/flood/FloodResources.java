@@ -41,7 +41,10 @@ final class FloodResources {
   private final FloodTransactions transactions;
   private final FloodStatements statements;
 
-  /** Shared by all bursts, so that it does not have to download the chain again. */
+  /**
+   * The attacker's copy of the chain. All attacks share it, so that the chain is downloaded only
+   * once.
+   */
   private final FullBlocks fullBlocks;
 
   private FloodResources(LiveNetwork network, List<KeyPair> accounts, Cid parameters, long seed)

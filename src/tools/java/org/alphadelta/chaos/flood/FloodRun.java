@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /** Runs every flood kind of a plan. Kinds share a network as long as it stays healthy. */
 public final class FloodRun {
   /**
-   * The minimum duration of a second measurement. In a short burst, a single block can decide the
-   * result.
+   * The minimum duration when a flood kind is measured again after it was too slow. In a short
+   * measurement, a single block can decide the result.
    */
   private static final int SECOND_MEASUREMENT_SECONDS = 12;
 
@@ -20,8 +20,10 @@ public final class FloodRun {
   private int networks;
 
   /**
-   * @param remeasure whether to measure a kind a second time, on a new network, if it passed every
-   *     safety check but missed the pace
+   * Creates a run.
+   *
+   * @param remeasure whether to repeat a flood kind on a new network if it passed every safety
+   *     check but the block rate was too low
    */
   public FloodRun(FloodPlan plan, boolean remeasure, Consumer<String> log) {
     this.plan = plan;

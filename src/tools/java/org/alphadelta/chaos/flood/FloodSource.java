@@ -41,6 +41,8 @@ final class FloodSource {
   private long made;
 
   /**
+   * Creates a source of votes that are signed with {@code key}.
+   *
    * @param working gives the height that consensus is working on for each chain
    */
   FloodSource(GenesisPairId pair, Signer key, ToLongFunction<ChainKind> working, long seed) {
@@ -71,9 +73,7 @@ final class FloodSource {
     return out.toByteArray();
   }
 
-  /**
-   * Picks a kind for the mixed flood. Garbage is rare, because the victim disconnects its sender.
-   */
+  /** Picks a kind for the mixed flood. Garbage is rare, because the node disconnects its sender. */
   private FloodKind any() {
     if (random.nextInt(GARBAGE_IN) == 0) {
       return FloodKind.GARBAGE;

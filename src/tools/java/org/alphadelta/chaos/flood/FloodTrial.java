@@ -11,14 +11,14 @@ import org.alphadelta.harness.Waiting;
 /**
  * A running network of four validators that is flooded with one kind after another.
  *
- * <p>During the first burst of each kind, a joiner starts and clients query the victims. Then short
- * bursts alternate with quiet periods of the same length. This way, other load on the machine
- * affects both block rates alike.
+ * <p>Each kind attacks in short periods (bursts). During the first burst, a new node joins and
+ * clients query the attacked nodes. Then bursts alternate with quiet periods of the same length, so
+ * that other load on the machine affects both block rates alike.
  */
 final class FloodTrial implements AutoCloseable {
   /**
-   * The minimum length of a burst. A shorter burst contains too few blocks and overstates the cost
-   * of the attackers' initial handshakes.
+   * The minimum length of one attack period. A shorter period contains too few blocks and
+   * overstates the cost of the attackers' initial handshakes.
    */
   private static final int LEAST_BURST_SECONDS = 3;
 

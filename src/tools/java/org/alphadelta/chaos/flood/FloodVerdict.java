@@ -8,11 +8,11 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Json.Numeric;
 
 /**
- * The result of one measurement of one flood kind. Safety and speed are judged separately, because
+ * The result of one measurement of one flood kind. Safety and speed are checked separately, because
  * only speed depends much on other load on the machine.
  *
- * @param handled the number of messages or connections that the victims handled
- * @param residentMib the highest resident memory of any victim
+ * @param handled the number of messages or connections that the attacked nodes handled
+ * @param residentMib the highest resident memory of any attacked node
  * @param joinerSeconds the time that a new node needed to download and verify the genesis
  * @param statusMillis the slowest response to {@code /readyz} or {@code adn status}
  * @param problems the failed safety checks. The constructor adds an entry for each figure that is
@@ -37,10 +37,10 @@ public record FloodVerdict(
    * Block rates, in blocks per second on both chains together.
    *
    * @param initial the rate of the new network, before any flood
-   * @param before the rate in the quiet periods before this flood's bursts
+   * @param before the rate in the quiet periods that precede this flood's attacks
    */
   public record Pace(double initial, double before, double during, double after) {
-    /** Returns one line for each rate that fell too far below the rate it is compared with. */
+    /** Returns one error line for each block rate that is below its required minimum. */
     public List<String> misses() {
       List<String> misses = new ArrayList<>();
       compare(misses, "before", before, LEAST_DURING * initial);

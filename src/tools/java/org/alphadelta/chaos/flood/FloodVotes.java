@@ -10,8 +10,8 @@ import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * An attack in which a committee member sends votes as fast as the victim reads them. A batch
- * counts as handled when the victim responds to the ping that follows it.
+ * An attack in which a committee member sends votes as fast as the node reads them. A batch counts
+ * as handled when the node responds to the ping that follows it.
  */
 record FloodVotes(
     FloodKind kind, GenesisPairId pair, Signer key, ToLongFunction<ChainKind> working, long seed)

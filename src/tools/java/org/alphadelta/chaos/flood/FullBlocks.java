@@ -31,8 +31,8 @@ import org.alphadelta.wire.PeerMessage;
 
 /**
  * A Byzantine member's copy of the Alpha chain, from which it builds valid blocks of maximum size.
- * The transfers in these blocks were never gossiped, so the victims must verify every signature.
- * Thread-safe.
+ * The transfers in these blocks were never gossiped, so the other validators must verify every
+ * signature. Thread-safe.
  */
 final class FullBlocks {
   /**

@@ -28,8 +28,8 @@ import org.alphadelta.harness.Waiting;
  * Kills random validators of a network under load, one or two at a time, and restarts each at once.
  * Afterwards it checks the recorded signatures and the disks.
  *
- * <p>The next kill often comes while earlier victims are still starting, so the network repeatedly
- * loses its quorum. A kill counts only if the validator had responded since its start.
+ * <p>The next kill often comes while other validators are still restarting, so the network
+ * repeatedly loses its quorum. A kill counts only if the validator had responded since its start.
  */
 public final class KillRun {
   private static final Duration PATIENCE = Duration.ofSeconds(180);

@@ -31,7 +31,10 @@ public record KillVerdict(
     boolean resumed,
     double seconds,
     List<String> problems) {
-  /** Fewer votes would not prove that the recorder was connected. */
+  /**
+   * The minimum number of observed votes per kill. Fewer would not prove that the recording peer
+   * was connected.
+   */
   private static final long VOTES_PER_KILL = 20;
 
   public KillVerdict {

@@ -23,9 +23,9 @@ import org.alphadelta.wire.PeerMessage;
  * ByzantineBehavior} tampers with the engine's outgoing messages.
  *
  * <p>Messages with the validator's own signature are filtered from the engine's input, because the
- * engine would stop on seeing a forged one. The validator proposes empty blocks with the oldest
- * permitted anchor, or with an anchor above the activation height. It keeps signing after it should
- * have left a chain.
+ * engine would stop on seeing a forged one. The validator proposes empty blocks. On Delta, their
+ * anchor (the Alpha block that they refer to) is the oldest permitted or lies above the activation
+ * height. It keeps signing after it should have left a chain.
  */
 final class ByzantineNode implements SimPeer {
   private static final int TICK_MILLIS = 250;
@@ -40,6 +40,8 @@ final class ByzantineNode implements SimPeer {
   private int incarnation;
 
   /**
+   * Creates a Byzantine node for one chain.
+   *
    * @param alpha for a Delta node, the same operator's Alpha node; otherwise empty
    */
   ByzantineNode(SimWorld world, int index, Misbehavior misbehavior, Optional<ByzantineNode> alpha) {
@@ -281,17 +283,16 @@ final class ByzantineNode implements SimPeer {
   }
 
   /**
-   * Builds a block on the oldest permitted anchor. On Delta it sometimes uses the newest Alpha
-   * block instead, even if that is above the activation height.
+   * Builds a block with the oldest permitted anchor (the Alpha block that a Delta block refers to).
+   * On Delta it sometimes uses the newest Alpha block instead, even if that is above the activation
+   * height.
    */
   private Optional<Block> buildOnExtremeAnchor() {
     boolean passing = world.kind == ChainKind.DELTA && world.random.nextBoolean();
     return passing ? ledger.buildPassing(world.key(index)) : ledger.buildOld(world.key(index));
   }
 
-  /**
-   * Starts the next height. After the split it carries on as if it were still a committee member.
-   */
+  /** Starts the next height, even if an upgrade has removed this validator from the committee. */
   private void startNextHeight() {
     boolean member = head().committee().contains(world.key(index));
     if (!world.enough.test(head()) || !member) {

@@ -14,17 +14,20 @@ final class FaultSchedule {
   private static final int CALM_AFTER_RESTORE_MILLIS = 2_000;
 
   /**
-   * The average number of polls before a storm starts. It is short because an undisturbed upgrade
-   * takes only about a second.
+   * The average number of polls before a fault period starts. It is small because an undisturbed
+   * upgrade takes only about a second.
    */
   private static final int CALM_POLLS = 5;
 
   private static final int STORM_POLLS = 40;
 
-  /** The average number of polls between new partitions or disk faults during a storm. */
+  /** The average number of polls between new partitions or disk faults during a fault period. */
   private static final int FAULT_POLLS = 4;
 
-  /** Calms last longer until the backup has been restored, because that needs a calm. */
+  /**
+   * The average number of polls in a fault-free period while a restore from backup is still due.
+   * Restores only happen in such periods.
+   */
   private static final int LONG_CALM_POLLS = 20;
 
   private static final int RESTORE_POLLS = 8;
@@ -87,8 +90,8 @@ final class FaultSchedule {
   }
 
   /**
-   * May start a storm. It is called at a chain's first or last block, when faults are most
-   * dangerous.
+   * Starts a fault period with some probability. It is called at a chain's first or last block,
+   * when faults are most dangerous.
    */
   void milestone() {
     if (restored && first.random.nextInt(3) == 0) {
@@ -121,8 +124,8 @@ final class FaultSchedule {
   }
 
   /**
-   * Returns whether all heights affected by the last storm are decided, so that peers know
-   * everything that was signed in it.
+   * Returns whether all heights affected by the last fault period are decided, so that peers know
+   * everything that was signed during it.
    */
   private boolean settled() {
     return livenessOracles.stream().allMatch(LivenessOracle::settled);

@@ -97,14 +97,17 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Returns whether this process has written the terminal mark, which forbids further signatures on
-   * this chain.
+   * Returns whether this process has permanently closed the chain's signing state with a terminal
+   * mark.
    */
   boolean left() {
     return left;
   }
 
-  /** Returns the last height that the signing state on disk allows, if it has a terminal mark. */
+  /**
+   * Returns the last height that the signing state on disk allows, if an upgrade has set such a
+   * limit (a terminal mark).
+   */
   Optional<Long> mark() {
     try {
       return home.signState().load().flatMap(SignRecord::lastHeight);
@@ -154,7 +157,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     startNextHeight();
   }
 
-  /** Appends the blocks that the previous seat holder left in the shared database. */
+  /** Appends the blocks that the previous signing machine left in the shared database. */
   private List<StoredBlock> caughtUp(List<StoredBlock> blocks) {
     while (true) {
       Optional<StoredBlock> next =
@@ -175,8 +178,8 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Returns whether this node's Alpha has reached the block's anchor. Always true for an Alpha
-   * block.
+   * Returns whether this node has the Alpha block that a Delta block refers to. Always true for an
+   * Alpha block.
    */
   boolean isAnchored(CertifiedBlock block, ToLongFunction<HonestChain> height) {
     return alpha.isEmpty()
@@ -185,8 +188,8 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Records that the database was rolled back, so the next seat holder may lack blocks without this
-   * being a violation.
+   * Records that the database was rolled back, so that blocks missing on the next signing machine
+   * are not reported as a violation.
    */
   void mayLackBlocks() {
     mayLackBlocks = true;
@@ -247,8 +250,8 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Retries work that was waiting for an Alpha block. It is called when the pair's Alpha has
-   * executed a block.
+   * Retries work that was waiting for an Alpha block. It is called whenever the matching Alpha
+   * chain has executed a block.
    */
   void alphaAdvanced() {
     later(
@@ -327,8 +330,8 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Starts the next height. If the validator has left the committee, writes the terminal mark
-   * instead; this is repeated after a restart.
+   * Starts the next height. If the validator has left the committee, permanently closes its signing
+   * state instead, and does so again after a restart.
    */
   private void startNextHeight() {
     PublicKey self = world.key(index);

@@ -40,9 +40,9 @@ final class HonestNode {
   }
 
   /**
-   * Adds a chain to this node and registers it as a peer of that chain.
+   * Adds a chain to this node and registers the node as a peer on that chain.
    *
-   * @param alpha for a Delta chain, the Alpha chain of the same pair
+   * @param alpha for a Delta chain, the matching Alpha chain
    * @param due whether the node should run the chain yet; checked at every start and after every
    *     block
    */
@@ -143,7 +143,8 @@ final class HonestNode {
 
   /**
    * Stops the process and restarts it from an old disk backup. The node may then refuse to
-   * continue. A clustered validator instead loses its seat holder, and its database is rolled back.
+   * continue. A clustered validator instead loses the machine that signs, and its database is
+   * rolled back.
    */
   void restore() {
     if (running && cluster.isPresent()) {

@@ -102,7 +102,7 @@ final class HonestSync {
     }
   }
 
-  /** Keeps a decided Delta block until its Alpha anchor is available. */
+  /** Keeps a decided Delta block until the Alpha block that it refers to is available. */
   void keep(CertifiedBlock decided) {
     sync.keep(decided);
   }

@@ -14,10 +14,10 @@ import org.alphadelta.core.chain.Committee;
  * Checks that an undisturbed chain decides each height within 2f + 2 rounds, provided that at most
  * f committee members are faulty. It samples the nodes every 50 ms of virtual time.
  *
- * <p>A chain counts as hindered during a storm, and while an honest member is not running it. Delta
- * is also hindered while an honest member lacks an Alpha block for about as long as the propose
- * timeout. That member cannot validate a block anchored there and prevotes nil, which fails the
- * round if f other members are silent.
+ * <p>A chain counts as hindered while faults are injected, and while an honest member is not
+ * running it. Delta is also hindered while an honest member lacks an Alpha block for about as long
+ * as the propose timeout. That member cannot validate a Delta block that refers to the missing
+ * block and prevotes nil, which fails the round if f other members are silent.
  */
 final class LivenessOracle {
   private static final int POLL_MILLIS = 50;
@@ -78,8 +78,8 @@ final class LivenessOracle {
   }
 
   /**
-   * Returns whether all members are at the same Alpha height, ignoring blocks that Delta may not
-   * use as anchors yet. Always true for an Alpha chain.
+   * Returns whether all members are at the same Alpha height, ignoring Alpha blocks that Delta may
+   * not refer to yet. Always true for an Alpha chain.
    */
   private boolean level(List<HonestNode> members) {
     return alpha.isEmpty()
@@ -91,8 +91,8 @@ final class LivenessOracle {
   }
 
   /**
-   * Returns whether every honest node has finished, or has decided the height at which the chain
-   * was last hindered.
+   * Returns whether every honest node has finished, or has decided the last height that a fault
+   * disturbed.
    */
   boolean settled() {
     return world.time.now() < world.opensAtMillis

@@ -15,7 +15,10 @@ enum Misbehavior {
   OUTDATED("outdated"),
   SELECTIVE_DELIVERY("selective-delivery"),
   HIDDEN_LOCK("hidden-lock"),
-  /** Helps one victim to see a polka that no other validator sees, and is otherwise silent. */
+  /**
+   * Lets a single honest validator see a polka that no other validator sees, and is otherwise
+   * silent.
+   */
   LONE_POLKA("lone-polka"),
   FAKE_POLKA("fake-polka"),
   STALE_POLKA("stale-polka"),

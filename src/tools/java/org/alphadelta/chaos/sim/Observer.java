@@ -40,6 +40,8 @@ public final class Observer {
   private int doubleSignatures;
 
   /**
+   * Creates the observer of one chain.
+   *
    * @param keys maps a node's index to its validator key
    */
   public Observer(
@@ -143,7 +145,7 @@ public final class Observer {
     conductOracle.signed(message, before.isEmpty());
   }
 
-  /** Records a terminal mark: this honest key must never sign above {@code height}. */
+  /** Records that this honest key has left the chain and must never sign above {@code height}. */
   void onMark(PublicKey key, long height) {
     marks.put(key, height);
     if (signed.getOrDefault(key, new TreeMap<>()).keySet().stream()

@@ -23,7 +23,9 @@ final class Replayer implements SimPeer {
   private final List<Packet> memory = new ArrayList<>();
 
   /**
-   * @param others the chains on which messages are replayed
+   * Wraps a Byzantine node.
+   *
+   * @param others the chains on which the messages that it receives are replayed
    */
   Replayer(SimWorld from, int index, SimPeer byzantine, List<SimWorld> others) {
     this.from = from;

@@ -32,8 +32,8 @@ final class SelectiveSender {
   }
 
   /**
-   * Sends {@code one} to the Byzantine peers and, just before the timeout, to a random victim. All
-   * other peers get {@code other}.
+   * Sends message {@code one} to the Byzantine peers and, just before the timeout, to one randomly
+   * chosen target. All other peers get {@code other}.
    */
   void toOneVictim(ConsensusMessage one, ConsensusMessage other) {
     int victim = random.nextInt(world.plan.validators());
@@ -43,15 +43,18 @@ final class SelectiveSender {
     }
   }
 
-  /** Sends the message only to the chosen victim, just before the prevote timeout. */
+  /**
+   * Sends the message only to the previously chosen target validator, just before the prevote
+   * timeout.
+   */
   void toVictim(ConsensusMessage message) {
     int to = victim;
     world.time.after(lastMoment(), () -> world.send(index, to, message));
   }
 
   /**
-   * Chooses a victim and sends the message to it and to enough other peers that their votes are one
-   * short of a quorum.
+   * Chooses a target validator and sends the message to it and to enough other peers that their
+   * votes are one short of a quorum.
    */
   void toVictimAndNotToAll(ConsensusMessage message) {
     int first = random.nextInt(world.plan.validators() - 1);

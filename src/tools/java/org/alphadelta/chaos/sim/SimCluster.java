@@ -21,7 +21,10 @@ final class SimCluster {
   private static final int PAUSE_MILLIS = 600;
   private static final int LOST_MILLIS = 10_000;
 
-  /** Exceeds the number of database writes in one height, so that a fault can hit any of them. */
+  /**
+   * A scheduled fault occurs within this many database writes. This exceeds the writes of one
+   * height, so any of them can fail.
+   */
   private static final int SOON_WRITES = 12;
 
   private final SimWorld world;
@@ -44,7 +47,7 @@ final class SimCluster {
     machines.forEach(this::tick);
   }
 
-  /** Returns the home of the current or most recent seat holder. */
+  /** Returns the home of the machine that signs, or that signed most recently. */
   NodeHome home() {
     return last.map(SimMachine.Taken::machine).orElse(machines.getFirst()).home();
   }
@@ -134,7 +137,8 @@ final class SimCluster {
   }
 
   /**
-   * Returns the highest block that a follower can fetch. During a storm, followers receive nothing.
+   * Returns the highest block that a non-signing machine can fetch. While faults are injected,
+   * these machines receive nothing.
    */
   private long served(SimWorld chain) {
     if (world.network.storming()) {
@@ -178,8 +182,8 @@ final class SimCluster {
   }
 
   /**
-   * Takes the seat holder down for a long time, and fails over to a database that lacks the latest
-   * writes.
+   * Takes the signing machine down for a long time, and fails over to a database that lacks the
+   * latest writes.
    */
   void loseHolderAndPrimary() {
     node.die(true);
@@ -188,8 +192,8 @@ final class SimCluster {
   }
 
   /**
-   * Pauses the seat holder. When it resumes it tries to carry on signing, although another machine
-   * may hold the seat by then.
+   * Pauses the signing machine. When it resumes it tries to carry on signing, although another
+   * machine may have taken over by then.
    */
   private void pause(long millis) {
     if (!node.runs()) {

@@ -25,12 +25,13 @@ import org.alphadelta.ledger.CertifiedBlock;
 
 /**
  * An in-memory model of a clustered validator's database. Transactions run serially, and only the
- * seat holder may write. The database can drop connections, commit late, restart and roll back.
+ * machine that holds the seat (the right to sign) may write. The database can drop connections,
+ * commit late, restart and roll back.
  */
 final class SimDatabase {
   /**
-   * After a restart, the seat is not offered until every machine has polled or this time has
-   * passed.
+   * After a database restart, no machine may take over signing until every machine has polled or
+   * this time has passed.
    */
   private static final long GRACE_MILLIS = 3_000;
 
@@ -61,7 +62,7 @@ final class SimDatabase {
       return decided.computeIfAbsent(chain, any -> new TreeMap<>());
     }
 
-    /** Advances the seat to its next epoch. */
+    /** Increments the epoch of the seat (the right to sign) and records its holder. */
     void raise(String holder, String token, Seat.Doubt doubt) {
       seat = new Seat("", Math.max(seat.epoch() + 1, doubt.since()), token, holder, "", doubt, "");
     }

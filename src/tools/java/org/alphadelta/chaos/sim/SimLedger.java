@@ -35,6 +35,8 @@ final class SimLedger {
   private ChainHead head;
 
   /**
+   * Creates a node's ledger.
+   *
    * @param index the node's index, which selects the clock for block timestamps
    * @param alpha supplies the same node's current Alpha ledger; empty for Alpha itself
    */
@@ -83,13 +85,13 @@ final class SimLedger {
         executor.build(head, self, world.genesis.candidates(world.kind, head.nextHeight()), now()));
   }
 
-  /** Builds an empty block on the oldest permitted anchor. */
+  /** Builds an empty block that refers to the oldest permitted Alpha block. */
   Optional<Block> buildOld(PublicKey self) {
     return buildOn(world.kind == ChainKind.ALPHA ? alpha : new Old(alpha, head), self);
   }
 
   /**
-   * Builds an empty block that is anchored at Alpha's newest block, even if that is above the
+   * Builds an empty block that refers to the newest Alpha block, even if that is above the
    * activation height.
    */
   Optional<Block> buildPassing(PublicKey self) {
@@ -216,7 +218,7 @@ final class SimLedger {
     }
   }
 
-  /** A view of Alpha that presents the oldest permitted anchor as its newest block. */
+  /** A view of Alpha whose newest block is the oldest block that Delta may still refer to. */
   private record Old(AlphaView alpha, ChainHead head) implements AlphaView {
     @Override
     public Optional<AlphaBlock> at(long height) {

@@ -19,11 +19,12 @@ import org.alphadelta.store.disk.DiskFailure;
 
 /**
  * One machine of a simulated clustered validator. It has its own disk, follows the chains, and
- * competes for the seat with the node's real rules.
+ * competes for the seat (the right to sign) with the node's real rules.
  */
 final class SimMachine {
   /**
-   * A machine that has taken the seat, with its database session and its view of the shared files.
+   * A machine that has acquired the right to sign, with its database session and its view of the
+   * shared files.
    */
   record Taken(SimMachine machine, SimSession session, SharedHome shared) {}
 
@@ -81,8 +82,8 @@ final class SimMachine {
   }
 
   /**
-   * Polls the database and returns the action that it calls for, if any. After a start, reads the
-   * stored heights from disk first.
+   * Polls the database and returns the action that this machine should take, if any. After a start,
+   * reads the stored heights from disk first.
    */
   Optional<SeatWatch.Call> look() throws SQLException {
     if (watch.isEmpty()) {
@@ -123,8 +124,8 @@ final class SimMachine {
   }
 
   /**
-   * Carries out the action that a poll called for. Returns the seat if the validator can now start
-   * on this machine.
+   * Carries out the action that {@link #look} returned. The result is present if this machine has
+   * acquired the right to sign and can start the validator.
    */
   Optional<Taken> answer(SeatWatch.Call call) throws IOException {
     Optional<Map<ChainId, Long>> last =

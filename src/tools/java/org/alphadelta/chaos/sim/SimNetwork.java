@@ -10,11 +10,12 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * The links between simulated nodes. The network alternates between calms and storms.
+ * The connections between simulated nodes. The network alternates between calms (periods without
+ * faults) and storms (periods with faults).
  *
  * <p>During a calm, messages arrive within 20 ms. During a storm they may be lost, duplicated or
- * delayed by up to a hundred timeouts, and partitions cut links in one or both directions. In some
- * storms, messages from Byzantine nodes always get through.
+ * delayed by up to a hundred timeouts, and partitions cut connections in one or both directions. In
+ * some storms, messages from Byzantine nodes always get through.
  */
 final class SimNetwork {
   static final int CALM_DELAY_MILLIS = 20;
@@ -35,8 +36,8 @@ final class SimNetwork {
   private int favourite = NOBODY;
 
   /**
-   * The kinds of message that a storm drops most often. This determines which locks and
-   * certificates the nodes miss.
+   * The kinds of message that are dropped most often during a fault period. This determines which
+   * locks and certificates the nodes miss.
    */
   private enum LossTarget {
     NOTHING,
@@ -103,8 +104,8 @@ final class SimNetwork {
   }
 
   /**
-   * Sets the test for nodes that have decided more heights than others. Some storms isolate exactly
-   * these nodes.
+   * Sets the predicate that identifies nodes which are ahead of the others. Some partitions isolate
+   * exactly these nodes.
    */
   void watch(IntPredicate nodesAhead) {
     ahead = nodesAhead;
@@ -168,7 +169,7 @@ final class SimNetwork {
   }
 
   /**
-   * Returns whether to drop a packet in the harshest kind of storm. Only one node receives the
+   * Returns whether to drop a packet under the harshest loss pattern. Only one node receives the
    * precommits of round 0 and decides, while all others stay locked.
    */
   private boolean unfavoured(int to, Packet packet) {

@@ -13,7 +13,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 
-/** The database session of a machine that has taken the seat in a {@link SimDatabase}. */
+/** The {@link SimDatabase} session of a machine that has taken the seat (the right to sign). */
 final class SimSession implements SharedStore {
   private static final int LATE_COMMIT_MILLIS = 300;
 
@@ -35,7 +35,7 @@ final class SimSession implements SharedStore {
     return !closed && passesFence();
   }
 
-  /** Returns whether this session holds the seat and looks alive to the other machines. */
+  /** Returns whether this session holds the right to sign and looks alive to the other machines. */
   boolean looksAlive() {
     return holds() && !silent;
   }

@@ -14,7 +14,7 @@ public record SimValue(long height, Hash parent, long nonce, long anchor, boolea
 
   public static final Hash GENESIS = Sha256.tagged("sim/genesis");
 
-  /** Creates a value with no anchor. */
+  /** Creates a value that refers to no Alpha block. */
   public SimValue(long height, Hash parent, long nonce, boolean valid) {
     this(height, parent, nonce, 0, valid);
   }

@@ -96,7 +96,7 @@ final class SimWorld {
    * Creates the world of another chain on the same nodes. It shares time, network, random source
    * and trace with {@code first}.
    *
-   * @param alpha for a Delta chain, the Alpha chain of the same pair
+   * @param alpha for a Delta chain, the matching Alpha chain
    */
   SimWorld(
       SimWorld first,

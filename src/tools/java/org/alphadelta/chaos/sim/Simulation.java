@@ -26,12 +26,15 @@ public final class Simulation implements Listener {
   /** A power loss on all nodes at once is this many times rarer than a crash of one node. */
   private static final int BLACKOUT_RARER = 4;
 
-  /** In the hidden-lock scenario, one in this many prevotes for a value schedules a power loss. */
+  /**
+   * When the scenario targets locks (see {@link SimulationPlan#hidesLocks}), one in this many
+   * prevotes for a value schedules a power loss.
+   */
   private static final int HIDDEN_LOCK_EVERY = 2;
 
   /**
-   * Ten times the events that a height needs under heavy faults. A run that exceeds it is
-   * livelocked.
+   * The event limit per height, above which a run counts as livelocked. It is ten times what a
+   * height needs under heavy faults.
    */
   private static final long EVENTS_PER_HEIGHT = 20_000;
 
@@ -203,7 +206,7 @@ public final class Simulation implements Listener {
     return honest.stream().map(HonestNode::height).toList();
   }
 
-  /** Starts, changes or ends a storm. It runs periodically. */
+  /** Starts, changes or ends a period of faults. It runs periodically. */
   private void changeFaults() {
     if (world.network.storming()) {
       storming();
@@ -216,8 +219,9 @@ public final class Simulation implements Listener {
   }
 
   /**
-   * Backs up one node's disk and restores it a moment later. This only happens during a calm. In a
-   * storm the node's messages could be lost, and then no peer could remind it of what it signed.
+   * Backs up one node's disk and restores it a moment later. This only happens while no faults are
+   * injected. Otherwise the node's messages could be lost, and then no peer could remind it of what
+   * it signed.
    */
   private void restore() {
     HonestNode node = honest.get(world.random.nextInt(honest.size()));

@@ -6,7 +6,7 @@ import java.util.Random;
 
 /**
  * The scenario that a seed selects: the number of validators, the Byzantine behaviours, the fault
- * rates during storms, and whether an honest validator is restored from an old backup.
+ * rates, and whether an honest validator is restored from an old backup.
  */
 public record SimulationPlan(
     long seed,
@@ -36,8 +36,8 @@ public record SimulationPlan(
   }
 
   /**
-   * Returns whether this is the hidden-lock scenario. It aims power losses between two syncs, to
-   * make a validator lose a lock that no other node knows about.
+   * Returns whether this scenario tries to make a validator lose a lock that no other node knows
+   * about. It does so by cutting the power between two disk syncs.
    */
   boolean hidesLocks() {
     return byzantine.contains(Misbehavior.LONE_POLKA);
@@ -49,8 +49,8 @@ public record SimulationPlan(
   }
 
   /**
-   * Returns whether this validator is Byzantine. The last indices are, but proposer order follows
-   * the keys and is unrelated to the index.
+   * Returns whether this validator is Byzantine. Byzantine validators have the highest indices,
+   * which does not affect the proposer order.
    */
   boolean byzantine(int index) {
     return index >= validators - byzantine.size();

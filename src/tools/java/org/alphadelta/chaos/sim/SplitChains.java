@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.ledger.ChainHead;
 
-/** The four chains of a simulated upgrade: the source pair and the target pair. */
+/**
+ * The four chains of a simulated upgrade: Alpha and Delta before the upgrade (source), and after it
+ * (target).
+ */
 final class SplitChains {
   final SimWorld alpha;
   final SimWorld delta;

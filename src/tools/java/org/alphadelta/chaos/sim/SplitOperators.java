@@ -113,8 +113,8 @@ final class SplitOperators {
   }
 
   /**
-   * Returns whether this honest validator has written the terminal marks that it needs before it
-   * signs on the target chains.
+   * Returns whether this honest validator has permanently stopped signing on the source chains, as
+   * required before it signs on the target chains.
    */
   boolean hasLeft(PublicKey key) {
     HonestNode node = honest.get(worlds.alpha.index(key));

@@ -18,7 +18,8 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 
 /**
- * Checks the source chains of an upgrade, without using the node's own rules.
+ * Checks the source chains of an upgrade, without using the node's own rules. A Delta block's
+ * anchor is the Alpha block that it refers to.
  *
  * <ul>
  *   <li>Exactly the Yes voters leave the committee: on Alpha after the activation height, and on
@@ -57,7 +58,10 @@ final class SplitOracle {
     return approved;
   }
 
-  /** Returns the height of Delta's closing block, once it is decided. */
+  /**
+   * Returns the height of the source committee's last Delta block (the closing block), once it is
+   * decided.
+   */
   OptionalLong closing() {
     return closing;
   }
@@ -66,7 +70,10 @@ final class SplitOracle {
     return founders.without(yes);
   }
 
-  /** Returns the node's Alpha height, capped at the highest anchor that Delta may currently use. */
+  /**
+   * Returns the node's Alpha height, capped at the highest Alpha block that Delta may currently
+   * refer to.
+   */
   long capped(HonestChain alpha) {
     return approved && closing.isEmpty() ? Math.min(alpha.height(), activation) : alpha.height();
   }

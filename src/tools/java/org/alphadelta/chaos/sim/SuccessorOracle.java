@@ -18,7 +18,8 @@ import org.alphadelta.ledger.CertifiedBlock;
  * <ul>
  *   <li>No honest validator signs on them before it has left the source chains.
  *   <li>Only the target committee signs, and that committee does not change.
- *   <li>Delta's first anchor is high enough, and its anchors never decrease.
+ *   <li>The Alpha heights that Delta blocks refer to start at or above the required minimum and
+ *       never decrease.
  * </ul>
  */
 final class SuccessorOracle {
@@ -33,8 +34,10 @@ final class SuccessorOracle {
   private long anchored;
 
   /**
-   * @param gate the lowest permitted anchor of the target Delta's first block
-   * @param mayBegin tests whether a validator has written its terminal marks for the source chains
+   * Creates the oracle.
+   *
+   * @param gate the lowest Alpha height that the target Delta's first block may refer to
+   * @param mayBegin tests whether a validator has permanently stopped signing on the source chains
    */
   SuccessorOracle(
       Committee members, SortedSet<PublicKey> honest, long gate, Predicate<PublicKey> mayBegin) {

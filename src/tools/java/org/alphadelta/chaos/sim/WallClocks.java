@@ -4,8 +4,9 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * The wall clocks of the simulated machines. Each has its own offset and drift, and storms move
- * them an hour ahead or back. The clocks of Byzantine validators stay wrong during calms.
+ * The wall clocks of the simulated machines. Each has its own offset and drift, and injected faults
+ * move them an hour ahead or back. The clocks of Byzantine validators stay wrong after the faults
+ * end.
  *
  * <p>Timeouts use {@link VirtualTime}, which is monotonic.
  */
@@ -61,7 +62,7 @@ final class WallClocks {
 
   /**
    * Occasionally sets one clock wrong, sets all clocks wrong, or corrects all clocks. It is called
-   * periodically during a storm.
+   * periodically while faults are injected.
    */
   void storm() {
     if (random.nextInt(SET_EVERY) > 0) {
@@ -76,7 +77,10 @@ final class WallClocks {
     }
   }
 
-  /** Corrects the honest validators' clocks after a storm, except for {@code faulty} of them. */
+  /**
+   * Corrects the honest validators' clocks when a fault period ends, except for {@code faulty} of
+   * them.
+   */
   void calm(int faulty) {
     int left = faulty;
     for (int i : machines().toArray()) {

@@ -35,7 +35,7 @@ final class FaultInjector {
   /** A planned fault. The marker file {@code mark} exists while the fault is active. */
   record Plan(InjectedFault fault, FaultPoint point, Path mark) {}
 
-  /** Returns the directory that receives the parameter files which this fault removes. */
+  /** Returns the directory to which the injector moves the parameter files that a fault removes. */
   static Path backup(Path mark) {
     return mark.resolveSibling(mark.getFileName() + ".params");
   }

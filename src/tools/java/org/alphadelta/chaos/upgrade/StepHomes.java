@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Snapshots of a node's home, taken at the start of each step of a run without faults. Each is
- * named after the number of points that the node had passed.
+ * named after the number of {@link FaultPoint}s that the node had passed.
  */
 record StepHomes(Path folder) {
   /**
@@ -26,7 +26,7 @@ record StepHomes(Path folder) {
   /** A snapshot, and a fault point whose occurrence is counted from that snapshot. */
   record Entry(Path home, FaultPoint point) {}
 
-  /** Returns the snapshots that belong to this file of points. */
+  /** Returns the snapshots of the run whose fault points are listed in the given file. */
   static StepHomes beside(Path points) {
     return new StepHomes(points.resolveSibling(points.getFileName() + ".steps"));
   }
@@ -48,7 +48,7 @@ record StepHomes(Path folder) {
     }
   }
 
-  /** Returns the snapshot from the start of the step that contains this point. */
+  /** Returns the snapshot from the start of the step that contains this fault point. */
   Entry before(FaultPoint point, List<FaultPoint> passed) {
     int occurrence = 0;
     for (int i = passed.indexOf(point); i >= 0; i--) {

@@ -29,8 +29,8 @@ record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
   }
 
   /**
-   * Returns whether the node exits. After a disk error, the swap only blocks and the genesis store
-   * retries.
+   * Returns whether this fault makes the node exit. A disk error does not if it hits the chain
+   * swap, which blocks, or the genesis store, which retries.
    */
   boolean endsTheNode() {
     return switch (fault) {

@@ -14,7 +14,7 @@ public final class UpgradeGoal extends TrialGoal {
   private final LiveMember member;
   private final GenesisPairId source;
 
-  /** The pair that the node must run in the end. */
+  /** The Alpha and Delta chains that the node must run in the end. */
   private final GenesisPairId last;
 
   public UpgradeGoal(LiveMember member, GenesisPairId source, GenesisPairId last, Path scratch) {

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 
 /**
- * The crash matrix of an upgrade. It injects every fault at every point that a run without faults
- * passes.
+ * Tests that a node survives faults during an upgrade. It records every {@link FaultPoint} of a run
+ * without faults, and then injects each fault at each point.
  */
 final class UpgradeMatrix {
   /** A repeated operation is failed only at its first two occurrences. */
@@ -48,8 +48,8 @@ final class UpgradeMatrix {
   }
 
   /**
-   * Runs up to {@code most} cases, chosen by the seed. A case whose point is not reached does not
-   * count.
+   * Runs up to {@code most} cases, chosen by the seed. A case does not count if the node never
+   * reaches its fault point.
    */
   UpgradeMatrixResult run(long seed, int most) throws IOException {
     long began = System.nanoTime();
@@ -86,7 +86,7 @@ final class UpgradeMatrix {
     }
   }
 
-  /** Runs one node's cases until {@code most} of them have reached their points. */
+  /** Runs one node's cases until the fault has been injected in {@code most} of them. */
   private Map<UpgradeCase, UpgradeTrial.Outcome> run(
       UpgradeTrial trial, List<UpgradeCase> cases, long most) {
     Map<UpgradeCase, UpgradeTrial.Outcome> outcomes = new LinkedHashMap<>();

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code adn chaos upgrade}: the crash matrix of an upgrade. */
+/** {@code adn chaos upgrade}: injects crashes and disk errors at every step of an upgrade. */
 @Command(
     name = "upgrade",
     description =

@@ -16,9 +16,9 @@ import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Four validators that all approve an upgrade. The victim is killed shortly before the activation
- * height. The others complete the upgrade and keep serving all chains, so the victim can repeat the
- * upgrade from a restored home.
+ * Four validators that all approve an upgrade. The validator under test (the victim) is killed
+ * shortly before the activation height. The others complete the upgrade and keep serving all
+ * chains, so the victim can repeat the upgrade from a restored home.
  */
 final class UpgradeNetwork implements AutoCloseable {
   private static final int VALIDATORS = 4;
@@ -30,7 +30,10 @@ final class UpgradeNetwork implements AutoCloseable {
     this.upgrade = upgrade;
   }
 
-  /** Returns when the victim is stopped before the activation and all others have upgraded. */
+  /**
+   * Starts the network, and returns once the validator under test is stopped before the activation
+   * height and all others have upgraded.
+   */
   static UpgradeNetwork found(Path directory, Consumer<String> log) throws IOException {
     LiveNetwork network = LiveNetwork.found(directory, VALIDATORS, ChainTiming.ON_DEMAND);
     Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
@@ -81,8 +84,8 @@ final class UpgradeNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns the validator that proposes last on the target chains, so the others can upgrade
-   * without it.
+   * Returns the validator under test. It proposes last on the target chains, so the others can
+   * upgrade without it.
    */
   private LiveMember victim() {
     return network.proposer(0);

@@ -38,10 +38,13 @@ final class UpgradeTrial {
   private final Path firstHome;
   private final TrialGoal goal;
 
-  /** The file to which the node writes the points that it passes, or the marker of its fault. */
+  /**
+   * The file in which the node lists the fault points that it passes. When a fault is planned, it
+   * is the fault's marker file instead.
+   */
   private final Path file;
 
-  /** The points of the run without faults, in their order. */
+  /** The fault points that the run without faults passed, in order. */
   private List<FaultPoint> passed = List.of();
 
   /**
@@ -67,8 +70,8 @@ final class UpgradeTrial {
   }
 
   /**
-   * Runs the node without faults and returns the points that it passes. Saves its home before each
-   * step.
+   * Runs the node without faults and returns the fault points that it passes. Saves its home before
+   * each step.
    */
   synchronized List<FaultPoint> points() {
     begin(firstHome, List.of("-D" + FaultyNode.FILE + "=" + file));
