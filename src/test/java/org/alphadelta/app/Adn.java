@@ -26,14 +26,17 @@ final class Adn {
 
   private Adn() {}
 
-  /** What a command that has ended left behind. */
+  /** The exit code and output of a finished command. */
   record Outcome(int exitCode, String out, String err) {
     List<String> complaints() {
       return err.lines().filter(line -> line.startsWith("adn: ")).toList();
     }
   }
 
-  /** Runs a command in this JVM, which is much faster. A node must be refused before it starts. */
+  /**
+   * Runs a command in this JVM, which is much faster than a process. Use it for {@code adn start}
+   * only if the start is expected to be refused.
+   */
   static Outcome run(String... arguments) {
     Typed typed = new Typed();
     int exitCode = Main.run(typed.shell(), arguments);
@@ -45,9 +48,7 @@ final class Adn {
     return process(Optional.empty(), arguments);
   }
 
-  /**
-   * Runs a command with the content of a directory in front of everything else on the class path.
-   */
+  /** Runs a command as a process, with the directory {@code front} first on its class path. */
   static Outcome process(Optional<Path> front, String... arguments) {
     return run(
         front.isEmpty()
@@ -56,7 +57,9 @@ final class Adn {
         arguments);
   }
 
-  /** Runs a command at a terminal of its own; what a person sees there is in {@code out}. */
+  /**
+   * Runs a command in its own pseudo-terminal. The terminal's output is returned in {@code out}.
+   */
   static Outcome onTerminal(String... arguments) {
     String typed =
         Launch.ofBuiltJar().adn(List.of(arguments), false).stream()
@@ -102,7 +105,7 @@ final class Adn {
     }
   }
 
-  /** A node that runs until it is closed; what it says goes to the end of a file. */
+  /** A node process that runs until it is closed. Its output is appended to a log file. */
   static final class RunningNode implements AutoCloseable {
     private static final Pattern READY =
         Pattern.compile("^adn .*, p2p \\S+:(\\d+), rest (http://\\S+)$", Pattern.MULTILINE);
@@ -117,12 +120,15 @@ final class Adn {
       this.log = log;
     }
 
-    /** Returns when the node's ports are open. */
+    /** Starts a node and waits until its ports are open. */
     static RunningNode start(Path home, Path log) {
       return start(Launch.ofBuiltJar().node(home, true), log);
     }
 
-    /** As {@link #start(Path, Path)}, by another main class of the tests and system properties. */
+    /**
+     * Starts a node like {@link #start(Path, Path)}, but through the given main class and with
+     * these system properties.
+     */
     static RunningNode start(
         String main, List<String> properties, Path home, Path log, String... more) {
       List<String> arguments = new ArrayList<>(List.of("start", "--home", home.toString()));
@@ -130,7 +136,7 @@ final class Adn {
       return start(ofTests(Optional.empty(), main, properties, arguments), log);
     }
 
-    /** With the content of a directory in front of everything else on the class path. */
+    /** Starts a node with the directory {@code front} first on its class path. */
     static RunningNode start(Path front, List<String> arguments, Path log) {
       return start(ofTests(Optional.of(front), MAIN, List.of(), arguments), log);
     }
@@ -175,13 +181,13 @@ final class Adn {
       return process.isAlive();
     }
 
-    /** Waits for a node that is about to end by itself. */
+    /** Waits for the node to exit by itself and returns its exit code. */
     int awaitEnd() {
       Adn.end(process, "start");
       return exitCode();
     }
 
-    /** Of a node that has ended. */
+    /** Returns the exit code. The node must have exited. */
     int exitCode() {
       return process.exitValue();
     }
@@ -190,7 +196,7 @@ final class Adn {
       return process.pid();
     }
 
-    /** As a lost power supply does it. */
+    /** Kills the process without a graceful shutdown. */
     void kill() {
       process.destroyForcibly();
     }
@@ -199,12 +205,12 @@ final class Adn {
       return p2pPort;
     }
 
-    /** Base address of the public port. */
+    /** Returns the base URL of the public port. */
     String rest() {
       return rest;
     }
 
-    /** Ends it as a service manager does, or by force when that takes too long. */
+    /** Stops the node with SIGTERM, and kills it if it does not exit in time. */
     @Override
     public void close() {
       process.destroy();
@@ -219,7 +225,10 @@ final class Adn {
     return environment;
   }
 
-  /** With everything that this process has on its class path, behind the built jar. */
+  /**
+   * Returns the command line for a main class of the tests. The class path is the built jar
+   * followed by this process's class path.
+   */
   private static List<String> ofTests(
       Optional<Path> front, String main, List<String> properties, List<String> arguments) {
     Launch all = Launch.ofBuiltJar().withLast(System.getProperty("java.class.path"));

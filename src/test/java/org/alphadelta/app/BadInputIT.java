@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Mistakes of operators and untrusted clients. Each has its message and exit code, and leaves the
- * files unchanged. One real node runs throughout.
+ * Checks that each mistake of an operator or untrusted client gives the right message and exit
+ * code, and changes no file. One real node runs throughout.
  */
 @NotInMainnetBuild
 class BadInputIT {
@@ -70,21 +70,27 @@ class BadInputIT {
     return founded.orElseThrow();
   }
 
-  /** A home like the validator's before its first start. */
+  /** Returns a new copy of the validator's home as it was before the first start. */
   private static Path home(String name) {
     Path home = directory.resolve(name);
     VictimHome.copy(directory.resolve("untouched"), home);
     return home;
   }
 
-  /** The command ends with this code and says it in lines like these; the home stays as it is. */
+  /**
+   * Asserts that the command exits with this code, prints the expected error lines, and leaves the
+   * home unchanged.
+   */
   private static void refuses(Path home, int exitCode, List<String> lines, String... command) {
     HomeTree before = HomeTree.of(home);
     says(Adn.run(command), exitCode, lines);
     assertThat(HomeTree.of(home)).isEqualTo(before);
   }
 
-  /** Each line of {@code lines} are the words that one complaint has to hold, between bars. */
+  /**
+   * Asserts the exit code and the error output. Each entry of {@code lines} lists the fragments,
+   * separated by {@code |}, that one error line must contain.
+   */
   private static void says(Adn.Outcome outcome, int exitCode, List<String> lines) {
     assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(exitCode);
     assertThat(outcome.complaints()).as(outcome.err()).hasSameSizeAs(lines);
@@ -451,14 +457,14 @@ class BadInputIT {
     assertThat(answer.body().path("expected").asText()).isNotEmpty();
   }
 
-  /** A home with keys and nothing else. */
+  /** Creates a home that has keys but no pin file or genesis. */
   private static Path bare(String name) {
     Path home = directory.resolve(name);
     SoleValidator.initialize(home, SoleValidator.NETWORK);
     return home;
   }
 
-  /** A home that knows the governors and the running node's address. */
+  /** Creates a home that has the pin file and the running node's address, but no genesis. */
   private static Path joiner(String name) {
     Path home = directory.resolve(name);
     SoleValidator.initialize(

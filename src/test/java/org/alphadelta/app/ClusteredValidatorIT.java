@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The only validator of a network on two machines with a real PostgreSQL. They are not each other's
- * peers, so every block that one has decided reaches the other through the database or not at all.
+ * Runs a network's only validator on two machines with a real PostgreSQL. The machines are not
+ * peers of each other, so they can exchange blocks only through the database.
  */
 @NotInMainnetBuild
 class ClusteredValidatorIT extends OnPostgres {
@@ -58,7 +58,7 @@ class ClusteredValidatorIT extends OnPostgres {
         Adn.RunningNode first = holding(sole);
         Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
       until(() -> server().joined() == 2);
-      // Typed at the machine that follows, signed by the other one.
+      // The command is sent to the non-signing machine, which forwards it to the signing machine.
       until(() -> reachesTheGovernor(SoleValidator.of(home)));
       SoleValidator.command(
           "tx",
@@ -94,7 +94,10 @@ class ClusteredValidatorIT extends OnPostgres {
         .contains("damaged current");
   }
 
-  /** Too late to stay a member, and too early to be told. */
+  /**
+   * Suspends the first machine until the second starts to remove it from the cluster, and resumes
+   * it at once. The chain must continue and keep its blocks.
+   */
   private static void wakesJustAfterItWasPutOut(
       SoleValidator sole, Adn.RunningNode first, Adn.RunningNode second) {
     long height = height(sole, first);
@@ -131,7 +134,7 @@ class ClusteredValidatorIT extends OnPostgres {
         sql("REVOKE INSERT ON adn.event_journal FROM adn");
         SoleValidator.command("cluster", "seat", "release", "--home", home);
         until(() -> node.log().contains("has lost the seat (a write of the journal has failed)"));
-        // While no machine can take the seat, nothing changes under the copies.
+        // Keep all machines from signing, so that the files do not change while they are copied.
         sql("ALTER DATABASE adn SET synchronous_commit = off");
         until(() -> node.log().contains("could not take the seat: synchronous_commit: found off"));
         server().save();
@@ -160,7 +163,10 @@ class ClusteredValidatorIT extends OnPostgres {
     }
   }
 
-  /** As if a machine that is lost had signed since the backup: this one has the blocks alone. */
+  /**
+   * Rolls back the database and the signing state, as if a machine that is now lost had signed
+   * since the backup. The remaining machine keeps its blocks.
+   */
   private void forgetWithAnotherMachine(SoleValidator sole) throws IOException {
     server().restore();
     sql(MENDED);
@@ -264,7 +270,10 @@ class ClusteredValidatorIT extends OnPostgres {
     return server().sql("adn", "-c", query);
   }
 
-  /** A machine's ports are closed while it changes its node. */
+  /**
+   * Waits for a condition and tolerates failed requests, because a machine's ports are closed while
+   * it changes its role.
+   */
   private static void until(Callable<Boolean> condition) {
     await()
         .atMost(PATIENCE)

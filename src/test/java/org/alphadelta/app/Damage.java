@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
 
-/** What a disk, a crash or an operator's restore does to one file. */
+/** The ways in which a disk, a crash or a restore from backup can damage one file. */
 enum Damage {
   DELETED("deleted") {
     @Override
@@ -79,7 +79,10 @@ enum Damage {
     this.label = label;
   }
 
-  /** Changes a file at a byte; {@code older} is the same file of an earlier copy of the home. */
+  /**
+   * Damages a file at byte offset {@code at}. {@code older} is the same file in an earlier copy of
+   * the home.
+   */
   void to(Path file, int at, Path older) throws IOException {
     Files.write(file, of(Files.readAllBytes(file), at));
   }
@@ -99,7 +102,9 @@ enum Damage {
     return changed;
   }
 
-  /** The sector in which the place lies. */
+  /**
+   * Returns a copy in which the sector that contains offset {@code at} holds random bytes or zeros.
+   */
   private static byte[] filled(byte[] bytes, int at, boolean random) {
     byte[] changed = bytes.clone();
     int from = at / SECTOR * SECTOR;

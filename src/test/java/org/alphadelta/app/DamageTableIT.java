@@ -32,11 +32,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every file kind of a real validator's home under every damage: the checks before a start refuse
- * the home and name the file, or restore it, or the file does not matter; and what {@code adn
- * journal verify} says of the same home. Never an exception of another kind. {@code docs/damage.md}
- * keeps both tables, and every cell has to be as it is there; {@code -Dadn.docs.write=true} writes
- * them.
+ * Applies every kind of damage to every kind of file in a real validator's home. The startup checks
+ * must refuse the home and name the file, or restore the file, unless it does not matter. The test
+ * also records the verdict of {@code adn journal verify}.
+ *
+ * <p>The results must match the two tables in {@code docs/damage.md}. Run with {@code
+ * -Dadn.docs.write=true} to regenerate them.
  */
 @NotInMainnetBuild
 class DamageTableIT {
@@ -45,13 +46,14 @@ class DamageTableIT {
   private static final int SAFETY_STOP = 10;
   private static final String LATEST = "/network/alpha/height/latest";
 
-  /** Whose cells depend on the moment at which the node was stopped. */
+  /** The table rows whose results depend on the moment at which the node was stopped. */
   private static final List<String> UNSTEADY = List.of("| consensus.log |", "| run/admin.json |");
 
   private static final Pattern MARKDOWN_TABLE = Pattern.compile("(?m)(?:^\\|.*\\n)+");
 
   /**
-   * File kinds of a home; {@code guards}: a start without it could sign twice or change history.
+   * The kinds of file in a home. {@code guards} is set if starting without the file could cause
+   * double signing or change history.
    */
   private enum Kind {
     JOURNAL_LOG("journal, log", true, path -> under(path, "journal") && named(path, ".log")),
@@ -121,7 +123,7 @@ class DamageTableIT {
         .containsSubsequence(steady(tables(kind -> !kind.agreement)));
   }
 
-  /** Adds the rows that need a real node for each cell. */
+  /** Also checks the table rows that need a real node process for each cell. */
   @Test
   @Tag("full")
   void theDocumentHasEveryRow() throws IOException {
@@ -161,7 +163,10 @@ class DamageTableIT {
         .toList();
   }
 
-  /** A sample with real processes: what was restored runs on with the same history. */
+  /**
+   * Checks, for a few cases with real processes, that a node continues with the same history after
+   * it has restored a file.
+   */
   @Test
   @Tag("full")
   void aRestoredHomeGoesOnWithTheSameHistory() throws IOException {
@@ -184,7 +189,10 @@ class DamageTableIT {
     }
   }
 
-  /** A start does not read the data of tables, which may be large; the node does while it runs. */
+  /**
+   * Damage inside a LevelDB table is found while the node runs, because the startup checks skip
+   * these large files.
+   */
   @Test
   void damageInTheDataOfATableEndsTheRunningNode() throws IOException {
     try (SoleValidator sole = SoleValidator.used(directory)) {
@@ -244,7 +252,10 @@ class DamageTableIT {
     verdicts.append("\n");
   }
 
-  /** The verdict of the command, which ends with one of its three exit codes. */
+  /**
+   * Returns the verdict of {@code adn journal verify}, which must exit with one of its three
+   * documented codes.
+   */
   private static String verified(Path home) {
     Typed typed = new Typed();
     int exitCode =
@@ -258,8 +269,9 @@ class DamageTableIT {
   }
 
   /**
-   * Agreement compares log, sign-state and ledger with each other and with its own signatures in
-   * certificates: a real node goes on, or ends with a safety stop and signs nothing.
+   * Starts a real node and returns whether it continues. Otherwise it must exit with a safety stop
+   * and sign nothing, because consensus found its write-ahead log, signing state and blocks
+   * inconsistent.
    */
   private boolean goesOn(Path home) {
     Path log = directory.resolve("node.log");
@@ -288,7 +300,10 @@ class DamageTableIT {
     }
   }
 
-  /** The middle; in a file of two slots, which are written in turn, the newer one's content. */
+  /**
+   * Returns the offset to damage: the middle of the file, or the newer slot of a file with two
+   * alternating slots.
+   */
   private static int place(byte[] file, Kind kind) {
     int half = file.length / 2 + (kind == Kind.CONSENSUS_LOG ? 13 : 0);
     if (kind != Kind.SIGN_STATE && kind != Kind.ANCHOR) {
@@ -299,7 +314,10 @@ class DamageTableIT {
     return (first ? 0 : half) + 40;
   }
 
-  /** Any other exception fails the test: it would be a stack trace on the operator's screen. */
+  /**
+   * Runs the startup checks and returns their verdict. An unexpected exception fails the test,
+   * because the operator would see a stack trace.
+   */
   private static String verdict(Path home, Path damaged) {
     HomeLayout layout = new HomeLayout(home);
     try {

@@ -7,7 +7,10 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 
-/** Real files, until the process ends at one of the changes that it makes to them. */
+/**
+ * A real disk that simulates the death of the process by failing every change after a given number
+ * of changes.
+ */
 final class EndingDisk {
   private static final Set<String> READING =
       Set.of("open", "exists", "list", "read", "size", "close");
@@ -16,7 +19,7 @@ final class EndingDisk {
   private final int last;
   private int changes;
 
-  /** {@code last}: how many changes are made. */
+  /** Creates a disk on which only the first {@code last} changes succeed. */
   EndingDisk(int last) {
     this.last = last;
   }

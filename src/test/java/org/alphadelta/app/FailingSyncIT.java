@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real validator whose disk fails to sync, its sign-state or its log of agreement: the process
- * ends with exit code 10 and one line that says why, and on a sound disk it goes on.
+ * Makes the disk fail to sync a real validator's signing state or write-ahead log. The node must
+ * exit with code 10 and a one-line reason, and must continue once the disk works again.
  */
 @NotInMainnetBuild
 class FailingSyncIT {

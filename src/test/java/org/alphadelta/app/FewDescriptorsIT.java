@@ -18,7 +18,7 @@ import org.alphadelta.crypto.NodeTls;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A validator whose peer port runs out of file descriptors. */
+/** Tests a validator that runs out of file descriptors for peer connections. */
 class FewDescriptorsIT {
   private static final String HEIGHT = "/network/alpha/height/latest";
   private static final String SAYS = "paused accepting connections";
@@ -78,7 +78,7 @@ class FewDescriptorsIT {
     }
   }
 
-  /** As {@code ulimit -n} for a process that runs. */
+  /** Limits the open file descriptors of a running node, like {@code ulimit -n}. */
   private static void limit(Adn.RunningNode node, long descriptors) throws Exception {
     Process process =
         new ProcessBuilder("prlimit", "--pid", "" + node.pid(), "--nofile=" + descriptors + ":")

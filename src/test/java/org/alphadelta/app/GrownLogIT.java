@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real validator whose logs of agreement are far larger than its heap, as they were when a file
- * was kept for days: it starts all the same, and its logs are small from then on.
+ * Checks that a real validator starts even if its write-ahead logs are far larger than its heap,
+ * and that the logs stay small afterwards.
  */
 @NotInMainnetBuild
 @Tag("full")
@@ -51,7 +51,9 @@ class GrownLogIT {
     }
   }
 
-  /** Its own records over and over, and in the end once more: the height that it was at. */
+  /**
+   * Enlarges a write-ahead log by repeating its records, so that it still ends at the same height.
+   */
   private static void grow(Path log) throws IOException {
     byte[] natural = Files.readAllBytes(log);
     int first = firstRecord(natural);
@@ -62,7 +64,9 @@ class GrownLogIT {
     }
   }
 
-  /** The length of the first record, which holds the file's salt and stands there alone. */
+  /**
+   * Returns the length of the first record, which holds the file's salt and must not be repeated.
+   */
   private static int firstRecord(byte[] log) {
     return 25 + java.nio.ByteBuffer.wrap(log).getInt(8);
   }

@@ -59,8 +59,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A testnet validator goes on as mainnet: the network-upgrades build hands over, the mainnet build
- * takes over, an archive serves what was left. Processes, asked over REST; nobody edits a file.
+ * Upgrades a testnet validator to mainnet with real processes and no manual file edits. The
+ * network-upgrades build exits, the mainnet build takes over its home, and an archive node serves
+ * the old chains.
  */
 @NotInMainnetBuild
 class HandoverIT {
@@ -72,7 +73,7 @@ class HandoverIT {
 
   @TempDir private static Path directory;
 
-  /** What the network-upgrades build has left; every test copies it. */
+  /** The home as the network-upgrades build left it. Every test works on a copy. */
   private static Path handedOver = Path.of("");
 
   private static Path mainnet = Path.of("");
@@ -92,7 +93,7 @@ class HandoverIT {
     validator = Optional.of(SoleValidator.of(handedOver).key());
   }
 
-  /** The one class in which a mainnet build differs from the classes of this test. */
+  /** Compiles the only class in which a mainnet build differs from the build under test. */
   private static void compileMainnet() {
     String source = System.getProperty("adn.basedir") + "/src/inert/java/org/alphadelta/app";
     List<String> options =
@@ -165,7 +166,10 @@ class HandoverIT {
     }
   }
 
-  /** Nobody else has it: the whole committee has gone on. */
+  /**
+   * Checks that a late joiner gets the old chain from the archive node, which is the only node that
+   * still has it.
+   */
   private void aLateComerGetsTheOldChainFrom(Adn.RunningNode archive, Path pinned) {
     Path late = directory.resolve("late");
     SoleValidator.initialize(
@@ -240,7 +244,8 @@ class HandoverIT {
         "127.0.0.1:" + database.port(),
         "--no-tls");
     try (Adn.RunningNode node = run(mainnet, home, "machine")) {
-      // A machine opens another port when it takes the seat, and its home names the newest.
+      // A machine opens a new admin port when it starts to sign, and records that port in its
+      // home.
       await()
           .atMost(SoleValidator.PATIENCE)
           .ignoreExceptions()
@@ -301,7 +306,7 @@ class HandoverIT {
         .contains("no chain of upgrade certificates");
   }
 
-  /** As a start of the mainnet build does it. */
+  /** Takes over the home, as the mainnet build does when it starts. */
   private static void takeOver(Disk disk, Path home) {
     HomeLayout layout = new HomeLayout(home);
     GenesisPairId pair = Takeover.handedOver(disk, layout).orElseThrow();
@@ -323,7 +328,10 @@ class HandoverIT {
     }
   }
 
-  /** All files but anchors, which count how often they were written, and what was put aside. */
+  /**
+   * Returns the hashes of a home's files. It skips quarantined files, and journal anchor files
+   * because they contain a write counter.
+   */
   private static Map<String, Hash> content(Path home) {
     Map<String, Hash> files = new TreeMap<>(HomeTree.of(home).files());
     files.keySet().removeIf(name -> name.endsWith("journal.anchor") || name.contains("quarantine"));
@@ -331,7 +339,8 @@ class HandoverIT {
   }
 
   /**
-   * A testnet of one governor approves mainnet and ends with exit code 20; returns the proposal.
+   * Runs a testnet with one governor until it approves mainnet and exits with code 20. Returns the
+   * proposal.
    */
   private static JsonNode approve() throws IOException {
     // Accounts outside the genesis, which a late joiner must also get from the archive.

@@ -14,8 +14,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 
 /**
- * Every file under a home with the hash of its content, but for the lock and the scratch directory:
- * those belong to whichever process looks at the home.
+ * The hashes of all files in a home. The lock file and the scratch directory are left out, because
+ * any process that opens the home changes them.
  */
 record HomeTree(Map<String, Hash> files) {
   HomeTree {

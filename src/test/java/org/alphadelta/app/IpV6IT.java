@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two nodes that have nothing but IPv6: one validator, and one that joins it by its address. */
+/** Checks that a node can join a validator when both use only IPv6. */
 class IpV6IT {
   @TempDir private static Path directory;
 

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real node whose journal or anchor was changed while it was stopped: it ends with exit code 10
- * before a port opens, one line names file and byte, and what a crash leaves is not damage.
+ * Changes a stopped node's journal or the anchor file that holds its newest hashes. The node must
+ * exit with code 10 before it opens a port, and name the file and offset. The leftovers of a crash
+ * must not count as damage.
  */
 @NotInMainnetBuild
 class JournalStartIT {
@@ -89,7 +90,10 @@ class JournalStartIT {
     }
   }
 
-  /** Changes a copy and starts a node on it; the copy. */
+  /**
+   * Applies the change to a copy of the home, asserts that a node refuses to start on it, and
+   * returns the copy.
+   */
   private Path refused(Path home, String why, Change change) throws IOException {
     Path copy = copy(home);
     change.of(copy);

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A journal that is larger than the heap of the process that verifies it. */
+/** Verifies a journal that is larger than the heap of the verifying process. */
 @NotInMainnetBuild
 @Tag("full")
 class LargeJournalIT {
-  /** Several times 160 MB, if all were in memory together. */
+  /** The number of events. Holding them all in memory would take several times 160 MB. */
   private static final int EVENTS = Integer.getInteger("adn.test.events", 300_000);
 
   @TempDir private Path directory;
@@ -52,7 +52,7 @@ class LargeJournalIT {
         .contains("pins");
   }
 
-  /** A process that starts and ends, over and over. */
+  /** Returns the journal records of a node that starts and stops repeatedly. */
   private Iterator<JournalRecord> records() {
     return IntStream.range(0, EVENTS).mapToObj(i -> next(event(i))).iterator();
   }

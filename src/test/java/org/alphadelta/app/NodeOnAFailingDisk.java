@@ -9,8 +9,9 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 
 /**
- * {@code adn start} on a disk that begins to fail: as soon as the directory named by the property
- * {@link #TRIGGERS} holds a file with the name of a file or folder, nothing there can be synced.
+ * Runs {@code adn start} on a disk whose syncs can be made to fail. To fail the syncs of a file or
+ * directory, create a file of the same name in the directory that the property {@link #TRIGGERS}
+ * names.
  */
 final class NodeOnAFailingDisk {
   static final String TRIGGERS = "adn.test.failing";

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher as it is installed, and a node with far too little memory. */
+/** Starts a node with far too little memory through the installed launcher script. */
 class OutOfMemoryIT {
-  /** The JDK's exit code for it; systemd restarts a node after it. */
+  /** The JVM's exit code when it runs out of memory. systemd restarts a node that exits with it. */
   private static final int OUT_OF_MEMORY = 3;
 
   @TempDir private Path directory;
@@ -45,7 +45,7 @@ class OutOfMemoryIT {
     return builder.start();
   }
 
-  /** The folder of an installation: the launcher, and the jar with its libraries beside it. */
+  /** Creates an installation directory with the launcher script, the jar and its libraries. */
   private Path installed() throws IOException {
     Path base = Path.of(System.getProperty("adn.basedir", "."));
     Path jars = directory.resolve("opt").resolve(build());

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The system calls by which a real validator makes its files durable, as {@code strace} sees them:
- * without them every promise about a power loss would be empty, and no simulated disk would notice.
+ * Uses {@code strace} to check that a real validator makes the system calls that sync its files.
+ * Tests with a simulated disk would not notice if these calls were missing.
  */
 @NotInMainnetBuild
 class RealSyncsIT {
@@ -40,7 +40,7 @@ class RealSyncsIT {
         mappings.addAll(mappings(node.pid()));
         sole.awaitBlocks(HEIGHTS);
         mappings.addAll(mappings(node.pid()));
-        sole.stop(); // which is journaled
+        sole.stop(); // the stop is journaled
       } finally {
         observer.destroy();
       }
@@ -58,14 +58,14 @@ class RealSyncsIT {
     }
   }
 
-  /** The files that a process writes through mapped memory, as LevelDB's library does. */
+  /** Returns a process's memory mappings of files. LevelDB writes through such mappings. */
   private static List<String> mappings(long pid) throws IOException {
     return Files.readAllLines(Path.of("/proc", String.valueOf(pid), "maps")).stream()
         .filter(line -> line.contains(" rw-s "))
         .toList();
   }
 
-  /** The file of each synchronous write of mapped memory. */
+  /** Returns the memory mapping that each traced {@code msync} call synced. */
   private static List<String> syncedThroughMemory(String calls, List<String> mappings) {
     return Pattern.compile("msync\\(0x([0-9a-f]+), \\d+, MS_SYNC")
         .matcher(calls)

@@ -18,7 +18,9 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code adn journal} asks a node while it runs, and follows it over a restart. */
+/**
+ * Checks that {@code adn journal} can query a running node and follow its events across a restart.
+ */
 @NotInMainnetBuild
 class RunningJournalIT {
   @TempDir private Path directory;
@@ -35,7 +37,8 @@ class RunningJournalIT {
       Thread tail =
           Thread.startVirtualThread(
               () -> Main.run(followed.shell(), "journal", "tail", "-f", "--home", home(sole)));
-      // It begins with the ten newest events, so no more may come before it has looked.
+      // The command starts with the ten newest events, so wait for its first poll before adding
+      // more.
       awaitStarts(followed, 1);
       EventReader reader = new EventReader(sole);
       String proposal =
@@ -120,7 +123,7 @@ class RunningJournalIT {
     assertThat(compared).contains("genesis", "governor", "node");
   }
 
-  /** A reader of the event stream, which connects again with the last id that it has seen. */
+  /** A client of the event stream that reconnects with the last event id it has seen. */
   private static final class EventReader {
     private static final List<String> SAME =
         List.of("sequence", "manifest", "payload", "link", "correlation", "cause", "sentence");
@@ -139,7 +142,10 @@ class RunningJournalIT {
       client = new EventClient(URI.create(sole.node().rest() + "/").getPort(), last);
     }
 
-    /** Each record comes once, and as 'adn journal' has it. */
+    /**
+     * Reads the pending events and disconnects. Each record must arrive once and match the output
+     * of {@code adn journal}.
+     */
     private void catchUpAndLeave() throws Exception {
       JsonMapper json = new JsonMapper();
       List<String> expected = new ArrayList<>();

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.alphadelta.cli.Typed;
 
 /**
- * Runs {@code tools/verify_journal.py}, the verifier that was written from the journal's
- * specification alone, and beside it {@code adn journal verify}.
+ * Runs the two journal verifiers: {@code adn journal verify} (the first) and {@code
+ * tools/verify_journal.py} (the second), which was written from the specification alone.
  */
 final class SecondVerifier {
   private static final Path TOOLS = Path.of(System.getProperty("adn.basedir", "."), "tools");
@@ -26,7 +26,8 @@ final class SecondVerifier {
   private SecondVerifier() {}
 
   /**
-   * What a verifier says of a journal; {@code places}: kind, file and byte of each broken place.
+   * A verifier's result for a journal. {@code places} holds the kind, file and offset of each
+   * defect.
    */
   record Judgement(int exitCode, String verdict, int events, int streams, Set<String> places) {
     private static Judgement of(int exitCode, String printed) {
@@ -51,13 +52,16 @@ final class SecondVerifier {
       }
     }
 
-    /** The same without the counts: what can still be read of a damaged journal is no verdict. */
+    /**
+     * Returns this result without the counts, because verifiers may differ in how much of a damaged
+     * journal they can read.
+     */
     Judgement ofBytes() {
       return new Judgement(exitCode, verdict, 0, 0, places);
     }
   }
 
-  /** Whether there is a Python here; says so when a test goes without it. */
+  /** Returns whether Python is installed, and prints a notice if it is not. */
   static boolean isPresent() {
     try {
       return run("", "--version").exitCode() == 0;
@@ -67,7 +71,7 @@ final class SecondVerifier {
     }
   }
 
-  /** What the second verifier says of a stopped home, or of an export. */
+  /** Returns the Python verifier's result for a stopped node's home or an exported journal. */
   static Judgement second(Path source, String... options) {
     List<String> arguments = new ArrayList<>(List.of(options));
     arguments.add(0, TOOLS.resolve("verify_journal.py").toString());
@@ -76,7 +80,10 @@ final class SecondVerifier {
     return Judgement.of(ended.exitCode(), ended.out());
   }
 
-  /** What adn says of the same. */
+  /**
+   * Returns the result of {@code adn journal verify} for a stopped node's home or an exported
+   * journal.
+   */
   static Judgement first(Path source, String... options) {
     List<String> arguments = new ArrayList<>(List.of("journal", "verify", "-o", "json"));
     arguments.addAll(List.of(Files.isDirectory(source) ? "--home" : "--file", source.toString()));
@@ -86,7 +93,7 @@ final class SecondVerifier {
     return Judgement.of(exitCode, typed.out());
   }
 
-  /** Runs a program that imports the second verifier; the lines that it prints. */
+  /** Runs a Python program that imports the Python verifier, and returns its output lines. */
   static List<String> lines(String program, String input) {
     String found = "import sys; sys.path.insert(0, sys.argv[1]); import verify_journal\n";
     Ended ended = run(input, "-c", found + program, TOOLS.toString());
@@ -97,7 +104,8 @@ final class SecondVerifier {
   }
 
   /**
-   * The bytes of an activation, of every seventh one, that the second verifier lets anybody change.
+   * Flips a bit in every seventh byte of an activation event, one at a time. Returns the offsets at
+   * which the Python verifier misses the change.
    */
   static List<String> unprotectedBytes(String activated) {
     String program =

@@ -36,17 +36,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two verifiers of journals, in two languages and from one specification, agree: on a real
- * validator's journal, and on that journal under every damage at several places.
+ * Checks that the Java and Python journal verifiers agree on a real validator's journal, both
+ * intact and with every kind of damage.
  */
 @NotInMainnetBuild
 class SecondVerifierIT {
   private static final long SEED = 5;
 
-  /** Places of a file that each damage is tried at; the first is the middle. */
+  /**
+   * The number of offsets per file at which each kind of damage is applied. The first is the middle
+   * of the file.
+   */
   private static final int PLACES = 2;
 
-  /** Random events of each kind. */
+  /** The number of random events to generate of each kind. */
   private static final int SAMPLES = 10;
 
   @TempDir private Path directory;
@@ -91,7 +94,9 @@ class SecondVerifierIT {
     }
   }
 
-  /** What certificates rest on: the same signatures verify, and the same keys are valid. */
+  /**
+   * Both verifiers must accept the same signatures and keys, because certificates depend on them.
+   */
   @Test
   void bothVerifiersAgreeOnPublishedEdgeCasesOfEd25519() {
     List<String> expected = new ArrayList<>();
@@ -116,7 +121,7 @@ class SecondVerifierIT {
         .isEqualTo(expected);
   }
 
-  /** The layouts of all events stand in two languages; a new event needs its line in both. */
+  /** Event layouts are defined in both Java and Python, so a new event must be added to both. */
   @Test
   void theSecondVerifierReadsEveryKindOfEvent() {
     EventCodecs codecs = NodeEvents.codecs().and(Upgrades.codecs());
@@ -142,14 +147,18 @@ class SecondVerifierIT {
         .containsOnly("True");
   }
 
-  /** What checksums of files cannot show: a record that was changed, taken out or moved. */
+  /**
+   * Checks that both verifiers detect a changed, removed or moved record in an export, which file
+   * checksums cannot reveal.
+   */
   private void agreeOnExports(Path home) throws IOException {
     List<String> lines = journal("export", home);
     Path export = directory.resolve("export.jsonl");
     Files.write(export, lines);
     assertThat(SecondVerifier.first(export).verdict()).isEqualTo("ok");
     assertThat(SecondVerifier.second(export)).isEqualTo(SecondVerifier.first(export));
-    // An export has no anchor, so only a record with a successor in its stream can be missed.
+    // An export has no anchor file, so a removed record is only detected if its stream has a later
+    // record.
     int one =
         lines.indexOf(
             lines.stream()
@@ -169,7 +178,9 @@ class SecondVerifierIT {
     agreeThatItIsWrong(export, twice, "a record twice");
   }
 
-  /** An older journal does not hold what the newer one's checkpoint commits to. */
+  /**
+   * Checks that both verifiers reject an older journal against a checkpoint of the newer journal.
+   */
   private void agreeOnACheckpoint(Path home, Path older) throws IOException {
     Path checkpoint = Files.write(directory.resolve("checkpoint"), journal("checkpoint", home));
     String key = KeyFile.publicKey(new HomeLayout(home).nodeKey()).orElseThrow().hex();
@@ -223,7 +234,7 @@ class SecondVerifierIT {
         .isEqualTo(SecondVerifier.first(copy).ofBytes());
   }
 
-  /** The files of a journal and its anchor, relative to the home. */
+  /** Returns the journal's files, including its anchor file, relative to the home. */
   static List<Path> journalFiles(Path home) throws IOException {
     try (Stream<Path> files = Files.list(home.resolve("journal"))) {
       return Stream.concat(files, Stream.of(home.resolve("signing").resolve("journal.anchor")))

@@ -36,9 +36,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real validators whose disks were exchanged behind their backs: each refuses to sign, ends with
- * exit code 10 and says why. Two validators, so that every certificate holds the signatures of
- * both.
+ * Replaces the files of real validators while they are stopped. Each must refuse to sign, exit with
+ * code 10 and give the reason. The network has two validators, so every certificate holds the
+ * signatures of both.
  */
 @NotInMainnetBuild
 class SignStateIT {
@@ -119,7 +119,7 @@ class SignStateIT {
     }
   }
 
-  /** Starts a node that must not live: what it said. */
+  /** Starts a node that is expected to exit, and returns its output. */
   private String startsAndStops(Path home) {
     Adn.Outcome outcome = Adn.process("start", "--home", home.toString());
     assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(SAFETY_STOP);
@@ -266,7 +266,7 @@ class SignStateIT {
     }
   }
 
-  /** One more piece on the disk at each look, until the node has to stop. */
+  /** Fills the disk a little more and returns whether the node is still running. */
   private static boolean fillAndLook(Path ballast, Adn.RunningNode node) {
     try {
       if (ballast.getParent().toFile().getUsableSpace() >= FreeSpaceCheck.FLOOR_MIB << 20) {

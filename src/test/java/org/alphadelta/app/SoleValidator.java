@@ -59,7 +59,10 @@ final class SoleValidator implements AutoCloseable {
   static final NetworkId NETWORK = NetworkId.DEVNET;
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** Enough for a table of LevelDB whose beginning and middle a start has no use for. */
+  /**
+   * The number of blocks needed for a LevelDB table whose start and middle the node does not read
+   * at startup.
+   */
   private static final int TABLE_BLOCKS = 30;
 
   /** An activation height that no test reaches. */
@@ -81,7 +84,7 @@ final class SoleValidator implements AutoCloseable {
     this.home = home;
   }
 
-  /** An answer of the public or the admin port. */
+  /** An HTTP response from the public or the admin port. */
   record Answer(int status, String contentType, JsonNode body) {}
 
   /** Returns a validator that has never run. Its chain runs by itself, and voting never ends. */
@@ -195,7 +198,9 @@ final class SoleValidator implements AutoCloseable {
     return directory.resolve("older");
   }
 
-  /** A command that has to succeed, run in this process; what it prints. */
+  /**
+   * Runs a command in this process and returns the JSON that it prints. The command must succeed.
+   */
   static JsonNode command(String... arguments) {
     return OperatorCommands.json(List.of(arguments));
   }
@@ -208,7 +213,7 @@ final class SoleValidator implements AutoCloseable {
     return directory.resolve("genesis" + generation);
   }
 
-  /** The file of the genesis pair that this network runs. */
+  /** Returns the file that holds this network's Alpha and Delta genesis blocks. */
   Path pair() {
     return genesis(0).resolve("genesis.pair");
   }
@@ -224,13 +229,13 @@ final class SoleValidator implements AutoCloseable {
     return started(Adn.RunningNode.start(home, directory.resolve("v1.log")));
   }
 
-  /** As {@link #start()}, with more options of the JVM. */
+  /** Starts the node like {@link #start()}, with additional JVM options. */
   Adn.RunningNode start(List<String> options) {
     return started(
         Adn.RunningNode.start(Main.class.getName(), options, home, directory.resolve("v1.log")));
   }
 
-  /** Takes charge of a node of this home and returns when both chains are open. */
+  /** Adopts a node that was started on this home, and waits until both chains are open. */
   Adn.RunningNode started(Adn.RunningNode started) {
     node = Optional.of(started);
     until("/network/delta/height/latest", answer -> answer.status() == 200);
@@ -254,7 +259,7 @@ final class SoleValidator implements AutoCloseable {
     http.close();
   }
 
-  /** GET at the public port. */
+  /** Sends a GET request to the public port. */
   Answer get(String path) {
     return get(node(), path);
   }
@@ -267,7 +272,9 @@ final class SoleValidator implements AutoCloseable {
     return until(node(), path, condition);
   }
 
-  /** Asks until an answer satisfies a condition. */
+  /**
+   * Repeats a GET request until the response satisfies the condition, and returns that response.
+   */
   Answer until(Adn.RunningNode asked, String path, Predicate<Answer> condition) {
     return await()
         .atMost(PATIENCE)
@@ -276,7 +283,9 @@ final class SoleValidator implements AutoCloseable {
         .until(() -> get(asked, path), condition);
   }
 
-  /** Waits until each chain has so many more blocks; an idle Delta is slower than Alpha. */
+  /**
+   * Waits until each chain has grown by {@code more} blocks. An idle Delta is slower than Alpha.
+   */
   void awaitBlocks(int more) {
     awaitAlphaBlocks(more);
     awaitBlocks("delta", more);
@@ -300,7 +309,7 @@ final class SoleValidator implements AutoCloseable {
             .POST(BodyPublishers.ofByteArray(transaction.canonical().toArray())));
   }
 
-  /** Posts a wish to the admin port. */
+  /** Sends a POST request to the admin port. */
   Answer wish(String path, String contentType, BodyPublisher body) {
     return send(
         HttpRequest.newBuilder(admin().resolve(path))
@@ -359,8 +368,8 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /**
-   * Terms of an upgrade to generation 1 at a height, drafted without asking any chain about
-   * heights.
+   * Drafts the terms of an upgrade to generation 1 and returns their file. The activation height is
+   * not checked against the chain.
    */
   Path draft(String name, long activationHeight) {
     Path terms = directory.resolve(name);
@@ -378,9 +387,7 @@ final class SoleValidator implements AutoCloseable {
     return terms;
   }
 
-  /**
-   * Submits terms and waits until the proposal stands in chain state; what the chain says of it.
-   */
+  /** Submits the terms, waits until the proposal is in the chain state, and returns it. */
   JsonNode propose(Path terms) {
     startDelta();
     int before = get("/v1/proposals").body().path("proposals").size();
@@ -429,7 +436,7 @@ final class SoleValidator implements AutoCloseable {
     return pacemaker.get();
   }
 
-  /** The newest proposal, as soon as there are more than so many. */
+  /** Waits until the chain has more than {@code before} proposals, and returns the newest. */
   JsonNode newestProposal(int before) {
     JsonNode proposals =
         until("/v1/proposals", answer -> answer.body().path("proposals").size() > before)
@@ -445,7 +452,7 @@ final class SoleValidator implements AutoCloseable {
     until("/network/alpha/transaction/" + transaction, answer -> answer.status() == 200);
   }
 
-  /** The identity of this network's Alpha. */
+  /** Returns the chain id of this network's Alpha. */
   ChainId alpha() {
     JsonNode hash = get("/network/genesis/hash?chain=alpha").body();
     return new ChainId(
@@ -465,7 +472,7 @@ final class SoleValidator implements AutoCloseable {
     }
   }
 
-  /** What the next transaction of this validator on Alpha has to carry. */
+  /** Returns the sequence number for this validator's next Alpha transaction. */
   long nextSequence() {
     return get("/network/program/credits.alpha/mapping/account/" + address())
         .body()
@@ -474,7 +481,7 @@ final class SoleValidator implements AutoCloseable {
         .asLong();
   }
 
-  /** A transfer of one credit, signed by this validator with its next sequence number. */
+  /** Returns a transfer of one credit, signed by this validator with its next sequence number. */
   SignedTransaction transfer(ChainId chain) {
     KeyPair key = key();
     long next = nextSequence();

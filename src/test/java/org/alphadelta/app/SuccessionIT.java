@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real network that has gone on to its next generation, and nodes that join it with the pins of
- * the first one and the address of its validator.
+ * Checks that nodes can join an upgraded network with only the pin file from before the upgrade and
+ * the validator's address.
  */
 @NotInMainnetBuild
 class SuccessionIT {
@@ -85,7 +85,10 @@ class SuccessionIT {
     }
   }
 
-  /** The second certificate was made by a governor that signed two blocks at the height. */
+  /**
+   * Checks that a joiner exits with a safety stop when it finds two conflicting upgrade
+   * certificates, and that it keeps both.
+   */
   private void stops(SoleValidator validator) {
     Path home = joiner(validator, "witness");
     UpgradeCertificate real = certificates(validator.home()).all().getFirst();
@@ -133,7 +136,7 @@ class SuccessionIT {
     return new CertificateStore(new FileDisk(), new HomeLayout(home));
   }
 
-  /** -1 while there is none. */
+  /** Returns the generation in a response, or -1 if the response has none yet. */
   private static int generation(SoleValidator.Answer answer) {
     return answer.body().path("generation").asInt(-1);
   }

@@ -16,11 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code deploy/adn-run} with a launcher whose processes end as a list says. */
+/** Tests {@code deploy/adn-run} with a fake launcher that exits with a given sequence of codes. */
 class SupervisorIT {
   private static final long PATIENCE_SECONDS = 30;
 
-  /** Hands over with exit code 20; runs until it is told to stop when the list is empty. */
+  /**
+   * The fake launcher script. It exits with the next code in the list, where 20 means a handover.
+   * If the list is empty, it runs until it is stopped.
+   */
   private static final String LAUNCHER =
       """
       #!/bin/sh

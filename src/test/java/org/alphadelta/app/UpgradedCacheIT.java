@@ -10,7 +10,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A validator that has led its network to the next generation, and starts again. */
+/** Restarts a validator after it has upgraded its network to the next generation. */
 @NotInMainnetBuild
 class UpgradedCacheIT {
   private static final String GENESIS = "/network/genesis/hash?chain=alpha";
@@ -40,7 +40,10 @@ class UpgradedCacheIT {
     }
   }
 
-  /** The node runs another chain, and still shows how that came about. */
+  /**
+   * Asserts that the upgraded node still serves the earlier chain, on which the upgrade was
+   * approved.
+   */
   private static void requireEarlierChain(
       SoleValidator validator, String proposal, long activation) {
     String block = "/devnet/alpha/block/" + activation;

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code adn journal verify --home} on the home of a real validator that has voted: what a forger
- * leaves out is still on the chain, in {@code signing/} or in the pins, though every link holds and
- * the anchor was made anew.
+ * Runs {@code adn journal verify --home} on forged journals of a real validator that has voted. The
+ * forgeries have valid hashes, so omitted events can only be detected by comparison with the chain,
+ * {@code signing/} or the pin file.
  */
 @NotInMainnetBuild
 class VerifiedHomeIT {
@@ -95,7 +95,7 @@ class VerifiedHomeIT {
     }
   }
 
-  /** Any file, any damage, any place: a verdict and a decision, never an exception. */
+  /** Any damage at any offset of any file must give a verdict, never an exception. */
   @Test
   @Tag("full")
   void endsInOrderWhateverIsDamaged() throws IOException {
@@ -131,7 +131,10 @@ class VerifiedHomeIT {
     assertThat(said.exitCode()).as(said.out()).isEqualTo(exitCode);
   }
 
-  /** Forges a journal without these events: linked anew, and with an anchor that names it. */
+  /**
+   * Returns a forgery that removes these events and recomputes the journal's hash chain and anchor
+   * file.
+   */
   private static Change without(String... manifests) {
     Predicate<JournalRecord> wanted =
         record -> Stream.of(manifests).anyMatch(m -> record.manifest().startsWith(m));
@@ -157,7 +160,10 @@ class VerifiedHomeIT {
     Files.write(home.pins(), Files.readAllBytes(other.resolve("genesis").resolve("pins.json")));
   }
 
-  /** Another Delta: the directory is named by Alpha alone. */
+  /**
+   * Changes the Delta hash in the home's chain pointer. The pointer still selects the same
+   * directory, whose name depends only on Alpha.
+   */
   private static void withOtherPointer(HomeLayout home) throws IOException {
     byte[] line = Files.readAllBytes(home.current());
     int last = line.length - 2;

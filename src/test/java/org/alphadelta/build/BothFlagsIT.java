@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Asks for two builds at once. */
+/** Checks that Maven refuses to create two build variants at once. */
 @Tag("mission")
 class BothFlagsIT {
   @Test

@@ -6,13 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the Maven that runs this build, on the same tree; knows nothing of what it builds. */
+/**
+ * Runs Maven as a child process on this source tree, using the same Maven installation as the
+ * current build.
+ */
 final class ChildMaven {
   private static final long PATIENCE_MINUTES = 10;
 
   private ChildMaven() {}
 
-  /** What a run left behind: exit code, and stdout and stderr as they were printed. */
+  /** The exit code of a Maven run and its interleaved stdout and stderr lines. */
   record Outcome(int exitCode, List<String> lines) {}
 
   static Outcome run(String... arguments) throws IOException, InterruptedException {

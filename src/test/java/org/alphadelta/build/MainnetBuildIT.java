@@ -15,7 +15,10 @@ import java.util.jar.JarFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Looks for upgrade code and the test network in the jars, byte by byte; does not run them. */
+/**
+ * Searches the bytes of the jars to check that the mainnet build contains no upgrade or testnet
+ * code. It does not run the jars.
+ */
 @Tag("mission")
 class MainnetBuildIT {
   private static final List<String> MARKS =
@@ -25,8 +28,7 @@ class MainnetBuildIT {
   void mainnetJarHoldsNoTraceOfUpgradeCode() throws Exception {
     Path jar = Path.of(ChildMaven.property("adn.jar"));
     if (!isMainnet()) {
-      // The sources are checked in this build; what only the other one compiles has no more to
-      // check.
+      // Skip the static checks, because the current build has already run them on these sources.
       ChildMaven.Outcome outcome =
           ChildMaven.run("-Dmainnet", "-Dadn.quick", "-Dmaven.test.skip=true", "package");
       assertThat(outcome.exitCode())
@@ -46,7 +48,7 @@ class MainnetBuildIT {
         .allMatch(name -> name.startsWith("org/alphadelta/app/Upgrades"));
   }
 
-  /** Classes of one jar that another does not have byte by byte. */
+  /** Returns the classes of jar {@code one} that are missing or different in jar {@code other}. */
   private static List<String> differentClasses(Path one, Path other) throws IOException {
     List<String> different = new ArrayList<>();
     try (JarFile jar = new JarFile(one.toFile());
@@ -61,7 +63,7 @@ class MainnetBuildIT {
     return different;
   }
 
-  /** The search itself must be able to find something. */
+  /** Guards against a search that passes only because it can never find anything. */
   @Test
   void otherJarsHoldUpgradeCode() throws Exception {
     assumeFalse(isMainnet(), "this build has no other jar to look into");
@@ -76,7 +78,10 @@ class MainnetBuildIT {
     return ChildMaven.property("adn.build").equals("mainnet");
   }
 
-  /** Every mark in a name or in the bytes of an entry, as {@code entry: mark}. */
+  /**
+   * Returns each forbidden string found in the name or content of a jar entry, as {@code entry:
+   * string}.
+   */
   private static List<String> traces(Path path) throws IOException {
     List<String> traces = new ArrayList<>();
     try (JarFile jar = new JarFile(path.toFile())) {
@@ -106,7 +111,9 @@ class MainnetBuildIT {
     }
   }
 
-  /** One character per byte, so that no decoder can hide anything. */
+  /**
+   * Returns an entry's content with one character per byte, so that decoding cannot hide a match.
+   */
   private static String content(JarFile jar, JarEntry entry) throws IOException {
     try (InputStream in = jar.getInputStream(entry)) {
       return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);

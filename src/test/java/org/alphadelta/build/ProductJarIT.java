@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Looks for tests and tools in the jar that runs a node. */
+/** Checks that the node's jar contains no tests or tools. */
 @Tag("mission")
 class ProductJarIT {
   private static final List<String> TEST_LIBRARIES =
@@ -47,7 +47,10 @@ class ProductJarIT {
     }
   }
 
-  /** The JVM keeps no class of a signed jar in the archive from which a node starts. */
+  /**
+   * Signed jars slow down startup, because the JVM leaves their classes out of the class-data
+   * archive.
+   */
   @Test
   void everyLibraryThatItNamesIsThereAndNotSigned() throws IOException {
     try (JarFile jar = jar()) {

@@ -1,4 +1,7 @@
-/** What each of the three builds contains. These tests run Maven; they know nothing of the node. */
+/**
+ * Tests that check the contents of the three build variants. They run Maven and inspect the jars,
+ * without using the node's classes.
+ */
 @NullMarked
 package org.alphadelta.build;
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two real validators vote for a generation of one of them; the other one has to keep up. */
+/**
+ * Two real validators approve an upgrade whose target committee contains only one of them. The
+ * other must keep following the chains.
+ */
 @NotInMainnetBuild
 class AfterAnUpgradeIT {
   private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
@@ -96,7 +99,10 @@ class AfterAnUpgradeIT {
     }
   }
 
-  /** They do not stand in the genesis: the other validator has to fetch them before its Yes. */
+  /**
+   * Returns genesis options for accounts that are stored outside the genesis. The other validator
+   * must fetch them before it votes Yes.
+   */
   private List<String> withAccounts(LiveMember owner) throws IOException {
     Path file = Files.writeString(directory.resolve("accounts"), owner.address() + "=1000");
     return Stream.concat(
@@ -104,7 +110,10 @@ class AfterAnUpgradeIT {
         .toList();
   }
 
-  /** The tally does not list a voter outside the target committee as committed. */
+  /**
+   * Waits until the votes are counted. The tally does not list a voter outside the target committee
+   * as committed.
+   */
   private static void awaitVotes(LiveMember member, ProposedUpgrade upgrade) {
     String tally = "/v1/proposals/" + upgrade.id() + "/tally";
     await("both votes", () -> member.node().get(tally).at("/governors/yes").asInt() == 2);

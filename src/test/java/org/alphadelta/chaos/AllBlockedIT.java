@@ -18,7 +18,10 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The runbook "If all are blocked", with two real validators of which each needs the other. */
+/**
+ * Tests the runbook "If all are blocked" with two real validators, both of which are needed for a
+ * quorum.
+ */
 @NotInMainnetBuild
 class AllBlockedIT {
   @TempDir private Path directory;
@@ -32,7 +35,7 @@ class AllBlockedIT {
       ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ChainTiming.ON_DEMAND);
       upgrade.approve(all);
 
-      all.forEach(network::kill); // or they would fetch the files from each other
+      all.forEach(network::kill); // otherwise they would fetch the files from each other
       Path saved = directory.resolve("saved");
       VictimHome.copy(parameters(first), saved);
       all.forEach(member -> VictimHome.delete(parameters(member)));

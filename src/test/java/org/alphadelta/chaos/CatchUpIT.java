@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Of two real validators one has lost its home and begins again far behind; the other stands still
- * without it, so that no new block tells its height.
+ * Checks that one of two real validators catches up after losing its data. The chain is stalled
+ * without it, so it cannot learn the current height from a new block.
  */
 @NotInMainnetBuild
 class CatchUpIT {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
 
-  /** More than two answers of block sync hold. */
+  /** The number of blocks to catch up, which is more than fit in two block sync responses. */
   private static final long FAR = 120;
 
   private static final String NEVER_SIGNED = "1000000";

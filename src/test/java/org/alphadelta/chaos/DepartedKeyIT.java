@@ -54,15 +54,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * After a real upgrade somebody signs on the old chains with a key that has left them, and sends it
- * to the validator that stayed.
+ * After a real upgrade, signs messages for the source chains with the key of a validator that has
+ * left them. The remaining validator must record them as evidence.
  */
 @NotInMainnetBuild
 class DepartedKeyIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final Optional<Hash> VALUE = Optional.of(Sha256.plain(Bytes.utf8("value")));
 
-  /** Chain, kind of evidence and type of message. */
+  /** The expected evidence, each item as chain, kind of evidence and message type. */
   private static final Set<String> EXPECTED =
       Set.of(
           "alpha departed-signature precommit",
@@ -106,7 +106,10 @@ class DepartedKeyIT {
     }
   }
 
-  /** The other side of the split: those who stayed are believed, by a reader without a node. */
+  /**
+   * Checks that a client without a node can verify the remaining validator's state, starting from
+   * the genesis.
+   */
   private void provesItsStateFromTheGenesis(LiveMember stayer, ChainKind kind) throws IOException {
     String chain = "/network/" + kind.label();
     JsonNode proven =
@@ -185,8 +188,8 @@ class DepartedKeyIT {
   }
 
   /**
-   * Lets the other validators leave, and returns when the stayer has made blocks alone on both
-   * chains.
+   * Lets the other validators leave, and waits until the remaining validator has produced blocks
+   * alone on both chains.
    */
   private static void split(LiveNetwork network, LiveMember stayer) {
     List<LiveMember> leavers = network.members().subList(0, 3);
@@ -207,7 +210,10 @@ class DepartedKeyIT {
     network.pacemaker(network.pair().chain(ChainKind.DELTA)).advanceTo(4);
   }
 
-  /** A vote, a proposal, and a vote inside a certificate. */
+  /**
+   * Returns three messages signed with this key: a vote, a proposal, and a certificate that
+   * contains a vote.
+   */
   private static List<ConsensusMessage> signed(ChainId chain, KeyPair key, long height) {
     Vote precommit = new Vote(VoteType.PRECOMMIT, height, 0, VALUE, key.publicKey());
     Vote prevote = new Vote(VoteType.PREVOTE, height, 0, VALUE, key.publicKey());

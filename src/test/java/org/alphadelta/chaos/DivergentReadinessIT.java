@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One of four real validators has a build that computes another genesis for readiness than for its
- * vote: it is not counted, and every other validator names it long before the activation height.
+ * One of four real validators runs a patched build that reports readiness for a different genesis
+ * than it voted for. It must not be counted, and every other validator must report it long before
+ * the activation height.
  */
 class DivergentReadinessIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -67,7 +68,7 @@ class DivergentReadinessIT {
     }
   }
 
-  /** The tally when all four have attested. */
+  /** Waits until all four validators have attested their readiness, and returns the tally. */
   private static JsonNode tallyOfAll(LiveMember member, String proposal) {
     String path = "/v1/proposals/" + proposal + "/tally";
     await(

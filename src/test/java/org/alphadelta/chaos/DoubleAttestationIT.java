@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three real validators and a governor whose key attests two genesis pairs of one generation: it
- * counts for neither, everybody sees both words, and a kill changes nothing of that.
+ * A governor attests two different genesis pairs for one generation to three real validators.
+ * Neither attestation may count, and every validator must show both, even after a kill.
  */
 @NotInMainnetBuild
 class DoubleAttestationIT {
@@ -69,7 +69,10 @@ class DoubleAttestationIT {
     }
   }
 
-  /** Says what every governor says, is counted for it, and then attests another pair. */
+  /**
+   * Sends the correct attestation in the name of {@code villain}, waits until it is counted, and
+   * then attests a different genesis pair.
+   */
   private static void contradict(LiveNetwork network, LiveMember villain, LiveMember witness)
       throws IOException {
     KeyPair key = villain.validatorKeys();
@@ -94,7 +97,10 @@ class DoubleAttestationIT {
     }
   }
 
-  /** What another governor attests, with the sizes and chunks of the true pair. */
+  /**
+   * Returns an honest governor's attestation of the real genesis pair, as received on this
+   * connection.
+   */
   private static Attestation heard(WireClient line, GenesisPairId pair) throws IOException {
     line.send(new GenesisMessage.AttestationsRequest(pair.network(), pair.generation()));
     while (true) {

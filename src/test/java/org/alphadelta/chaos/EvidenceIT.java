@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three real validators and one that signs twice: what it did is verified, kept once, shown to
- * everybody who asks, and still there after a kill.
+ * Runs three real validators and one that double-signs. The evidence must be verified, stored once,
+ * served on request, and still present after a kill.
  */
 @NotInMainnetBuild
 class EvidenceIT {
@@ -83,7 +83,9 @@ class EvidenceIT {
     }
   }
 
-  /** Says everything twice, and each of it again, until the witness has journaled both kinds. */
+  /**
+   * Sends conflicting messages repeatedly, until the witness has journaled both kinds of evidence.
+   */
   private static void equivocate(LiveNetwork network, LiveMember villain, LiveMember witness)
       throws IOException {
     KeyPair key = villain.validatorKeys();

@@ -31,7 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One proposal at a real validator, from submission to withdrawal, by an operator's commands. */
+/**
+ * Takes one proposal from submission to withdrawal on a real validator, using operator commands.
+ */
 @NotInMainnetBuild
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("mission")
@@ -91,7 +93,7 @@ class GovernanceIT {
 
     Files.delete(file);
     assertThat(preflight(31)).containsPattern("not.yet +delta parameters");
-    // The node's own preflight may put the damaged file aside first.
+    // The node's own preflight may quarantine the damaged file first.
     await()
         .atMost(Duration.ofMinutes(2))
         .pollInSameThread()
@@ -114,7 +116,7 @@ class GovernanceIT {
         .contains(id);
   }
 
-  /** The node never reads half of it. */
+  /** Replaces a file atomically, so that the node never reads partial content. */
   private static void replace(Path file, byte[] content) {
     new AtomicFile(new FileDisk(), file).replace(Bytes.of(content));
   }

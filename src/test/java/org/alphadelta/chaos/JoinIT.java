@@ -45,7 +45,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Joiners as operators run them: {@code adn start} with keys, pins and one peer. */
+/**
+ * Tests nodes that join as an operator would start them: {@code adn start} with only keys, a pin
+ * file and one peer.
+ */
 class JoinIT {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
   private static final Committee GOVERNORS = Actors.committee(4, 0);
@@ -61,7 +64,10 @@ class JoinIT {
     }
   }
 
-  /** A pair of devnet, which every build runs but that for mainnet. */
+  /**
+   * Returns a devnet genesis pair with this many accounts. Every build except the mainnet build can
+   * run it.
+   */
   private static GenesisPair pair(int accounts) {
     List<GenesisAccount> all = new ArrayList<>();
     for (int i = 0; i < accounts; i++) {
@@ -136,12 +142,16 @@ class JoinIT {
     awaitRunning(joiner);
     List<GenesisMessage.GenesisChunkRequest> asked =
         peer.heard(GenesisMessage.GenesisChunkRequest.class);
-    // Where the machine is slow, a piece is asked for again; a stored one would be one too many.
+    // Count distinct chunks, because a slow machine may repeat a request. Stored chunks must not
+    // be requested.
     assertThat(Set.copyOf(asked.subList(before, asked.size()))).hasSize(chunks - chunks / 2);
     assertThat(files(stored)).isZero();
   }
 
-  /** A chunk has its name before its content. */
+  /**
+   * Returns the number of complete genesis chunks that the joiner has stored. A chunk's file exists
+   * before it is complete.
+   */
   private static long whole(JoinerProcess joiner) {
     FileDisk disk = new FileDisk();
     HomeLayout home = new HomeLayout(joiner.home());
@@ -185,7 +195,7 @@ class JoinIT {
     assertThat(joiner.said()).doesNotContain("OutOfMemory");
   }
 
-  /** What it says is enough is enough. */
+  /** Also checks that the heap size which the error message recommends is sufficient. */
   @Test
   @Tag("full")
   void aGenesisThatIsTooLargeForTheHeapIsRefusedBeforeAByteOfItIsAskedFor() throws Exception {

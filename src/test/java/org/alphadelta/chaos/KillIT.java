@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Real processes, killed at random under load. {@code -Dkills=N} and {@code -Dkill.seed=S} choose
- * another storm.
+ * Kills real validators at random under load. {@code -Dkills=N} sets the number of kills and {@code
+ * -Dkill.seed=S} the random seed.
  */
 @NotInMainnetBuild
 @Isolated

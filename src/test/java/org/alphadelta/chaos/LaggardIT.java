@@ -28,12 +28,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One of four real validators is killed after its Yes vote and comes back when the others have
- * swapped.
+ * Kills one of four real validators after its Yes vote, and restarts it once the others have
+ * switched to the target chains.
  */
 @NotInMainnetBuild
 class LaggardIT {
-  /** Every fourth block is the turn of the absent one. */
+  /**
+   * Short consensus timeouts, because the stopped validator is the proposer of every fourth block.
+   */
   private static final Map<String, String> IMPATIENT =
       Map.of("ADN_CONSENSUS_PROPOSE_TIMEOUT", "50ms", "ADN_CONSENSUS_PRECOMMIT_TIMEOUT", "10ms");
 
@@ -110,7 +112,9 @@ class LaggardIT {
   }
 
   /**
-   * No connection outlives the end of its old chains, and the others dial for the new ones only.
+   * Checks that a validator whose upgrade is blocked after the source chains have closed dials its
+   * peers for missing parameter files. Its old connections are gone, and the peers dial only for
+   * the target chains.
    */
   private void whoIsBlockedAfterDDialsForTheFilesThatItLacks(
       LiveNetwork network, LiveMember laggard, List<LiveMember> others) throws IOException {

@@ -7,13 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
 
-/** Classes of a build whose source somebody has changed in one place. */
+/** Compiles modified copies of the node's classes, so that a test can run a faulty build. */
 final class PatchedBuild {
   private static final Path SOURCES = Path.of("src", "main", "java", "org", "alphadelta");
 
   private PatchedBuild() {}
 
-  /** Compiles one source file with a text replaced, into a directory. */
+  /**
+   * Replaces {@code text} with {@code instead} in a copy of one source file, and compiles it into a
+   * directory.
+   */
   static Path compile(Path directory, String source, String text, String instead)
       throws IOException {
     String original = Files.readString(SOURCES.resolve(source));

@@ -29,8 +29,8 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * The part of a node that joins, in real time and over real sockets: connections, genesis store and
- * fetcher, with pins and peers and nothing else.
+ * Runs only the parts of a node that fetch the genesis: connections, genesis store and fetcher. It
+ * uses real time and real sockets.
  */
 public final class SocketJoiner implements AutoCloseable {
   private final ActorTestKit kit;
@@ -41,7 +41,7 @@ public final class SocketJoiner implements AutoCloseable {
     this(home, pins, peers, false);
   }
 
-  /** {@code snapshots}: whether it begins with a snapshot of its peers. */
+  /** Starts a joiner. {@code snapshots} selects whether it starts from a peer's state snapshot. */
   SocketJoiner(Path home, Pins pins, List<ListenAddress> peers, boolean snapshots) {
     this.kit = Life.inRealTime(home);
     this.node = kit.createTestProbe();
@@ -86,7 +86,7 @@ public final class SocketJoiner implements AutoCloseable {
         MonotonicClock.system());
   }
 
-  /** The next notification of this type; progress is remembered meanwhile. */
+  /** Waits for the next notification of this type, and records progress reports meanwhile. */
   public <T extends GenesisFetcher.Notification> T awaits(Class<T> type, Duration patience) {
     long end = System.nanoTime() + patience.toNanos();
     while (true) {
@@ -101,7 +101,7 @@ public final class SocketJoiner implements AutoCloseable {
     }
   }
 
-  /** The sentence of the status, once it begins like this. */
+  /** Waits for a progress message that starts with this text, and returns it. */
   public String awaitsProgress(String beginning, Duration patience) {
     while (!last.sentence().startsWith(beginning)) {
       awaits(GenesisFetcher.Progress.class, patience);
@@ -109,7 +109,7 @@ public final class SocketJoiner implements AutoCloseable {
     return last.sentence();
   }
 
-  /** Whether nothing but progress comes within this time. */
+  /** Returns whether only progress reports arrive within this time. */
   public boolean staysUnverified(Duration time) {
     long end = System.nanoTime() + time.toNanos();
     while (System.nanoTime() < end) {

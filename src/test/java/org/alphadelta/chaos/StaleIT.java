@@ -18,7 +18,10 @@ import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real validator that gets no blocks, and three members of which two announce an upgrade. */
+/**
+ * Tests a real validator that receives no blocks while two of the three other members announce an
+ * upgrade.
+ */
 @NotInMainnetBuild
 class StaleIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two of four real validators stop: the others report it in readiness, status, metrics and log,
- * with the names, until they are back.
+ * Stops two of four real validators. Until they return, the others must report the stall and name
+ * them in the readiness check, status, metrics and log.
  */
 @NotInMainnetBuild
 class StandstillIT {
@@ -35,7 +35,7 @@ class StandstillIT {
 
   @TempDir private Path directory;
 
-  /** Of the log, in which a start on a busy machine may have left standstills. */
+  /** The number of log lines to skip, because a slow start may already have logged stalls. */
   private int linesBefore;
 
   @Test
@@ -45,7 +45,7 @@ class StandstillIT {
       List<LiveMember> gone = all.subList(2, 4);
       all.forEach(network::start);
       all.forEach(member -> await("ready", () -> isReady(member)));
-      // Until some seconds have passed, a validator that was never heard counts as in sight too.
+      // For the first few seconds, even a validator that has sent nothing counts as present.
       await(
           "all heard",
           () -> all.getFirst().height(ChainKind.DELTA) >= 10 && seesAll(all.getFirst()));
@@ -75,13 +75,13 @@ class StandstillIT {
   private void reports(LiveNetwork network, LiveMember member, List<LiveMember> gone)
       throws IOException {
     List<String> names = gone.stream().map(LiveMember::address).toList();
-    // Delta may be the first to stand still, and Alpha may do so before it misses both.
+    // Delta may stall first, and Alpha may stall before it reports both validators as missing.
     await(
         "both named for Alpha",
         () ->
             Stream.concat(names.stream(), Stream.of("last seen"))
                 .allMatch(warningOfAlpha(member)::contains));
-    // The one that runs beside it is missed too while it stalls.
+    // The other running validator is also reported as missing whenever it is slow.
     Awaitility.await()
         .atMost(PATIENCE)
         .pollInSameThread()

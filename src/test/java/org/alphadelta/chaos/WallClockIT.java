@@ -30,21 +30,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The wall clock of one of four real validators is set an hour ahead and an hour back while it
- * runs, by a library that answers for the system's clock: both chains go on, no connection ends,
- * and no block has a wrong time.
+ * Uses libfaketime to set the wall clock of one of four running validators an hour ahead and an
+ * hour back. Both chains must continue, no connection may close, and no block may get a wrong
+ * timestamp.
  */
 @NotInMainnetBuild
 class WallClockIT {
   private static final Duration PATIENCE = Duration.ofSeconds(240);
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /** Clocks of one machine, and as long as a wrong setting may take to be read. */
+  /**
+   * The tolerance for comparing times. It covers the delay until a node reads a changed clock
+   * setting.
+   */
   private static final Duration ABOUT = Duration.ofMinutes(1);
 
   private static final ChainTiming TIMING = ChainTiming.running(200);
 
-  /** Every validator proposes at least once. */
+  /** The number of heights to wait, so that every validator proposes at least once. */
   private static final int HEIGHTS = 5;
 
   @TempDir private Path directory;
@@ -92,7 +95,10 @@ class WallClockIT {
         .isEqualTo(step.equals("blocked"));
   }
 
-  /** Every chain of every member gets more blocks, with times that are right. */
+  /**
+   * Asserts that both chains advance on every member and that the new blocks have correct
+   * timestamps.
+   */
   private static void goesOn(List<LiveMember> all) {
     for (ChainKind kind : ChainKind.values()) {
       long from = all.getFirst().height(kind);
@@ -107,7 +113,10 @@ class WallClockIT {
     }
   }
 
-  /** All ends of all connections; a new connection has another port. */
+  /**
+   * Returns the endpoints of all peer connections. A reconnect changes the result, because it uses
+   * a new port.
+   */
   private static SortedSet<String> connections(List<LiveMember> all) {
     SortedSet<String> ends = new TreeSet<>();
     for (LiveMember member : all) {
@@ -126,7 +135,7 @@ class WallClockIT {
     return found.minus(wanted).abs().compareTo(ABOUT) < 0;
   }
 
-  /** How far a node's clock is ahead, as its answers tell. */
+  /** Returns how far a node's clock is ahead, according to its responses. */
   private static Duration offset(LiveMember member) {
     try {
       URI any = URI.create("http://127.0.0.1:" + member.restPort() + "/livez");

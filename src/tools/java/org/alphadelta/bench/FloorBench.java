@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 final class FloorBench extends Benchmark {
-  /** The typical block size of four validators under heavy load. */
+  /** The number of transactions in a typical block of four validators under heavy load. */
   static final int TRANSACTIONS = 500;
 
   /** The approximate size of a signed transfer. */

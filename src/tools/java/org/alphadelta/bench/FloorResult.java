@@ -29,8 +29,8 @@ record FloorResult(double blocksPerSecond, double cpuMicros, double syncs, doubl
   }
 
   /**
-   * Returns the figures under the names that {@code adn bench agreement} uses, for blocks of this
-   * many transactions of this size.
+   * Converts this result to the report format of {@code adn bench agreement}. Each block held
+   * {@code transactions} transactions of {@code bytes} bytes.
    */
   Report report(int validators, int transactions, int bytes) {
     return new Report(

@@ -42,7 +42,8 @@ enum MicroPart {
   record Work(int times, Supplier<?> call) {}
 
   /**
-   * Valid transfers on a large state. One instance is shared, because it takes a second to build.
+   * Valid transfers and the large chain state to which they apply. One instance is shared, because
+   * it takes a second to build.
    */
   private record Transfers(ChainHead head, BlockContext context, List<SignedTransaction> all) {
     private static final int ACCOUNTS = 100_000;

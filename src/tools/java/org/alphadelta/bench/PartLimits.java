@@ -24,8 +24,9 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.WriteOptions;
 
 /**
- * Measures how often per second one thread can perform each building block of the {@link Floor}
- * baseline. Each is warmed up for {@code time} and then measured for as long.
+ * Measures how often per second one thread can perform each basic operation of the baseline
+ * benchmark ({@link Floor}). Each operation is warmed up for {@code time} and then measured for the
+ * same time.
  */
 record PartLimits(Duration time) {
   private static final Bytes MESSAGE = Bytes.of(new byte[FloorBench.TRANSACTION_BYTES]);

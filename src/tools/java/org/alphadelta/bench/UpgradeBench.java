@@ -46,7 +46,10 @@ final class UpgradeBench implements Callable<Integer> {
   /** The voting period in blocks. The benchmark fast-forwards through most of it. */
   private static final long VOTING_PERIOD = 200;
 
-  /** This many blocks before the activation height are produced at the normal rate. */
+  /**
+   * The number of blocks before the activation height that are produced at the normal rate instead
+   * of fast-forwarded.
+   */
   private static final long UNHURRIED_BLOCKS = 15;
 
   private record Report(

@@ -30,12 +30,18 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
    */
   private static final int NOTICE = 6;
 
-  /** Returns a chain that runs by itself, with a voting period that outlasts any test. */
+  /**
+   * Returns the timing of a chain that produces blocks without waiting for transactions. Its voting
+   * period outlasts any test.
+   */
   public static ChainTiming running(long blockIntervalMillis) {
     return new ChainTiming(blockIntervalMillis, 100_000);
   }
 
-  /** Returns the options of {@code adn genesis create}, with an account for the pacemaker. */
+  /**
+   * Returns the {@code adn genesis create} options for this timing, including the account that the
+   * {@link Pacemaker} needs.
+   */
   public List<String> options(NetworkId network) {
     return List.of(
         "--block-interval-ms", String.valueOf(blockIntervalMillis),

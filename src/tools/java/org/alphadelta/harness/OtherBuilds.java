@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Builds command lines for nodes that need another build, at once or after a handover. They use the
- * launcher script, as an operator would.
+ * Builds command lines for nodes that run another build variant, either from the start or after a
+ * handover to mainnet. They use the launcher script, as an operator would.
  */
 public record OtherBuilds(Path launcher, String javaOptions) {
   public static OtherBuilds of(Launch launch) {

@@ -29,7 +29,10 @@ import org.alphadelta.ledger.Transaction;
  * reach the activation height in a moment. The genesis must contain {@link #account}.
  */
 public final class Pacemaker implements AutoCloseable {
-  /** A key that everybody knows. It only ever owns credits on local test networks. */
+  /**
+   * The publicly known key that signs the transfers. It only ever owns credits on local test
+   * networks.
+   */
   private static final KeyPair KEY = KeyPair.ofSeed(Sha256.plain(Bytes.utf8("pacemaker")).bytes());
 
   /** The pause between two transfers that drives a chain about as fast as it can go. */
@@ -100,9 +103,9 @@ public final class Pacemaker implements AutoCloseable {
   }
 
   /**
-   * Sends the account's next transfer and returns whether the node took it. Height and sequence
-   * number come from the same state, so a node that lags gets a transfer that is already in a
-   * block, and the chain never passes the limit.
+   * Sends the account's next transfer and returns whether the node accepted it. The height and the
+   * sequence number are read from the same state. A lagging node therefore gets an already included
+   * transfer, and the chain never passes the requested height.
    */
   private boolean tick(NodeHttpClient node) {
     try {

@@ -13,7 +13,10 @@ import java.util.List;
 public record PgBouncer(Process process, int port) implements AutoCloseable {
   public static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
 
-  /** Starts a pooler that admits a node by ignoring its session's startup parameters. */
+  /**
+   * Starts a pooler in front of the given server port. It ignores the startup parameters that a
+   * node sends, so that the node can connect.
+   */
   public static PgBouncer before(int server) throws IOException {
     return before(server, "options,extra_float_digits,search_path");
   }

@@ -16,8 +16,8 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * An upgrade proposal on a live network. The source chain does not move towards the activation
- * height until {@link #activate} is called, unless it runs by itself.
+ * An upgrade proposal on a live network. A source chain that produces blocks only on demand does
+ * not move towards the activation height until {@link #activate} is called.
  *
  * @param activation the activation height
  */
@@ -25,7 +25,9 @@ public record ProposedUpgrade(
     String id, GenesisPairId target, long activation, Pacemaker pacemaker) {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  /** Proposes that all members go on with new chains that run by themselves. */
+  /**
+   * Proposes an upgrade in which all members move to new chains that produce blocks continuously.
+   */
   public static ProposedUpgrade submit(LiveNetwork network, ChainTiming timing) {
     NetworkId target = successor(network.pair()).network();
     return submit(
@@ -37,8 +39,8 @@ public record ProposedUpgrade(
   }
 
   /**
-   * Lets the first member propose an upgrade of a pair that it runs, and returns when the proposal
-   * is in a block. Devnet is followed by devnet, and testnet by mainnet.
+   * Has the first member propose an upgrade of the chains {@code source}, and waits until the
+   * proposal is in a block. A devnet upgrades to a devnet, and a testnet to mainnet.
    *
    * @param timing the timing of the source chain
    * @param governors the committee of the target chains
@@ -74,7 +76,7 @@ public record ProposedUpgrade(
         proposals(proposer).getFirst().proposalId().hex(), target, activation, pacemaker);
   }
 
-  /** Returns the generation that tests propose after this pair. */
+  /** Returns the network and generation to which tests upgrade the given chains. */
   public static Generation successor(GenesisPairId source) {
     return source.network() == NetworkId.TESTNET
         ? new Generation(NetworkId.MAINNET, 0)

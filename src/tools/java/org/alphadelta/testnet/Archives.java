@@ -23,7 +23,10 @@ final class Archives {
     return new HomeLayout(node.home()).archive().home();
   }
 
-  /** Returns the archive of a node. Its ports stay the same across restarts. */
+  /**
+   * Returns the archive node that belongs to a validator node. Its ports stay the same across
+   * restarts.
+   */
   Participant of(Participant node) {
     return ofNode.computeIfAbsent(
         node.name(),

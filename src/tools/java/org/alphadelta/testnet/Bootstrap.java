@@ -24,8 +24,8 @@ import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
 
 /**
- * Creates keys, homes and both genesis pairs with operator commands, without starting a node. The
- * second pair is the target of the upgrade. Only the proposer is given its parameter files.
+ * Creates keys, homes and the genesis files of the source and target chains with operator commands,
+ * without starting a node. Only the proposer is given the target's parameter files.
  */
 final class Bootstrap {
   static final String STEP = "keys";

@@ -6,7 +6,8 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
- * Command-line options for the chain parameters of both genesis pairs. Periods count Alpha blocks.
+ * Command-line options for the parameters of the source and target chains. Periods are counted in
+ * Alpha blocks.
  */
 final class ChainParameterFlags {
   /** The number of blocks allowed between drafting a proposal and its inclusion in a block. */

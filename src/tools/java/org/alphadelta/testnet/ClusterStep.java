@@ -48,8 +48,8 @@ final class ClusterStep {
   }
 
   /**
-   * Starts the other machines and moves the seat (the right to sign) to the second, which it
-   * returns. Commands sent to the first machine must then be forwarded.
+   * Starts the other machines, moves the seat (the right to sign) to the second machine, and
+   * returns that machine. Commands sent to the first machine must then be forwarded.
    */
   Participant start() {
     machines.subList(1, machines.size()).forEach(this::start);
@@ -65,7 +65,8 @@ final class ClusterStep {
   }
 
   /**
-   * Returns whether a command is forwarded. Only the signing machine rejects an unknown proposal.
+   * Returns whether a command sent to this machine is forwarded to the signing machine. It probes
+   * with an unknown proposal, which only the signing machine rejects.
    */
   private boolean reachesTheGovernor(Participant from) {
     return run.runner()

@@ -83,7 +83,9 @@ final class CommandRunner {
     return typed.json();
   }
 
-  /** Returns the harness's commands for homes and genesis, shown and recorded as part of a step. */
+  /**
+   * Returns a {@link HomeSetup} whose commands are logged and recorded as part of the given step.
+   */
   HomeSetup setup(String step) {
     return new HomeSetup(arguments -> demand(step, arguments.toArray(String[]::new)));
   }

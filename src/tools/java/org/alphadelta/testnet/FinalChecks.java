@@ -61,7 +61,8 @@ final class FinalChecks {
   }
 
   /**
-   * Checks that each journal explains the upgrade and agrees with the first, or explains the join.
+   * Checks that {@code adn journal explain} accounts for each node's upgrade or join, and that the
+   * upgraded nodes agree with the first node.
    */
   private Check explained(Map<String, Path> decided) {
     String first = decided.values().iterator().next().toString();

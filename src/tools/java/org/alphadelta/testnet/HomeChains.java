@@ -13,7 +13,10 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
-/** The genesis pairs whose chains a home stores, and the pair that its chain pointer selects. */
+/**
+ * The chain pairs (Alpha and Delta of one generation) that a home stores, and the pair that it
+ * currently runs.
+ */
 record HomeChains(String pointer, List<String> pairs) {
   private static final String NONE = "none";
 

@@ -68,9 +68,8 @@ final class LateNodes {
   }
 
   /**
-   * Starts the backup with the current configuration. The chain holds signatures that the backup's
-   * signing state lacks, so the node must exit before it signs. It is then restarted from its
-   * newest home.
+   * Checks that a node started from the old backup exits before it signs, because the chain holds
+   * signatures that the backup lacks. The node is then restarted from its newest home.
    */
   void refuseBackup() {
     String newest = home() + ".newest";

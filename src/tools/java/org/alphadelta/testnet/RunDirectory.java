@@ -78,7 +78,7 @@ record RunDirectory(Path root) {
 
   /**
    * Returns the output directory of {@code adn genesis create} for the source (0) or target (1)
-   * pair.
+   * chains.
    */
   Path genesis(int pair) {
     return root.resolve("genesis" + pair);

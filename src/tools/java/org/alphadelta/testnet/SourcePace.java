@@ -10,11 +10,13 @@ import org.alphadelta.harness.Pacemaker;
 import org.alphadelta.harness.Participant;
 
 /**
- * Drives the source chains of a run, so that the votes do not race the voting period.
+ * Controls block production on the source chains, so that the voting period cannot end before all
+ * votes are cast.
  *
- * <p>The source chains have a block interval of ten seconds. Transfers keep them at the usual pace,
- * and stop on Alpha while the validators vote. The voting period then lasts minutes but costs no
- * time. This class does nothing if the plan is not paced.
+ * <p>The source chains have a block interval of ten seconds, and transfers trigger blocks at the
+ * usual rate. The transfers stop on Alpha while the validators vote, which stretches the voting
+ * period to minutes without slowing the run. This class does nothing unless {@link Plan#isPaced} is
+ * true.
  */
 final class SourcePace implements AutoCloseable {
   private static final Duration DELTA_PAUSE = Duration.ofSeconds(1);

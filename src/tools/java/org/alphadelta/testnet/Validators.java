@@ -17,8 +17,8 @@ import org.alphadelta.governance.Ballot;
  */
 record Validators(List<Validator> all, boolean approved) {
   /**
-   * The target committee is the Yes voters plus the joiner, and needs a quorum before the joiner
-   * starts.
+   * The minimum number of Yes voters. Together with the joiner they form the target committee, and
+   * they must be a quorum without it.
    */
   static final int LEAST_LEAVERS = 3;
 

@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real validator, alone on its chains, approves their upgrade and loses a folder and a parameter
- * file that nobody else has: it is blocked, says so everywhere, and goes on once the file is back.
+ * A network's only validator approves an upgrade and then loses a directory and the only copy of a
+ * parameter file. It must report that the upgrade is blocked, and continue once the file is
+ * restored.
  */
 @Tag("mission")
 class UpgradeIT {
@@ -112,7 +113,10 @@ class UpgradeIT {
         .hasSize(1);
   }
 
-  /** It verifies the certificate too, and lets nobody change a byte of it. */
+  /**
+   * Checks that the Python journal verifier accepts the upgrade certificate and detects changed
+   * bytes in it.
+   */
   private static void agreeWithTheSecondVerifier(Path home, JsonNode steps) {
     SecondVerifier.Judgement ours = SecondVerifier.first(home);
     assertThat(ours.verdict()).isEqualTo("ok");

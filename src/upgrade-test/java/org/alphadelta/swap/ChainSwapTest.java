@@ -68,8 +68,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The actor with a real disk, a real LevelDB journal and our serializers; each process is an actor
- * system of its own.
+ * Tests the chain swap actor with a real disk, a real LevelDB journal and the node's serializers.
+ * Each simulated process is a separate actor system.
  */
 class ChainSwapTest {
   private static final SwapWorld WORLD = new SwapWorld();

@@ -43,7 +43,7 @@ import org.alphadelta.journal.Streams;
 final class JournalBook {
   static final SwapWorld WORLD = new SwapWorld();
 
-  /** The same with mainnet as its target. */
+  /** The same sample upgrade, but with mainnet as its target. */
   static final SwapWorld MAINNET = new SwapWorld(NetworkId.MAINNET, List.of(1, 2, 3, 5));
 
   private static final Obstacle FULL =
@@ -143,7 +143,10 @@ final class JournalBook {
     return book.records;
   }
 
-  /** The proposal, everything that a Yes needs, the votes, and a disk that is full. */
+  /**
+   * Adds the events of a Yes voter: the proposal, the checks before its vote, the votes, and a full
+   * disk.
+   */
   private void yes() {
     at("03:04:10", new GovernorEvent.ProposalRecorded(chain, world.proposal));
     ProposalTerms terms = world.proposal.terms();
@@ -241,7 +244,7 @@ final class JournalBook {
         chain, proposal, key, role, new CastBallot(ballot, height, transaction));
   }
 
-  /** The votes that the certificate proves, and the fourth governor's. */
+  /** Adds the votes that the certificate contains, and the fourth governor's vote. */
   private void votes() {
     int second = 10;
     for (int voter : List.of(1, 2, 3, 5)) {

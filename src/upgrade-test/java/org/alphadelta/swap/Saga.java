@@ -29,8 +29,8 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 
 /**
- * One process that carries out an upgrade, without actors: the real work, the real decisions, a
- * journal in memory that is durable at once, and a node that obeys every order. It may be killed
+ * Simulates one process that carries out an upgrade, with the real logic but without actors. Its
+ * journal is in memory, and the simulated node follows every instruction. The process can be killed
  * after any event.
  */
 final class Saga {
@@ -178,7 +178,7 @@ final class Saga {
     }
   }
 
-  /** Every file below a directory with its content; scratch is left out. */
+  /** Returns the content of every file below a directory, except scratch files. */
   static SortedMap<Path, Bytes> files(Disk disk, Path directory) {
     SortedMap<Path, Bytes> files = new TreeMap<>();
     for (String name : disk.list(directory)) {

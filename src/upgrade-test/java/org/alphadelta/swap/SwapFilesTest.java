@@ -113,7 +113,10 @@ class SwapFilesTest {
     assertThat(((RebuiltPair.Obstructed) check).obstacle().subject()).isEqualTo("delta hash");
   }
 
-  /** Otherwise one slow preflight would delay every later retry by fifty times its duration. */
+  /**
+   * If the preflight's duration still counted, one slow preflight would delay every later retry by
+   * fifty times that duration.
+   */
   @Test
   void preflightTimeDoesNotExtendTheBackoffAfterActivation() {
     Saga saga = new Saga(WORLD, settled(WORLD, 1), journal).alone();

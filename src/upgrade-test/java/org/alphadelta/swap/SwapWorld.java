@@ -79,6 +79,8 @@ final class SwapWorld {
   }
 
   /**
+   * Creates an approved upgrade to the given network.
+   *
    * @param yes the validators that voted Yes
    */
   SwapWorld(NetworkId targetNetwork, List<Integer> yes) {

@@ -183,7 +183,9 @@ final class ClusterRun {
         () -> cluster.nodes().stream().allMatch(n -> n.height(ChainKind.ALPHA) >= last));
   }
 
-  /** Returns the largest number of offences that any other validator has evidence of. */
+  /**
+   * Returns the highest number of offences for which any of the other validators holds evidence.
+   */
   private int evidence(LiveCluster cluster) {
     int most = 0;
     for (LiveMember other : cluster.others()) {

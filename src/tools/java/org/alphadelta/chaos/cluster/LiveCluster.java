@@ -104,7 +104,10 @@ final class LiveCluster implements AutoCloseable {
     }
   }
 
-  /** Gives the machine its own address, by which relays identify its connections. */
+  /**
+   * Starts a relay that gives the machine its own address, so that other relays can identify its
+   * connections.
+   */
   private Relay listen(LiveMember member) {
     String host = "127.0.1." + (machines.size() + 1);
     int port = Ports.free(1, 7 * member.p2pPort()).getFirst();
@@ -130,7 +133,7 @@ final class LiveCluster implements AutoCloseable {
     return LiveMember.of(name, made.home(), made.p2pPort(), made.restPort(), first.address());
   }
 
-  /** Returns the path of a copy of a machine's home from before its first start. */
+  /** Returns the path of the copy that was made of a machine's home before its first start. */
   static Path spare(LiveMember member) {
     return member.home().resolveSibling(member.name() + ".spare");
   }

@@ -52,7 +52,9 @@ enum MachineFault {
   /** An operator stops the machine that signs and starts it again. */
   RESTART;
 
-  /** Returns the prerequisite of this fault that this computer lacks, if any. */
+  /**
+   * Returns what this computer lacks in order to inject this fault, or empty if it lacks nothing.
+   */
   Optional<String> lacks() {
     return switch (this) {
       case POOLER -> Optional.of("PgBouncer").filter(x -> !Files.exists(PgBouncer.PROGRAM));

@@ -20,8 +20,8 @@ final class FloodMutations {
   private static final int PER_BATCH = 256;
 
   /**
-   * Malformed frames are rare because each forces a new handshake, and other floods already test
-   * handshakes.
+   * One malformed frame is sent per this many batches. They are rare because each forces a new
+   * handshake, which other floods already test.
    */
   private static final int BATCHES_PER_MALFORMED = 16;
 

@@ -90,7 +90,8 @@ public record FloodVerdict(
   }
 
   /**
-   * Returns whether every measurement was safe and each kind has a measurement that is {@link #ok}.
+   * Returns whether every measurement passed the safety checks and each flood kind has at least one
+   * measurement that is {@link #ok}.
    */
   static boolean passed(List<FloodKind> kinds, List<FloodVerdict> verdicts, boolean paceRequired) {
     return verdicts.stream().allMatch(v -> v.problems.isEmpty())

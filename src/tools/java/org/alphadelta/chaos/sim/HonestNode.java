@@ -105,7 +105,7 @@ final class HonestNode {
     cluster.ifPresentOrElse(SimCluster::start, this::run);
   }
 
-  /** Starts the validator process and opens the chains that are due. */
+  /** Starts the validator process and opens the chains that the node should be running by now. */
   void run() {
     incarnation++;
     running = true;

@@ -78,7 +78,7 @@ public final class Observer {
     violations.add(what);
   }
 
-  /** Checks a message as it leaves the node of {@code author}. */
+  /** Checks a message at the moment when the node of {@code author} sends it. */
   public void onWire(PublicKey author, ConsensusMessage message) {
     conductOracle.onWire(message);
     if (!honest.contains(author)) {

@@ -82,7 +82,7 @@ final class SelectiveSender {
     }
   }
 
-  /** Sends the message to so many peers that their votes are one short of a quorum. */
+  /** Sends the message to a subset of peers whose votes together are one short of a quorum. */
   void toAlmostEnough(ConsensusMessage message) {
     toTwoThirds(random.nextInt(world.plan.validators()), message);
   }

@@ -35,8 +35,9 @@ record SignatureClaim(
   }
 
   /**
-   * Returns whether the keys and the author together are more than two thirds. The author always
-   * counts, because it may have counted a vote of its own that it never sent.
+   * Returns whether these keys plus the signature's author are more than two thirds of the
+   * committee. The author is always included, because it may have counted its own vote without
+   * sending it.
    */
   private boolean quorum(SortedSet<PublicKey> of) {
     return 3 * (weight(of) + 1) > 2L * committee.size();

@@ -107,7 +107,8 @@ final class SimLedger {
   }
 
   /**
-   * Builds an invalid block that claims the source committee is still in charge after the split.
+   * Builds an invalid block that claims the source committee is still in charge after the
+   * activation height.
    */
   Block pretend(PublicKey self, Committee old) {
     return new Block(

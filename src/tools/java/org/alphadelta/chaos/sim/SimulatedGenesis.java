@@ -24,8 +24,8 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * The genesis pair of a simulated network, created by the real genesis generator. For an upgrade it
- * also holds the proposal, the votes and the target genesis pair.
+ * The Alpha and Delta genesis blocks of a simulated network, created by the real genesis generator.
+ * For an upgrade it also holds the proposal, the votes and the target chains' genesis blocks.
  */
 record SimulatedGenesis(
     GenesisPair pair,
@@ -87,7 +87,7 @@ record SimulatedGenesis(
    * all vote Yes.
    *
    * @param fromHeights the height from which each voter's vote is available to proposers
-   * @param nextMin the lowest Alpha height at which the target Delta's first block may be anchored
+   * @param nextMin the lowest Alpha height that the target Delta's first block may refer to
    */
   static SimulatedGenesis upgrade(
       SimulatedGenesis quiet,

@@ -15,7 +15,8 @@ final class SplitOperators {
   private static final int SOON_MILLIS = 50;
 
   /**
-   * The scale of Delta's start delay. Alpha often passes the activation height within this time.
+   * The time scale of the random delay before Delta starts. Alpha often passes the activation
+   * height within this time.
    */
   private static final int LAG_MILLIS = 12_000;
 

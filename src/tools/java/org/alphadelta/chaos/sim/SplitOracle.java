@@ -79,8 +79,9 @@ final class SplitOracle {
   }
 
   /**
-   * Checks a Delta message as it leaves the node of {@code author}. Until the closing block, no
-   * honest node may propose or vote for a block that is anchored above the activation height.
+   * Checks a Delta message that the node of {@code author} sends. Until the source committee's last
+   * Delta block, no honest node may propose or vote for a block that refers to an Alpha block above
+   * the activation height.
    *
    * @param body the proposed block, if the message is a proposal
    */

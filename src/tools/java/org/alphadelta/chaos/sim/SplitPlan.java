@@ -18,10 +18,11 @@ import org.alphadelta.core.chain.Role;
  * The upgrade scenario that a seed selects.
  *
  * <p>Usually at most a third of the validators remain on the source chains. In one seed of eight,
- * half or more remain. Less than a third of the source committee is always faulty. In three seeds
- * of four, this also holds for the remaining and for the departing validators.
+ * half or more remain. The faulty validators are always less than a third of the source committee.
+ * In three seeds of four, they are also less than a third of the remaining validators and of the
+ * departing validators.
  *
- * @param deltaMin the lowest Alpha height at which the source Delta's first block may be anchored
+ * @param deltaMin the lowest Alpha height that the source Delta's first block may refer to
  * @param nextMin the same limit for the target Delta
  * @param stayers the validators that do not vote Yes and remain on the source chains
  * @param publics the remaining validators that are not governors
@@ -141,8 +142,8 @@ record SplitPlan(
   }
 
   /**
-   * Picks the remaining validators that are not governors. It picks enough of them that 67% of the
-   * governors vote Yes.
+   * Picks which of the remaining validators are not governors. It picks enough of them that the Yes
+   * voters make up 67% of the governors.
    */
   private static SortedSet<Integer> publics(
       int validators, SortedSet<Integer> stayers, Random random) {

@@ -267,8 +267,8 @@ final class Twins {
   }
 
   /**
-   * Queues a message. A twin never receives the other twin's signatures, because it would notice
-   * that its key is in use elsewhere and stop.
+   * Queues a message. The two processes that share a key never receive each other's signatures,
+   * because they would notice the duplicate and stop.
    */
   private void post(int from, int to, ConsensusMessage message) {
     if (from == to) {

@@ -97,7 +97,10 @@ final class FaultInjector {
         : actor(operation).map(actor -> new FaultPoint(actor, operation, place, 0));
   }
 
-  /** Returns the actor on the call stack, or empty for operations that occur with every block. */
+  /**
+   * Returns the name of the calling actor, found from the call stack. Returns empty for routine
+   * operations that occur with every block.
+   */
   private static Optional<String> actor(String operation) {
     List<String> classes =
         StackWalker.getInstance()

@@ -29,8 +29,8 @@ public record FaultPoint(String actor, String operation, String place, int occur
   }
 
   /**
-   * Returns whether this point ends a step. The genesis store has no events, so its steps end with
-   * a durable file.
+   * Returns whether this fault point ends a step of its actor. A step of the genesis store, which
+   * has no events, ends when a file is durable.
    */
   boolean endsStep() {
     return isEvent()

@@ -12,8 +12,8 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Reached when the only validator has exited with code 20 and left a home that the mainnet build
- * can take over.
+ * The test goal that the only validator has exited with code 20 and left a home that the mainnet
+ * build can take over.
  */
 final class HandoverGoal extends TrialGoal {
   private final LiveNetwork network;

@@ -13,8 +13,8 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 
 /**
- * A network of one validator, killed while a proposal is open. No peer remembers its signatures, so
- * its home can be restored repeatedly.
+ * A network whose only validator was killed while an upgrade proposal was open. No peer remembers
+ * its signatures, so its home can be restored repeatedly.
  */
 record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements AutoCloseable {
   /** The voting period in blocks, which is longer than all cases take together. */

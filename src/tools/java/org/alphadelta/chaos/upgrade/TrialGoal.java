@@ -52,7 +52,9 @@ public abstract class TrialGoal {
 
   abstract boolean isReached();
 
-  /** Describes a problem of a running node that has reached the goal, if any. */
+  /**
+   * Checks the running node once it has reached the goal, and returns a description of any problem.
+   */
   abstract Optional<String> wrong();
 
   /** Describes a problem in the home of a killed node, if any. */

@@ -3,7 +3,7 @@ package org.alphadelta.chaos.upgrade;
 import java.util.Locale;
 
 /**
- * One case of the crash matrix: the node's initial state, a fault, and the point at which it is
+ * One fault test of an upgrade: the node's initial state, a fault, and the point at which it is
  * injected.
  */
 record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {

@@ -8,7 +8,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 
 /**
- * Reached when the node runs the expected chain pair and has journaled one decision per proposal.
+ * The test goal that the node runs the expected chains and has journaled one decision per proposal.
  */
 public final class UpgradeGoal extends TrialGoal {
   private final LiveMember member;
@@ -24,7 +24,10 @@ public final class UpgradeGoal extends TrialGoal {
     this.last = last;
   }
 
-  /** A joiner has no upgrade to complete, so its journaled decision is enough. */
+  /**
+   * Returns whether the node has reached the goal. A joiner has no upgrade to complete, so it only
+   * needs to have journaled the decision.
+   */
   @Override
   public boolean isReached() {
     boolean journaled = last.equals(source) ? decisions() > 0 : member.hasUpgraded();

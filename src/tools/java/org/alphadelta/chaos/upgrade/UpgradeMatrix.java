@@ -173,8 +173,8 @@ final class UpgradeMatrix {
   }
 
   /**
-   * Fails if no run passes some upgrade step, which would then be untested. The first step has no
-   * event.
+   * Fails if some upgrade step occurs in none of the runs, because it would go untested. The first
+   * step is exempt, because it journals no event.
    */
   static void requireEveryStep(List<FaultPoint> passed) {
     List<UpgradeStep> missing =

@@ -28,7 +28,10 @@ final class UpgradeTrial {
   private static final Duration LATE_POINTS = Duration.ofSeconds(5);
   private static final Duration ENDING = Duration.ofSeconds(30);
 
-  /** Each poll reads journal pages, which takes CPU time from a starting node. */
+  /**
+   * The interval between polls. It is long because each poll reads the journal, which takes CPU
+   * time from a starting node.
+   */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private static final String BLOCKED = "blocked";
@@ -48,9 +51,9 @@ final class UpgradeTrial {
   private List<FaultPoint> passed = List.of();
 
   /**
-   * The outcome of a case, which passed if there is no problem.
+   * The outcome of a case. The case passed if {@code problem} is empty.
    *
-   * @param reached whether the node reached the point, which may lie beyond the goal
+   * @param reached whether the node got to the fault point; it may reach its goal first
    * @param fromFirstHome whether the node started from its initial home instead of a snapshot
    */
   record Outcome(

@@ -9,8 +9,8 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.OperatorCommands;
 
 /**
- * Reached when a validator's Yes vote and readiness attestation are on the chain, each journaled
- * exactly once.
+ * The test goal that a validator's Yes vote and readiness attestation are on the chain, each
+ * journaled exactly once.
  */
 final class VoteGoal extends TrialGoal {
   private static final String STREAM = "governor";
