@@ -79,8 +79,7 @@ final class ConsensusWarmUp {
 
   private void add(Path folder, KeyPair key) throws IOException {
     String name = key.publicKey().hex();
-    FileSignState state =
-        new FileSignState(new FileDisk(), new HomeLayout(folder), chain, key.publicKey());
+    var state = new FileSignState(new FileDisk(), new HomeLayout(folder), chain, key.publicKey());
     closing.add(state::close);
     state.create();
     FileConsensusLog log = FileConsensusLog.open(new FileDisk(), folder.resolve(name));

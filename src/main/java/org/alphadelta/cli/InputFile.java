@@ -10,7 +10,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
-import org.alphadelta.core.codec.Decoded;
 
 /** Reads an input file that is named on the command line. */
 public final class InputFile {
@@ -18,14 +17,14 @@ public final class InputFile {
 
   /** Decodes a file of canonical bytes. Fails with exit code 3 if its content is malformed. */
   public static <T extends Canonical> T read(Path file, Codec<T> codec) throws IOException {
-    return switch (codec.decode(bytes(file, codec.cap()))) {
-      case Decoded.Ok<T>(T value) -> value;
-      case Decoded.Malformed<T>(var rejection) ->
-          throw OperatorError.no(
-              lenientFormat(
-                  "%s is damaged or is not a %s file (%s).",
-                  file, codec.type(), rejection.sentence()));
-    };
+    return codec
+        .decode(bytes(file, codec.cap()))
+        .orThrow(
+            why ->
+                OperatorError.no(
+                    lenientFormat(
+                        "%s is damaged or is not a %s file (%s).",
+                        file, codec.type(), why.sentence())));
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -16,20 +17,10 @@ public record BuildInfo(Kind kind, String version, List<Module> modules) {
   private static final String RESOURCE = "/adn-build.properties";
 
   /** The three builds that are compiled from this source tree. */
-  public enum Kind {
-    MAINNET("mainnet"),
-    NETWORK_UPGRADES("network-upgrades"),
-    DEV("dev");
-
-    private final String label;
-
-    Kind(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+  public enum Kind implements Labeled {
+    MAINNET,
+    NETWORK_UPGRADES,
+    DEV;
 
     public boolean runs(NetworkId network) {
       return switch (this) {
@@ -48,12 +39,12 @@ public record BuildInfo(Kind kind, String version, List<Module> modules) {
     }
 
     public static Optional<Kind> ofLabel(String label) {
-      return List.of(values()).stream().filter(k -> k.label.equals(label)).findFirst();
+      return Labeled.of(Kind.class, label);
     }
 
     @Override
     public String toString() {
-      return label;
+      return label();
     }
   }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.ListenAddress;
 
@@ -33,38 +34,18 @@ public record NodeConfig(
   }
 
   /** Whether this node has a validator key. */
-  public enum NodeRole {
-    VALIDATOR("validator"),
-    OBSERVER("observer");
-
-    private final String label;
-
-    NodeRole(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+  public enum NodeRole implements Labeled {
+    VALIDATOR,
+    OBSERVER
   }
 
   /**
    * Whether a joining node follows upgrades past the pinned generation (SUCCESSION) or stays on it
    * (CHAIN).
    */
-  public enum Follow {
-    SUCCESSION("succession"),
-    CHAIN("chain");
-
-    private final String label;
-
-    Follow(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+  public enum Follow implements Labeled {
+    SUCCESSION,
+    CHAIN
   }
 
   public record P2p(

@@ -89,8 +89,7 @@ public final class NodeCertificate {
             new AlgorithmIdentifier(EdECObjectIdentifiers.id_Ed25519), key.bytes().toArray());
     Bytes digest = Sha256.tagged("adn/node-certificate-serial", key.bytes()).bytes();
     // The serial number must be positive and at most 20 bytes long (RFC 5280, 4.1.2.2).
-    BigInteger serial =
-        new BigInteger(1, digest.slice(0, SERIAL_BYTES).toArray()).max(BigInteger.ONE);
+    var serial = new BigInteger(1, digest.slice(0, SERIAL_BYTES).toArray()).max(BigInteger.ONE);
     return new X509v3CertificateBuilder(NAME, serial, NOT_BEFORE, NOT_AFTER, NAME, info);
   }
 

@@ -4,6 +4,7 @@ import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -68,11 +69,6 @@ final class OneKeyManager extends X509ExtendedKeyManager {
   }
 
   private static @Nullable String choose(String... keyTypes) {
-    for (String type : keyTypes) {
-      if (KEY_TYPES.contains(type)) {
-        return ALIAS;
-      }
-    }
-    return null;
+    return Arrays.stream(keyTypes).anyMatch(KEY_TYPES::contains) ? ALIAS : null;
   }
 }

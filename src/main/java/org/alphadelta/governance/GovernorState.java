@@ -230,8 +230,7 @@ public final class GovernorState {
     ProposalTerms terms = proposal.get().terms();
     boolean matches =
         terms.alphaExpectedHash().equals(c.alpha()) && terms.deltaExpectedHash().equals(c.delta());
-    GenesisRebuilt event =
-        new GenesisRebuilt(c.chain(), c.proposal(), c.alpha(), c.delta(), matches);
+    var event = new GenesisRebuilt(c.chain(), c.proposal(), c.alpha(), c.delta(), matches);
     return rebuilt(c.proposal()).filter(event::equals).isPresent()
         ? new Decided(List.of())
         : decided(event);

@@ -1,6 +1,7 @@
 package org.alphadelta.governance;
 
-import java.util.Comparator;
+import static java.util.Comparator.comparingLong;
+
 import java.util.Optional;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -42,9 +43,7 @@ public final class ScheduledActivation {
         .filter(proposal -> proposal.status() == ProposalStatus.OPEN)
         .filter(proposal -> height >= height(proposal) - freeze)
         .filter(proposal -> Approval.evaluate(proposal, state, committee).approved())
-        .min(
-            Comparator.comparingLong(ScheduledActivation::height)
-                .thenComparing(Governance.FIRST_COME));
+        .min(comparingLong(ScheduledActivation::height).thenComparing(Governance.FIRST_COME));
   }
 
   private static long height(Proposal proposal) {

@@ -1,9 +1,9 @@
 package org.alphadelta.home;
 
 import static com.google.common.base.Strings.lenientFormat;
+import static java.util.Comparator.comparing;
 
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -170,9 +170,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     Optional<?> predecessor = now.alpha().header().predecessor();
     return ChainDirectory.all(disk, home).stream()
         .filter(pair -> pair.id().network() != now.id().network())
-        .sorted(
-            Comparator.comparing(
-                pair -> predecessor.filter(pair.alpha().hash()::equals).isPresent()))
+        .sorted(comparing(pair -> predecessor.filter(pair.alpha().hash()::equals).isPresent()))
         .toList();
   }
 

@@ -3,7 +3,6 @@ package org.alphadelta.serial;
 import akka.serialization.SerializerWithStringManifest;
 import java.io.NotSerializableException;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalFormat;
@@ -46,11 +45,9 @@ public final class JournalSerializer extends SerializerWithStringManifest {
           "the journal record has the unknown manifest '" + manifest + "'");
     }
     JournalRecord record =
-        switch (JournalRecord.CODEC.decode(Bytes.of(bytes))) {
-          case Decoded.Ok<JournalRecord> ok -> ok.value();
-          case Decoded.Malformed<JournalRecord> malformed ->
-              throw new NotSerializableException(malformed.rejection().sentence());
-        };
+        JournalRecord.CODEC
+            .decode(Bytes.of(bytes))
+            .orThrow(why -> new NotSerializableException(why.sentence()));
     return switch (codecs.read(record)) {
       case EventReading.Known known -> new Linked<>(record, known.event());
       case EventReading.Unknown unknown ->

@@ -40,8 +40,7 @@ final class FloorLinks {
       int self, List<Integer> ports, KeyPair key, BlockingQueue<FloorMessage> inbox)
       throws IOException, InterruptedException {
     NodeTls tls = NodeTls.of(key);
-    ServerSocket server =
-        new ServerSocket(ports.get(self), ports.size(), InetAddress.getLoopbackAddress());
+    var server = new ServerSocket(ports.get(self), ports.size(), InetAddress.getLoopbackAddress());
     Thread.ofPlatform().daemon().start(() -> accept(server, ports.size() - 1, tls, inbox));
     FloorLinks links = new FloorLinks();
     for (int port : ports) {
@@ -87,8 +86,7 @@ final class FloorLinks {
 
   private static void read(Socket plain, NodeTls tls, BlockingQueue<FloorMessage> inbox) {
     try (SSLSocket socket = tls.serverSocket(plain)) {
-      DataInputStream in =
-          new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER));
+      var in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER));
       while (true) {
         inbox.add(FloorMessage.read(in));
       }

@@ -87,8 +87,7 @@ final class JournalBench extends Benchmark {
       int few = Math.min(WARM_UP, proposals);
       written(warmUp, few);
       recovered(warmUp, noSnapshots, few);
-      HomeLayout home =
-          new HomeLayout(keep.orElse(scratch.path().resolve("home")).toAbsolutePath());
+      var home = new HomeLayout(keep.orElse(scratch.path().resolve("home")).toAbsolutePath());
       new AtomicFile(new FileDisk(), home.config()).replace();
       return measured(home, noSnapshots, proposals);
     }

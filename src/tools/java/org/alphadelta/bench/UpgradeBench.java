@@ -68,15 +68,13 @@ final class UpgradeBench implements Callable<Integer> {
       names = "--block-interval-ms",
       description =
           "Milliseconds that a proposer waits before it proposes an empty block "
-              + "(default ${DEFAULT-VALUE}).",
-      defaultValue = "400")
-  private long blockInterval;
+              + "(default ${DEFAULT-VALUE}).")
+  private long blockInterval = 400;
 
   @Option(
       names = "--patience",
-      description = "Timeout in seconds for each awaited block (default ${DEFAULT-VALUE}).",
-      defaultValue = "180")
-  private int patienceSeconds;
+      description = "Timeout in seconds for each awaited block (default ${DEFAULT-VALUE}).")
+  private int patienceSeconds = 180;
 
   @Option(
       names = "--dir",

@@ -39,8 +39,7 @@ record SigningFiles(NodeEnvironment environment) {
       return Optional.empty();
     }
     Attestation attestation = Attestation.of(pair, key.publicKey());
-    SignedAttestation signed =
-        new SignedAttestation(attestation, key.sign(attestation.signingBytes()));
+    var signed = new SignedAttestation(attestation, key.sign(attestation.signingBytes()));
     return switch (slot(upgrade.target(), key).record(signed)) {
       case AttestationSlot.Recorded recorded -> Optional.empty();
       case AttestationSlot.Refused refused ->
@@ -77,8 +76,7 @@ record SigningFiles(NodeEnvironment environment) {
   }
 
   void signState(ChainId chain, Signer key, OnSignState action) {
-    FileSignState state =
-        new FileSignState(environment.disk(), environment.home(), chain, key.publicKey());
+    var state = new FileSignState(environment.disk(), environment.home(), chain, key.publicKey());
     try {
       action.run(state);
     } catch (IOException e) {

@@ -96,8 +96,7 @@ final class HeldCertificates {
 
   private boolean verifies(UpgradeCertificate certificate, GenesisPair source) {
     GenesisPairId id = source.id();
-    Pins governors =
-        new Pins(id.network(), id.generation(), source.committee().keys(Role.GOVERNOR));
+    var governors = new Pins(id.network(), id.generation(), source.committee().keys(Role.GOVERNOR));
     return UpgradeCertificates.verify(
             certificate, governors, Optional.of(id), environment.verifier())
         instanceof UpgradeVerdict.Verified;

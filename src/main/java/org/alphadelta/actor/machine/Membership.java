@@ -1,5 +1,7 @@
 package org.alphadelta.actor.machine;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import akka.actor.Address;
 import akka.actor.BootstrapSetup;
 import akka.actor.ExtendedActorSystem;
@@ -16,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.alphadelta.wire.ListenAddress;
@@ -125,10 +126,7 @@ public final class Membership implements AutoCloseable {
   private static boolean ends(ActorSystem<?> system, Duration timeout)
       throws InterruptedException, ExecutionException {
     try {
-      system
-          .getWhenTerminated()
-          .toCompletableFuture()
-          .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      system.getWhenTerminated().toCompletableFuture().get(timeout.toMillis(), MILLISECONDS);
       return true;
     } catch (TimeoutException stuck) {
       return false;

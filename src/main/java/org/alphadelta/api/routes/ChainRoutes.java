@@ -192,10 +192,7 @@ public record ChainRoutes(NodeClient client) {
 
   /** Returns the decoded value, or throws the problem that describes the malformed bytes. */
   static <T> T decoded(Decoded<T> result) {
-    return switch (result) {
-      case Decoded.Ok<T>(T value) -> value;
-      case Decoded.Malformed<T>(var rejection) -> throw Refusals.malformed(rejection).exception();
-    };
+    return result.orThrow(why -> Refusals.malformed(why).exception());
   }
 
   /** Returns 202 with the id of the accepted item, or a problem if the node refused it. */

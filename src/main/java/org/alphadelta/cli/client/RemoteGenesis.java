@@ -17,7 +17,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
-import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.Genesis;
@@ -94,14 +93,14 @@ public final class RemoteGenesis {
 
   /** Decodes canonical bytes from a node. Fails with exit code 3 if they are malformed. */
   public static <T extends Canonical> T decoded(Bytes bytes, Codec<T> codec) {
-    return switch (codec.decode(bytes)) {
-      case Decoded.Ok<T>(T value) -> value;
-      case Decoded.Malformed<T>(var rejection) ->
-          throw OperatorError.no(
-              lenientFormat(
-                  "The node's response does not contain a valid %s (%s).",
-                  codec.type(), rejection.sentence()));
-    };
+    return codec
+        .decode(bytes)
+        .orThrow(
+            why ->
+                OperatorError.no(
+                    lenientFormat(
+                        "The node's response does not contain a valid %s (%s).",
+                        codec.type(), why.sentence())));
   }
 
   private static boolean isOf(AttestationTally.Result.Agreed agreed, GenesisPair pair) {

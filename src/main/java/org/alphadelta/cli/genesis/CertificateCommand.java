@@ -20,7 +20,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.Pins;
@@ -181,13 +180,13 @@ public final class CertificateCommand extends CommandGroup {
    */
   private static UpgradeCertificate read(Path file) throws IOException {
     Bytes found = InputFile.bytes(file, CertificateStore.MAX_FILE_BYTES);
-    return switch (UpgradeCertificate.CODEC.decode(CertificateStore.content(found).orElse(found))) {
-      case Decoded.Ok<UpgradeCertificate>(UpgradeCertificate value) -> value;
-      case Decoded.Malformed<UpgradeCertificate>(var rejection) ->
-          throw OperatorError.no(
-              lenientFormat(
-                  "%s is damaged or is not an upgrade certificate (%s).",
-                  file, rejection.sentence()));
-    };
+    return UpgradeCertificate.CODEC
+        .decode(CertificateStore.content(found).orElse(found))
+        .orThrow(
+            why ->
+                OperatorError.no(
+                    lenientFormat(
+                        "%s is damaged or is not an upgrade certificate (%s).",
+                        file, why.sentence())));
   }
 }

@@ -155,8 +155,7 @@ final class GenesisImport extends ContextCommand {
   private void signStates(HomeLayout layout, GenesisPair pair, KeyPair validator)
       throws IOException {
     for (ChainKind kind : ChainKind.values()) {
-      FileSignState state =
-          new FileSignState(disk, layout, pair.id().chain(kind), validator.publicKey());
+      var state = new FileSignState(disk, layout, pair.id().chain(kind), validator.publicKey());
       if (!state.exists() && new ChainDirectory(disk, layout, pair.id()).exists()) {
         throw new OperatorError(
             ExitCode.SAFETY_STOP,
@@ -182,8 +181,7 @@ final class GenesisImport extends ContextCommand {
       }
       return earlier.get();
     }
-    SignedAttestation signed =
-        new SignedAttestation(unsigned, validator.sign(unsigned.signingBytes()));
+    var signed = new SignedAttestation(unsigned, validator.sign(unsigned.signingBytes()));
     return switch (slot.record(signed)) {
       case AttestationSlot.Recorded recorded -> recorded.attestation();
       case AttestationSlot.Refused refused -> throw attestedOther(refused.earlier(), pair);

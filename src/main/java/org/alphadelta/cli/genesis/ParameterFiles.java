@@ -10,7 +10,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.wire.Limits;
 
@@ -36,12 +35,12 @@ public final class ParameterFiles {
 
   /** Decodes the parameter file with this CID. Fails with exit code 3 if it is malformed. */
   public static GenesisParameters parameters(Path directory, Cid cid) throws IOException {
-    return switch (GenesisParameters.CODEC.decode(content(directory, cid))) {
-      case Decoded.Ok<GenesisParameters>(GenesisParameters value) -> value;
-      case Decoded.Malformed<GenesisParameters>(var rejection) ->
-          throw OperatorError.no(
-              "The parameter file " + cid + " is malformed (" + rejection.sentence() + ").");
-    };
+    return GenesisParameters.CODEC
+        .decode(content(directory, cid))
+        .orThrow(
+            why ->
+                OperatorError.no(
+                    "The parameter file " + cid + " is malformed (" + why.sentence() + ")."));
   }
 
   private static Optional<Bytes> find(Path directory, Cid cid) throws IOException {

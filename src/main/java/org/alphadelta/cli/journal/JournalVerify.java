@@ -120,8 +120,7 @@ final class JournalVerify extends ContextCommand {
   }
 
   private VerificationReport verify(Journal journal) throws IOException {
-    JournalVerifier verifier =
-        new JournalVerifier(context.codecs(), Ed25519.verifier(), context.checks());
+    var verifier = new JournalVerifier(context.codecs(), Ed25519.verifier(), context.checks());
     List<Finding> known = new ArrayList<>(journal.findings());
     if (checkpoint.isPresent()) {
       known.addAll(

@@ -232,8 +232,7 @@ public final class SignerCommand extends CommandGroup {
                         + " stall.",
                     before.key().brief(), SigningReport.position(raised), before.chain()),
                 yes);
-        FileSignState state =
-            new FileSignState(new FileDisk(), layout, before.chain(), before.key());
+        var state = new FileSignState(new FileDisk(), layout, before.chain(), before.key());
         try {
           SignRecord after = state.change(record -> record.raisedTo(raised));
           print(

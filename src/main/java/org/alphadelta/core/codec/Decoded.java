@@ -32,10 +32,14 @@ public sealed interface Decoded<T> {
    * @throws IllegalArgumentException if decoding failed
    */
   default T orThrow() {
+    return orThrow(why -> new IllegalArgumentException(why.sentence()));
+  }
+
+  /** Returns the value, or throws the exception that {@code failure} creates from the rejection. */
+  default <X extends Exception> T orThrow(Function<DecodingRejection, X> failure) throws X {
     return switch (this) {
       case Ok<T> ok -> ok.value;
-      case Malformed<T> malformed ->
-          throw new IllegalArgumentException(malformed.rejection.sentence());
+      case Malformed<T> malformed -> throw failure.apply(malformed.rejection);
     };
   }
 }

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.NodeEvent.JournalBegan;
 
 /**
  * Checks the order of the stream {@code node}. JournalBegan comes first and only once. JournalBegan
@@ -17,15 +18,12 @@ final class NodeCheck implements SemanticCheck {
   @Override
   public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
     if (event instanceof NodeEvent next) {
-      if (before.isEmpty() != next instanceof NodeEvent.JournalBegan) {
+      if (before.isEmpty() != next instanceof JournalBegan) {
         wrong.accept(
             "journal-began must be the first event of this stream and must not be repeated");
       } else if (!(next instanceof NodeEvent.NodeStarted)
           && before
-              .filter(
-                  last ->
-                      last instanceof NodeEvent.JournalBegan
-                          || last instanceof NodeEvent.NodeStopped)
+              .filter(last -> last instanceof JournalBegan || last instanceof NodeEvent.NodeStopped)
               .isPresent()) {
         wrong.accept("the event was recorded without a preceding node start");
       }

@@ -176,8 +176,7 @@ public final class TransactionPool {
         signed.transaction().payload() instanceof Payload.TransferPublic transfer
             ? transfer.amount() + fee()
             : 0;
-    PooledTransaction one =
-        new PooledTransaction(signed, signed.canonical().length(), cost, source);
+    var one = new PooledTransaction(signed, signed.canonical().length(), cost, source);
     queues.computeIfAbsent(signed.transaction().sender(), key -> new SenderQueue()).add(one);
     capacity.added(one);
     if (one.governs()) {

@@ -1,5 +1,9 @@
 package org.alphadelta.store.disk;
 
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,7 +13,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,22 +24,17 @@ import org.alphadelta.core.Bytes;
 public final class FileDisk implements Disk {
   @Override
   public DiskFile open(Path file) {
-    return channel("open", file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    return channel("open", file, READ, WRITE);
   }
 
   /** Opens an existing file read-only. */
   DiskFile openToRead(Path file) {
-    return channel("open", file, StandardOpenOption.READ);
+    return channel("open", file, READ);
   }
 
   @Override
   public DiskFile create(Path file) {
-    return channel(
-        "create",
-        file,
-        StandardOpenOption.READ,
-        StandardOpenOption.WRITE,
-        StandardOpenOption.CREATE_NEW);
+    return channel("create", file, READ, WRITE, CREATE_NEW);
   }
 
   @Override
@@ -95,7 +93,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public void syncDirectory(Path directory) {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+    try (FileChannel channel = FileChannel.open(directory, READ)) {
       channel.force(true);
     } catch (IOException e) {
       throw new DiskFailure("sync directory", directory, e);

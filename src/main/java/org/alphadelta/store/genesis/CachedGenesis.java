@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.store.disk.ListFile;
 import org.alphadelta.wire.Limits;
 
 /**
@@ -30,16 +30,9 @@ public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestatio
    * endian).
    */
   Bytes form() {
-    List<Bytes> parts = new ArrayList<>();
-    add(pair, parts);
-    attestations.forEach(attestation -> add(attestation, parts));
-    return Bytes.join(parts);
-  }
-
-  private static void add(Canonical value, List<Bytes> parts) {
-    Bytes content = value.canonical();
-    parts.add(Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(content.length()).array()));
-    parts.add(content);
+    List<Bytes> parts = new ArrayList<>(List.of(pair.canonical()));
+    attestations.forEach(attestation -> parts.add(attestation.canonical()));
+    return ListFile.framed(parts);
   }
 
   /**

@@ -1,11 +1,9 @@
 package org.alphadelta.store.signing;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
@@ -67,13 +65,10 @@ public final class CertificateStore {
    * @throws StoreDamage if a file is damaged
    */
   public List<UpgradeCertificate> all() {
-    List<UpgradeCertificate> certificates = new ArrayList<>();
-    for (String name : disk.list(directory)) {
-      if (name.endsWith(SUFFIX)) {
-        certificates.add(read(directory.resolve(name)));
-      }
-    }
-    return List.copyOf(certificates);
+    return disk.list(directory).stream()
+        .filter(name -> name.endsWith(SUFFIX))
+        .map(name -> read(directory.resolve(name)))
+        .toList();
   }
 
   /**
@@ -89,11 +84,9 @@ public final class CertificateStore {
       case CheckedFile.Absent absent -> throw new DiskFailure("read", path, "no such file");
       case CheckedFile.Damaged damaged -> throw new StoreDamage(path, 0, damaged.reason());
       case CheckedFile.Content content ->
-          switch (UpgradeCertificate.CODEC.decode(content.bytes())) {
-            case Decoded.Ok<UpgradeCertificate> ok -> ok.value();
-            case Decoded.Malformed<UpgradeCertificate> malformed ->
-                throw new StoreDamage(path, 0, malformed.rejection().sentence());
-          };
+          UpgradeCertificate.CODEC
+              .decode(content.bytes())
+              .orThrow(why -> new StoreDamage(path, 0, why.sentence()));
     };
   }
 

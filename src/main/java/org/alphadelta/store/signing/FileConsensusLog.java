@@ -9,7 +9,6 @@ import java.util.Optional;
 import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskCall;
@@ -249,10 +248,8 @@ public final class FileConsensusLog implements ConsensusLog {
       throw new StoreDamage(
           path, found.start(), "found a record of kind " + found.kind() + ", expected an entry");
     }
-    return switch (LogEntry.CODEC.decode(found.content())) {
-      case Decoded.Ok<LogEntry> ok -> ok.value();
-      case Decoded.Malformed<LogEntry> malformed ->
-          throw new StoreDamage(path, found.start(), malformed.rejection().sentence());
-    };
+    return LogEntry.CODEC
+        .decode(found.content())
+        .orThrow(why -> new StoreDamage(path, found.start(), why.sentence()));
   }
 }

@@ -11,7 +11,6 @@ import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FailureLatch;
@@ -135,11 +134,9 @@ public final class FileSignState implements SignState {
 
   private SignRecord read(SlotFile open) {
     SignRecord record =
-        switch (SignRecord.CODEC.decode(open.current())) {
-          case Decoded.Ok<SignRecord> ok -> ok.value();
-          case Decoded.Malformed<SignRecord> malformed ->
-              throw new StoreDamage(path, 0, malformed.rejection().sentence());
-        };
+        SignRecord.CODEC
+            .decode(open.current())
+            .orThrow(why -> new StoreDamage(path, 0, why.sentence()));
     if (!record.chain().equals(chain) || !record.key().equals(key)) {
       throw new StoreDamage(
           path,

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.core.Bytes;
@@ -238,9 +239,7 @@ final class LogRecords {
   }
 
   private Bytes seeded(long at, int length) {
-    Bytes covered = covered(at, length);
-    ByteBuffer both = ByteBuffer.allocate(seed.length() + covered.length());
-    return Bytes.of(both.put(seed.toArray()).put(covered.toArray()).array());
+    return Bytes.join(List.of(seed, covered(at, length)));
   }
 
   private Bytes covered(long at, int length) {

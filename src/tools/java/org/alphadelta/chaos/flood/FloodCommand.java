@@ -69,9 +69,8 @@ public final class FloodCommand implements Callable<Integer> {
       names = "--seconds",
       description =
           "Seconds for which the block rate is measured under each flood. The rate "
-              + "without the flood is measured for the same time (default ${DEFAULT-VALUE}).",
-      defaultValue = "30")
-  private int seconds;
+              + "without the flood is measured for the same time (default ${DEFAULT-VALUE}).")
+  private int seconds = 30;
 
   @Option(
       names = "--kind",
@@ -95,23 +94,20 @@ public final class FloodCommand implements Callable<Integer> {
       description =
           "1 or 2. With 2, a flood that missed only the required block rate is measured "
               + "again on a new network, and both results are reported. Other failures are "
-              + "never measured again (default ${DEFAULT-VALUE}).",
-      defaultValue = "1")
-  private int measurements;
+              + "never measured again (default ${DEFAULT-VALUE}).")
+  private int measurements = 1;
 
   @Option(
       names = "--block-interval-ms",
       description =
           "Milliseconds that a proposer waits before it proposes an empty block "
-              + "(default ${DEFAULT-VALUE}).",
-      defaultValue = "200")
-  private long blockInterval;
+              + "(default ${DEFAULT-VALUE}).")
+  private long blockInterval = 200;
 
   @Option(
       names = "--seed",
-      description = "Random seed for the contents of the flood (default ${DEFAULT-VALUE}).",
-      defaultValue = "1")
-  private long seed;
+      description = "Random seed for the contents of the flood (default ${DEFAULT-VALUE}).")
+  private long seed = 1;
 
   @Mixin private final HomesOption homes = new HomesOption();
 

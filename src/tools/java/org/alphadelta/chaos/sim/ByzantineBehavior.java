@@ -10,6 +10,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.HeightAnswer;
+import org.alphadelta.consensus.message.ConsensusMessage.PolkaMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
@@ -54,7 +57,7 @@ final class ByzantineBehavior {
 
   /** Records a message, so that later attacks can use it. */
   void receive(ConsensusMessage message) {
-    if (message instanceof ConsensusMessage.ProposalMessage m) {
+    if (message instanceof ProposalMessage m) {
       body = m.body().or(() -> body);
       BlockProposal p = m.proposal().proposal();
       proposed.computeIfAbsent(p.height(), h -> new TreeMap<>()).putIfAbsent(p.round(), p.value());
@@ -80,17 +83,14 @@ final class ByzantineBehavior {
       assent(p.height(), p.round(), p.value());
     } else if (misbehavior == Misbehavior.FAKE_POLKA) {
       PolkaCertificate forged = forger.forgedPolka(p.height(), p.round(), p.value());
-      world.broadcast(index, new ConsensusMessage.PolkaMessage(forged));
+      world.broadcast(index, new PolkaMessage(forged));
     }
   }
 
   void answer(int to, ConsensusMessage message) {
     boolean forgets = misbehavior == Misbehavior.STALE_POLKA || misbehavior == Misbehavior.AMNESIA;
-    if (forgets && message instanceof ConsensusMessage.HeightAnswer m) {
-      world.send(
-          index,
-          to,
-          new ConsensusMessage.HeightAnswer(m.height(), List.of(), List.of(), List.of()));
+    if (forgets && message instanceof HeightAnswer m) {
+      world.send(index, to, new HeightAnswer(m.height(), List.of(), List.of(), List.of()));
     } else if (!misbehavior.isSilent()) {
       world.send(index, to, message);
     }
@@ -100,8 +100,8 @@ final class ByzantineBehavior {
     receive(message);
     switch (message) {
       case ConsensusMessage.VoteMessage m -> vote(m.vote().vote(), m);
-      case ConsensusMessage.ProposalMessage m -> propose(m);
-      case ConsensusMessage.PolkaMessage m -> others(message);
+      case ProposalMessage m -> propose(m);
+      case PolkaMessage m -> others(message);
       case ConsensusMessage.ValueRequest m -> others(message);
       case ConsensusMessage.ValueResponse m -> others(message);
       case ConsensusMessage.HeightQuery m -> {
@@ -109,7 +109,7 @@ final class ByzantineBehavior {
           world.broadcast(index, message);
         }
       }
-      case ConsensusMessage.HeightAnswer m -> others(message);
+      case HeightAnswer m -> others(message);
     }
   }
 
@@ -200,7 +200,7 @@ final class ByzantineBehavior {
                 world.broadcast(index, forger.proposal(vote.height(), vote.round(), outOfTurn)));
   }
 
-  private void propose(ConsensusMessage.ProposalMessage honest) {
+  private void propose(ProposalMessage honest) {
     BlockProposal own = honest.proposal().proposal();
     Optional<Block> fresh =
         honest.body().or(() -> body).flatMap(world.cache::block).map(forger::twin);
@@ -249,7 +249,7 @@ final class ByzantineBehavior {
     }
   }
 
-  private void equivocate(ConsensusMessage.ProposalMessage honest, Block twin) {
+  private void equivocate(ProposalMessage honest, Block twin) {
     BlockProposal proposal = honest.proposal().proposal();
     second
         .computeIfAbsent(proposal.height(), h -> new TreeMap<>())
@@ -290,9 +290,7 @@ final class ByzantineBehavior {
             proposed.getOrDefault(height, new TreeMap<>()).values().stream().findFirst();
         if (known.isPresent()) {
           world.broadcast(
-              index,
-              new ConsensusMessage.PolkaMessage(
-                  forger.forgedPolka(height, random.nextInt(3), known.get())));
+              index, new PolkaMessage(forger.forgedPolka(height, random.nextInt(3), known.get())));
         }
       }
       case EQUIVOCATE_VOTES,

@@ -1,44 +1,36 @@
 package org.alphadelta.chaos.sim;
 
+import org.alphadelta.core.Labeled;
+
 /**
  * The ways in which a simulated Byzantine validator can misbehave. {@link ByzantineBehavior}
  * implements them.
  */
-enum Misbehavior {
-  EQUIVOCATE_VOTES("equivocate-votes"),
-  EQUIVOCATE_PROPOSALS("equivocate-proposals"),
-  MUTE("mute"),
-  MUTE_PROPOSALS("mute-proposals"),
-  MUTE_VOTES("mute-votes"),
-  AMNESIA("amnesia"),
-  NIL_PRECOMMIT("nil-precommit"),
-  OUTDATED("outdated"),
-  SELECTIVE_DELIVERY("selective-delivery"),
-  HIDDEN_LOCK("hidden-lock"),
+enum Misbehavior implements Labeled {
+  EQUIVOCATE_VOTES,
+  EQUIVOCATE_PROPOSALS,
+  MUTE,
+  MUTE_PROPOSALS,
+  MUTE_VOTES,
+  AMNESIA,
+  NIL_PRECOMMIT,
+  OUTDATED,
+  SELECTIVE_DELIVERY,
+  HIDDEN_LOCK,
   /**
    * Lets a single honest validator see a polka that no other validator sees, and is otherwise
    * silent.
    */
-  LONE_POLKA("lone-polka"),
-  FAKE_POLKA("fake-polka"),
-  STALE_POLKA("stale-polka"),
-  SKIP_STORM("skip-storm"),
-  INVALID_BLOCK("invalid-block"),
-  IMPERSONATOR("impersonator"),
-  BAD_SYNC("bad-sync");
-
-  private final String label;
-
-  Misbehavior(String label) {
-    this.label = label;
-  }
+  LONE_POLKA,
+  FAKE_POLKA,
+  STALE_POLKA,
+  SKIP_STORM,
+  INVALID_BLOCK,
+  IMPERSONATOR,
+  BAD_SYNC;
 
   /** Returns whether the validator sends only the messages that its attack needs. */
   boolean isSilent() {
     return this == MUTE || this == LONE_POLKA;
-  }
-
-  String label() {
-    return label;
   }
 }

@@ -26,24 +26,17 @@ import picocli.CommandLine.Spec;
 public final class SimulateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Option(
-      names = "--seeds",
-      description = "Number of seeds to run (default ${DEFAULT-VALUE}).",
-      defaultValue = "100")
-  private int seeds;
+  @Option(names = "--seeds", description = "Number of seeds to run (default ${DEFAULT-VALUE}).")
+  private int seeds = 100;
 
   @Option(
       names = "--heights",
       description =
-          "Heights to decide in each run (default ${DEFAULT-VALUE}). Ignored with --split.",
-      defaultValue = "100")
-  private int heights;
+          "Heights to decide in each run (default ${DEFAULT-VALUE}). Ignored with --split.")
+  private int heights = 100;
 
-  @Option(
-      names = "--first-seed",
-      description = "The first seed to run (default ${DEFAULT-VALUE}).",
-      defaultValue = "1")
-  private long firstSeed;
+  @Option(names = "--first-seed", description = "The first seed to run (default ${DEFAULT-VALUE}).")
+  private long firstSeed = 1;
 
   @Option(names = "--seed", description = "Run only this seed, for example to reproduce a failure.")
   private Optional<Long> seed = Optional.empty();

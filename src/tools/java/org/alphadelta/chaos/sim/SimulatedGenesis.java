@@ -149,8 +149,7 @@ record SimulatedGenesis(
 
   private static GenesisParameters parameters(
       int generation, ChainKind kind, Committee members, long deltaMin) {
-    ChainParameters chain =
-        new ChainParameters(100, VOTING, FREEZE + members.size(), FREEZE, 10_000, 1, 1);
+    var chain = new ChainParameters(100, VOTING, FREEZE + members.size(), FREEZE, 10_000, 1, 1);
     List<GenesisAccount> accounts =
         members.keys().stream().map(k -> new GenesisAccount(k, BALANCE)).toList();
     return GenesisParameters.of(NETWORK, generation, kind, chain, deltaMin, members, accounts);

@@ -57,8 +57,7 @@ final class SplitSimulation implements Listener {
   /** Runs one seed and writes its events to the log. */
   static Simulation.Outcome run(SplitPlan plan, boolean caching, Engines engines, EventLog events) {
     events.add(0, () -> "seed " + plan.faults().seed() + ": " + plan.describe());
-    SplitSimulation simulation =
-        new SplitSimulation(plan, new VerificationCache(caching), engines, events);
+    var simulation = new SplitSimulation(plan, new VerificationCache(caching), engines, events);
     Simulation.Outcome outcome = simulation.run();
     outcome.end(events, simulation.worlds.alpha.time.now());
     return outcome;

@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.store.disk.Checksum;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 
@@ -80,8 +80,6 @@ public record StoredBlock(Bytes body, CommitCertificate certificate) {
   }
 
   private static int checksum(byte[] record) {
-    CRC32C crc = new CRC32C();
-    crc.update(record, Integer.BYTES, record.length - Integer.BYTES);
-    return (int) crc.getValue();
+    return Checksum.of(Bytes.between(record, Integer.BYTES, record.length));
   }
 }

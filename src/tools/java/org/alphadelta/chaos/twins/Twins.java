@@ -203,8 +203,7 @@ final class Twins {
               || round >= TwinSchedule.ROUNDS
               || schedule.connected(round, delivery.from(), delivery.to());
       if (open) {
-        EngineInput.Receive input =
-            new EngineInput.Receive(world.peers.get(delivery.from()), delivery.message());
+        var input = new EngineInput.Receive(world.peers.get(delivery.from()), delivery.message());
         observer.onDelivered(
             world.signers.get(delivery.to()).publicKey(),
             input.peer().validator().orElseThrow(),
