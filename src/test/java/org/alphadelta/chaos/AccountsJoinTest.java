@@ -29,7 +29,6 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.GenesisPeer;
 import org.alphadelta.ledger.Account;
@@ -50,7 +49,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Joiners of a network whose accounts do not stand in its genesis, over real sockets. */
+/** Tests joining, over real sockets, a network whose accounts are stored outside its genesis. */
 @Tag("slow")
 class AccountsJoinTest {
   private static final int ACCOUNTS = 30_000;
@@ -81,7 +80,10 @@ class AccountsJoinTest {
     return directory.resolve("home");
   }
 
-  /** A pair whose accounts are of a network and in {@link #served}. */
+  /**
+   * Returns a testnet pair whose accounts have addresses of {@code network} and are in {@link
+   * #served}.
+   */
   private GenesisPair pair(NetworkId network) {
     List<Leaf> leaves =
         IntStream.range(0, ACCOUNTS)
@@ -101,19 +103,11 @@ class AccountsJoinTest {
   }
 
   private GenesisPeer peer(GenesisPair pair, GenesisPeer.Conduct state) throws IOException {
-    List<SignedAttestation> all = Pairs.attestations(pair, 1, 4);
-    GenesisPeer.Conduct genesis = GenesisPeer.honest(pair, all);
-    GenesisPeer peer =
-        new GenesisPeer(
-            InetAddress.getLoopbackAddress(),
-            pair.id(),
-            (message, joiner) -> {
-              if (message instanceof StateMessage) {
-                state.answer(message, joiner);
-              } else {
-                genesis.answer(message, joiner);
-              }
-            });
+    GenesisPeer.Conduct genesis = GenesisPeer.honest(pair, Pairs.attestations(pair, 1, 4));
+    GenesisPeer.Conduct both =
+        (message, joiner) ->
+            (message instanceof StateMessage ? state : genesis).answer(message, joiner);
+    GenesisPeer peer = new GenesisPeer(InetAddress.getLoopbackAddress(), pair.id(), both);
     peers.add(peer);
     return peer;
   }
@@ -133,6 +127,12 @@ class AccountsJoinTest {
   private SocketJoiner joiner(GenesisPair pair) {
     return new SocketJoiner(
         home(), Pairs.pins(pair), peers.stream().map(GenesisPeer::address).toList());
+  }
+
+  private void join(GenesisPair pair) {
+    try (SocketJoiner joiner = joiner(pair)) {
+      assertThat(joiner.awaits(GenesisFetcher.Verified.class, PATIENCE).pair()).isEqualTo(pair);
+    }
   }
 
   private static AccountsRoot accounts(GenesisPair pair) {
@@ -161,9 +161,7 @@ class AccountsJoinTest {
                 right.answer(message, joiner);
               }
             });
-    try (SocketJoiner joiner = joiner(pair)) {
-      assertThat(joiner.awaits(GenesisFetcher.Verified.class, PATIENCE).pair()).isEqualTo(pair);
-    }
+    join(pair);
     assertThat(joined().has(NetworkId.TESTNET, accounts(pair))).isTrue();
     assertThat(joined().missing(served().outline(accounts(pair).root()).orElseThrow())).isEmpty();
     assertThat(honest)
@@ -198,9 +196,7 @@ class AccountsJoinTest {
     peers.remove(stalling);
     List<Hash> missing = joined().missing(outline).stream().map(StatePart::hash).toList();
     GenesisPeer honest = peer(pair, honest());
-    try (SocketJoiner joiner = joiner(pair)) {
-      joiner.awaits(GenesisFetcher.Verified.class, PATIENCE);
-    }
+    join(pair);
     // A peer that is late is asked again.
     assertThat(honest.heard(StateMessage.class).getFirst())
         .isInstanceOf(StateMessage.ChunkRequest.class);
@@ -222,7 +218,7 @@ class AccountsJoinTest {
         pair,
         (message, joiner) -> {
           if (message instanceof StateMessage.ChunkRequest ask) {
-            LockSupport.parkNanos(Duration.ofMillis(500).toNanos()); // its attack
+            LockSupport.parkNanos(Duration.ofMillis(500).toNanos()); // The delay is the attack.
             Bytes content =
                 small.entrySet().stream()
                     .filter(one -> one.getKey().hash().equals(ask.part()))
@@ -234,12 +230,10 @@ class AccountsJoinTest {
         });
     peer(pair, honest());
 
-    try (SocketJoiner joiner = joiner(pair)) {
-      assertThat(joiner.awaits(GenesisFetcher.Verified.class, PATIENCE).pair()).isEqualTo(pair);
-    }
+    join(pair);
   }
 
-  /** Down to 256 parts in all, which no honest peer has. */
+  /** Splits a part until the tree has 256 parts, which is finer than any honest peer's outline. */
   private static void halve(StateNode node, int depth, Map<StatePart, StateChunk> parts) {
     if (depth < Byte.SIZE && node instanceof StateNode.Branch branch) {
       halve(branch.zero(), depth + 1, parts);
@@ -257,7 +251,7 @@ class AccountsJoinTest {
         new StateChunk(entries));
   }
 
-  /** Whoever made the genesis is wrong, not the peer that sends its accounts. */
+  /** The fault lies with the author of the genesis, not with the peer that sends its accounts. */
   @Test
   void accountsOfAnotherNetworkAreThoseOfNoGenesis() throws IOException {
     GenesisPair pair = pair(NetworkId.DEVNET);
@@ -292,9 +286,7 @@ class AccountsJoinTest {
         joined().directory().resolve(outline.parts().getFirst().hash().hex()), "damaged");
     peer(pair, honest());
 
-    try (SocketJoiner joiner = joiner(pair)) {
-      joiner.awaits(GenesisFetcher.Verified.class, PATIENCE);
-    }
+    join(pair);
 
     assertThat(joined().unreadable(outline)).isEmpty();
   }

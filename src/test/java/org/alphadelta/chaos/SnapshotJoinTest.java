@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Joiners that begin with a snapshot of their peers, over real sockets. */
+/** Tests joining from a snapshot that peers offer, over real sockets. */
 @Tag("slow")
 class SnapshotJoinTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1_000);
@@ -86,7 +86,7 @@ class SnapshotJoinTest {
     return new HomeLayout(directory.resolve("home"));
   }
 
-  /** A snapshot of the heads, whose trees are served. */
+  /** Returns a snapshot of the heads, and writes its trees to the served files. */
   private PairSnapshot snapshot() {
     for (ChainHead head : List.of(chains.alpha, chains.delta)) {
       for (StateTree tree : head.state().trees()) {
@@ -98,7 +98,10 @@ class SnapshotJoinTest {
         StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state(), deltaSplit));
   }
 
-  /** Three of the four leave; returns when both chains are at their last block with them. */
+  /**
+   * Runs an upgrade in which three of four validators depart, up to their last block on both
+   * chains.
+   */
   private void split() {
     GenesisPair target =
         Pairs.pair(1, Actors.committee(3, 0), 1_000, Optional.of(PAIR.alpha().hash()));
@@ -145,6 +148,13 @@ class SnapshotJoinTest {
             peers.stream().map(GenesisPeer::address).toList(),
             true)) {
       assertThat(joiner.awaits(GenesisFetcher.Verified.class, PATIENCE).pair()).isEqualTo(PAIR);
+    }
+  }
+
+  private void assertJoinsAt(ChainHead expected) {
+    join();
+    try (LevelBlockStore store = store(ChainKind.ALPHA)) {
+      assertThat(begin(store, ChainKind.ALPHA)).isEqualTo(expected);
     }
   }
 
@@ -233,24 +243,20 @@ class SnapshotJoinTest {
         Records.with(
             Records.with(right.header(), "height", 5L), "committee", PAIR.committee().hash());
 
+    CertifiedBlock withoutVotes =
+        certified(Records.with(right.header(), "stateRoot", noVotesRoot), stayer);
+    Optional<SplitProof> selfCertified = Optional.of(Records.with(real, "certificate", ofStayer));
+    Optional<SplitProof> otherStayers = Optional.of(Records.with(real, "stayers", other));
+    Optional<SplitProof> otherTrees = Optional.of(Records.with(real, "trees", noVotes));
+
     assertThat(
             List.of(
                 right,
                 Records.with(right, "split", Optional.empty()),
-                Records.with(
-                    right, "split", Optional.of(Records.with(real, "certificate", ofStayer))),
-                new StateSnapshot(
-                    certified(ofOther, other.keys()),
-                    right.trees(),
-                    Optional.of(Records.with(real, "stayers", other))),
-                new StateSnapshot(
-                    certified(Records.with(right.header(), "stateRoot", noVotesRoot), stayer),
-                    noVotes,
-                    alphaSplit),
-                new StateSnapshot(
-                    certified(Records.with(right.header(), "stateRoot", noVotesRoot), stayer),
-                    noVotes,
-                    Optional.of(Records.with(real, "trees", noVotes))),
+                Records.with(right, "split", selfCertified),
+                new StateSnapshot(certified(ofOther, other.keys()), right.trees(), otherStayers),
+                new StateSnapshot(withoutVotes, noVotes, alphaSplit),
+                new StateSnapshot(withoutVotes, noVotes, otherTrees),
                 new StateSnapshot(
                     certified(early, PAIR.committee().keys()), right.trees(), alphaSplit),
                 new StateSnapshot(certified(right.header(), stayer), right.trees(), alphaSplit)))
@@ -259,13 +265,13 @@ class SnapshotJoinTest {
         .containsExactly(right, right);
   }
 
-  /** The newest block under another header. */
+  /** Certifies the transactions of the newest block under another header. */
   private CertifiedBlock certified(Header header, List<PublicKey> signers) {
     Block block = new Block(header, chains.alphaBlocks.getLast().block().transactions());
     return TestChains.certify(chains.alpha.chain(), block, signers);
   }
 
-  /** It is the highest, so that it would be taken. */
+  /** The forged snapshot is the highest, so the joiner would prefer it. */
   @Test
   void aSnapshotThatTheCommitteeDidNotCertifyIsNotBegunWith() throws IOException {
     more(10);
@@ -280,13 +286,10 @@ class SnapshotJoinTest {
         new PairSnapshot(
             new StateSnapshot(forged, later.trees(), Optional.empty()), right.delta()));
     peer(right);
-    join();
-    try (LevelBlockStore store = store(ChainKind.ALPHA)) {
-      assertThat(begin(store, ChainKind.ALPHA)).isEqualTo(then);
-    }
+    assertJoinsAt(then);
   }
 
-  /** It is certified and the highest, so that it is tried first. */
+  /** The unavailable snapshot is certified and the highest, so the joiner tries it first. */
   @Test
   void aSnapshotWhoseStateNobodySendsIsGivenUpForALowerOne() throws IOException {
     more(10);
@@ -299,13 +302,12 @@ class SnapshotJoinTest {
             StateSnapshot.of(
                 chains.deltaBlocks.getLast(), chains.delta.state(), Optional.empty())));
     peer(right);
-    join();
-    try (LevelBlockStore store = store(ChainKind.ALPHA)) {
-      assertThat(begin(store, ChainKind.ALPHA)).isEqualTo(then);
-    }
+    assertJoinsAt(then);
   }
 
-  /** Its trees are deleted, and whoever deletes damaged blocks begins anew. */
+  /**
+   * Its trees are deleted by then, so a node whose damaged blocks were removed must join afresh.
+   */
   @Test
   void aSnapshotThatChainsBeganWithIsForgottenWhenTheyHaveOneOfTheirOwn() {
     more(5);
@@ -332,10 +334,7 @@ class SnapshotJoinTest {
   void withoutASnapshotAJoinerBeginsWithTheGenesis() throws IOException {
     GenesisPeer.Conduct genesis = GenesisPeer.honest(PAIR, Pairs.attestations(PAIR, 1, 4));
     peers.add(new GenesisPeer(InetAddress.getLoopbackAddress(), PAIR.id(), genesis));
-    join();
-    try (LevelBlockStore store = store(ChainKind.ALPHA)) {
-      assertThat(begin(store, ChainKind.ALPHA).height()).isZero();
-    }
+    assertJoinsAt(chains.alpha);
   }
 
   @Test
@@ -343,21 +342,12 @@ class SnapshotJoinTest {
     more(5);
     PairSnapshot snapshot = snapshot();
     peer(snapshot);
-    StatePart part =
-        served()
-            .trees()
-            .outline(snapshot.alpha().trees().getFirst())
-            .orElseThrow()
-            .parts()
-            .getFirst();
+    Hash accounts = snapshot.alpha().trees().getFirst();
+    StatePart part = served().trees().outline(accounts).orElseThrow().parts().getFirst();
     Files.writeString(
         Files.createDirectories(home().state()).resolve(part.hash().hex()), "damaged");
 
-    join();
-
-    try (LevelBlockStore store = store(ChainKind.ALPHA)) {
-      assertThat(begin(store, ChainKind.ALPHA)).isEqualTo(chains.alpha);
-    }
+    assertJoinsAt(chains.alpha);
   }
 
   @Test
@@ -370,19 +360,15 @@ class SnapshotJoinTest {
     CommitCertificate forged =
         Records.with(
             block.certificate(), "signatures", earlier.alpha().block().certificate().signatures());
+    StateSnapshot badSignatures =
+        Records.with(right.alpha(), "block", new CertifiedBlock(block.block(), forged));
+    StateSnapshot oldTrees = Records.with(right.alpha(), "trees", earlier.alpha().trees());
 
     assertThat(
             List.of(
                 right,
-                new PairSnapshot(
-                    new StateSnapshot(
-                        new CertifiedBlock(block.block(), forged),
-                        right.alpha().trees(),
-                        Optional.empty()),
-                    right.delta()),
-                new PairSnapshot(
-                    new StateSnapshot(block, earlier.alpha().trees(), Optional.empty()),
-                    right.delta()),
+                new PairSnapshot(badSignatures, right.delta()),
+                new PairSnapshot(oldTrees, right.delta()),
                 new PairSnapshot(right.alpha(), earlier.delta())))
         .filteredOn(one -> one.check(PAIR.id(), PAIR.committee(), TestChains.VERIFIER).isEmpty())
         .containsExactly(right);

@@ -20,37 +20,30 @@ class Bech32mTest {
 
   @Test
   void acceptsEveryValidStringOfBip350AndWritesItBack() {
-    int cases = 0;
-    for (JsonNode text : Vectors.json(FILE).path("bech32m").path("valid")) {
+    JsonNode valid = Vectors.json(FILE).path("bech32m").path("valid");
+    assertThat(valid).hasSize(7);
+    for (JsonNode text : valid) {
       Bech32m.Decoded decoded = Bech32m.decode(text.asText()).orElseThrow();
       assertThat(text.asText().toLowerCase(Locale.ROOT)).startsWith(decoded.prefix() + "1");
-      cases++;
     }
-    assertThat(cases).isEqualTo(7);
   }
 
   @Test
   void refusesEveryInvalidStringOfBip350() {
-    int cases = 0;
-    for (JsonNode invalid : Vectors.json(FILE).path("bech32m").path("invalid")) {
-      String text =
-          new String(
-              Bytes.ofHex(invalid.path("hexBytes").asText()).toArray(),
-              StandardCharsets.ISO_8859_1);
+    JsonNode cases = Vectors.json(FILE).path("bech32m").path("invalid");
+    assertThat(cases).hasSize(14);
+    for (JsonNode invalid : cases) {
+      byte[] bytes = Bytes.ofHex(invalid.path("hexBytes").asText()).toArray();
+      String text = new String(bytes, StandardCharsets.ISO_8859_1);
       assertThat(Bech32m.decode(text)).as(invalid.path("reason").asText()).isEmpty();
-      cases++;
     }
-    assertThat(cases).isEqualTo(14);
   }
 
   @Test
   void refusesTheOlderChecksumOfBip173() {
-    int cases = 0;
-    for (JsonNode text : Vectors.json(FILE).path("bech32").path("valid")) {
-      assertThat(Bech32m.decode(text.asText())).as(text.asText()).isEmpty();
-      cases++;
-    }
-    assertThat(cases).isEqualTo(7);
+    assertThat(Vectors.json(FILE).path("bech32").path("valid"))
+        .hasSize(7)
+        .allMatch(text -> Bech32m.decode(text.asText()).isEmpty());
   }
 
   @Test

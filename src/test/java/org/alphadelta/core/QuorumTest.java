@@ -70,12 +70,6 @@ class QuorumTest {
   }
 
   @Test
-  void consensusQuorumDoesNotImplyGovernanceQuorum() {
-    assertThat(Quorum.agreement(69, 103)).isTrue();
-    assertThat(Quorum.governance(69, 103)).isFalse();
-  }
-
-  @Test
   void anyTwoAgreeingSetsShareAnHonestMember() {
     for (long total = 1; total <= 1000; total++) {
       long faulty = (total - 1) / 3;

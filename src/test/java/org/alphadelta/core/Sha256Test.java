@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.alphadelta.Records;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -58,23 +59,15 @@ class Sha256Test {
     for (Purpose purpose : Purpose.values()) {
       signed.add(purpose.signingBytes(chain, Bytes.utf8("content")));
     }
-    for (NetworkId network : List.of(NetworkId.MAINNET, NetworkId.DEVNET)) {
-      signed.add(
-          Purpose.PREVOTE.signingBytes(
-              new ChainId(network, 1, ChainKind.ALPHA, chain.genesis()), Bytes.utf8("content")));
+    for (ChainId other :
+        List.of(
+            Records.with(chain, "network", NetworkId.MAINNET),
+            Records.with(chain, "network", NetworkId.DEVNET),
+            Records.with(chain, "generation", 2),
+            Records.with(chain, "kind", ChainKind.DELTA),
+            Records.with(chain, "genesis", Hashes.OTHER))) {
+      signed.add(Purpose.PREVOTE.signingBytes(other, Bytes.utf8("content")));
     }
-    signed.add(
-        Purpose.PREVOTE.signingBytes(
-            new ChainId(NetworkId.TESTNET, 2, ChainKind.ALPHA, chain.genesis()),
-            Bytes.utf8("content")));
-    signed.add(
-        Purpose.PREVOTE.signingBytes(
-            new ChainId(NetworkId.TESTNET, 1, ChainKind.DELTA, chain.genesis()),
-            Bytes.utf8("content")));
-    signed.add(
-        Purpose.PREVOTE.signingBytes(
-            new ChainId(NetworkId.TESTNET, 1, ChainKind.ALPHA, Sha256.plain(Bytes.utf8("x"))),
-            Bytes.utf8("content")));
     assertThat(signed).hasSize(Purpose.values().length + 5);
   }
 

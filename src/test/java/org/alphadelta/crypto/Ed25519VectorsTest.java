@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Properties;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -28,11 +27,7 @@ class Ed25519VectorsTest {
     for (JsonNode group : Vectors.json("wycheproof/ed25519_test.json").path("testGroups")) {
       String key = group.path("publicKey").path("pk").asText();
       for (JsonNode test : group.path("tests")) {
-        boolean accepted =
-            accepts(
-                key,
-                Bytes.ofHex(test.path("msg").asText()),
-                Bytes.ofHex(test.path("sig").asText()));
+        boolean accepted = accepts(key, hex(test, "msg"), hex(test, "sig"));
         assertThat(accepted)
             .as("case %d: %s", test.path("tcId").asInt(), test.path("comment").asText())
             .isEqualTo(test.path("result").asText().equals("valid"));
@@ -49,10 +44,7 @@ class Ed25519VectorsTest {
     int number = 0;
     for (JsonNode test : Vectors.json("ed25519-speccheck/cases.json")) {
       String key = test.path("pub_key").asText();
-      if (accepts(
-          key,
-          Bytes.ofHex(test.path("message").asText()),
-          Bytes.ofHex(test.path("signature").asText()))) {
+      if (accepts(key, hex(test, "message"), hex(test, "signature"))) {
         accepted.add(number);
       }
       if (Ed25519.isValid(PublicKey.ofHex(key))) {
@@ -73,8 +65,7 @@ class Ed25519VectorsTest {
     for (JsonNode test : Vectors.json("cctv-ed25519/VALIDATIONVECTORS.json.gz")) {
       int number = test.path("number").asInt();
       String key = test.path("key").asText();
-      Bytes message = Bytes.of(test.path("msg").asText().getBytes(StandardCharsets.UTF_8));
-      if (accepts(key, message, Bytes.ofHex(test.path("sig").asText()))) {
+      if (accepts(key, Bytes.utf8(test.path("msg").asText()), hex(test, "sig"))) {
         accepted.add(number);
       }
       if (Ed25519.isValid(PublicKey.ofHex(key))) {
@@ -110,11 +101,8 @@ class Ed25519VectorsTest {
     for (JsonNode test : Vectors.json("cctv-ed25519/VALIDATIONVECTORS.json.gz")) {
       String flags = test.path("flags").toString();
       boolean refused = flags.contains("\"low_order_A\"") || flags.contains("non_canonical");
-      assertThat(
-              accepts(
-                  test.path("key").asText(),
-                  Bytes.utf8(test.path("msg").asText()),
-                  Bytes.ofHex(test.path("sig").asText())))
+      Bytes message = Bytes.utf8(test.path("msg").asText());
+      assertThat(accepts(test.path("key").asText(), message, hex(test, "sig")))
           .as("case %d %s", test.path("number").asInt(), flags)
           .isEqualTo(!refused);
     }
@@ -136,6 +124,10 @@ class Ed25519VectorsTest {
     assertThat(cases).isEqualTo(128);
   }
 
+  private static Bytes hex(JsonNode test, String field) {
+    return Bytes.ofHex(test.path(field).asText());
+  }
+
   /** A signature that is not 64 bytes long cannot be constructed, so it counts as rejected. */
   private static boolean accepts(String key, Bytes message, Bytes signature) {
     return signature.length() == Signature.LENGTH
@@ -150,7 +142,7 @@ class Ed25519VectorsTest {
     return verdicts.getProperty(name);
   }
 
-  /** "0-3,7": how the frozen file writes a set of case numbers. */
+  /** Formats case numbers as the file of pinned results does, for example "0-3,7". */
   private static String ranges(SortedSet<Integer> numbers) {
     StringBuilder text = new StringBuilder();
     int first = 0;

@@ -1,5 +1,6 @@
 package org.alphadelta.crypto;
 
+import static org.alphadelta.crypto.QuickKeys.pem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -18,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.bouncycastle.asn1.pkcs.EncryptedPrivateKeyInfo;
 import org.bouncycastle.asn1.pkcs.PBES2Parameters;
 import org.bouncycastle.asn1.pkcs.PBKDF2Params;
@@ -105,7 +107,9 @@ class KeyFileTest {
     assertThat(refused).hasMessageContaining(file.toString()).hasMessageNotContaining("\n");
   }
 
-  /** One wrong passphrase in 256 leaves a valid padding: it must not be called anything else. */
+  /**
+   * About one wrong passphrase in 256 yields valid padding. It must be reported like the others.
+   */
   @Test
   void everyWrongPassphraseIsNamedAsSuchWhateverThePaddingSays() throws Exception {
     byte[] content = Pkcs8Encryption.encrypt(Pkcs8Encryption.plain(PAIR), PASSPHRASE, 1, RANDOM);
@@ -139,12 +143,7 @@ class KeyFileTest {
 
   @Test
   void everyChangedCharacterIsARefusalOrTheSameKey() throws Exception {
-    byte[] content = Pkcs8Encryption.encrypt(Pkcs8Encryption.plain(PAIR), PASSPHRASE, 1, RANDOM);
-    String text =
-        "Ed25519 public key: "
-            + PAIR.publicKey().hex()
-            + "\n"
-            + pem("ENCRYPTED PRIVATE KEY", content);
+    String text = Files.readString(quick());
     Path file = directory.resolve("damaged.key");
     for (int at = 0; at < text.length(); at++) {
       for (char other : new char[] {'A', '=', '\n', '-', (char) 0xff}) {
@@ -243,25 +242,10 @@ class KeyFileTest {
   void weReadAFileOfOpenssl() throws Exception {
     Path file = directory.resolve("foreign.key");
     Path secret = passphraseFile("correct horse\r\nsecond line\n");
-    openssl(
-        "genpkey",
-        "-algorithm",
-        "ed25519",
-        "-aes-256-cbc",
-        "-pass",
-        "pass:correct horse",
-        "-out",
-        file.toString());
-    String text =
-        openssl(
-            "pkey",
-            "-in",
-            file.toString(),
-            "-passin",
-            "pass:correct horse",
-            "-pubout",
-            "-outform",
-            "PEM");
+    String name = file.toString();
+    String pass = "pass:correct horse";
+    openssl("genpkey", "-algorithm", "ed25519", "-aes-256-cbc", "-pass", pass, "-out", name);
+    String text = openssl("pkey", "-in", name, "-passin", pass, "-pubout", "-outform", "PEM");
     KeyPair pair = KeyFile.read(file, Passphrase.read(secret));
     byte[] der = Base64.getMimeDecoder().decode(text.replaceAll("-----[A-Z ]+-----", "").strip());
     assertThat(Bytes.of(Arrays.copyOfRange(der, der.length - 32, der.length)))
@@ -269,25 +253,16 @@ class KeyFileTest {
   }
 
   @Test
-  void aPassphraseIsTheFirstLineOfItsFile() throws Exception {
+  void aPassphraseIsTheFirstLineOfItsFileWithoutAByteOrderMark() throws Exception {
     Path file = quick();
     for (String text :
         List.of(
             "richtig pferd \u2013 batterie",
             "richtig pferd \u2013 batterie\n",
+            "\uFEFFrichtig pferd \u2013 batterie\n",
             "richtig pferd \u2013 batterie\r\nother\n")) {
       assertThat(KeyFile.read(file, Passphrase.read(passphraseFile(text)))).isEqualTo(PAIR);
     }
-  }
-
-  @Test
-  void aByteOrderMarkIsNoPartOfAPassphrase() throws Exception {
-    Path file = quick();
-
-    assertThat(
-            KeyFile.read(
-                file, Passphrase.read(passphraseFile("\uFEFFrichtig pferd \u2013 batterie\n"))))
-        .isEqualTo(PAIR);
   }
 
   @ParameterizedTest
@@ -320,12 +295,8 @@ class KeyFileTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  private interface Action {
-    void run() throws Exception;
-  }
-
-  private static KeyFileException assertProblem(String code, Action action) {
-    KeyFileException refused = catchThrowableOfType(KeyFileException.class, () -> action.run());
+  private static KeyFileException assertProblem(String code, ThrowingCallable action) {
+    KeyFileException refused = catchThrowableOfType(KeyFileException.class, action);
     assertThat(refused).as("expected a refusal: " + code).isNotNull();
     assertThat(refused.problem().code()).isEqualTo(code);
     assertThat(refused).hasMessageContaining("found ").hasMessageContaining(", expected ");
@@ -338,7 +309,7 @@ class KeyFileTest {
     return file;
   }
 
-  /** For tests of anything but the encryption. */
+  /** Writes a key file with minimal key stretching. */
   private Path quick() {
     Path file = directory.resolve("validator.key");
     QuickKeys.write(file, PAIR, PASSPHRASE);
@@ -348,16 +319,6 @@ class KeyFileTest {
   private Path passphraseFile(String text) throws IOException {
     Path file = directory.resolve("passphrase");
     return secret(file, text);
-  }
-
-  private static String pem(String type, byte[] content) {
-    return "-----BEGIN "
-        + type
-        + "-----\n"
-        + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content)
-        + "\n-----END "
-        + type
-        + "-----\n";
   }
 
   private static String openssl(String... arguments) throws Exception {

@@ -27,7 +27,6 @@ import javax.net.ssl.SSLSession;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,9 +39,6 @@ class NodeTlsTest {
   private static final KeyPair SERVER = KeyPair.ofSeed(Bytes.ofHex("11".repeat(32)));
   private static final KeyPair CLIENT = KeyPair.ofSeed(Bytes.ofHex("22".repeat(32)));
   private static final SelfSignedTrustManager TRUST = new SelfSignedTrustManager();
-
-  /** Made once: an RSA key takes long. */
-  private static List<Stranger> refused = List.of();
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -78,9 +74,7 @@ class NodeTlsTest {
     stranger.setEnabledCipherSuites(
         new String[] {"TLS_AES_128_GCM_SHA256", "TLS_CHACHA20_POLY1305_SHA256"});
 
-    connect(NodeTls.of(SERVER).serverEngine(), stranger, new byte[1], new byte[1])
-        .client()
-        .get(20, TimeUnit.SECONDS);
+    asClient(stranger).client().get(20, TimeUnit.SECONDS);
 
     assertThat(stranger.getSession().getCipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
   }
@@ -100,56 +94,22 @@ class NodeTlsTest {
   /** A control for the rejection tests: the same test peer is accepted with a valid certificate. */
   @Test
   void acceptsAnUnknownPeerWithAValidCertificate() throws Exception {
-    SSLEngine stranger = Stranger.honest(CLIENT).engine("TLSv1.3", true);
-    Both asClient = connect(NodeTls.of(SERVER).serverEngine(), stranger, new byte[1], new byte[1]);
-    assertThat(asClient.server().get(20, TimeUnit.SECONDS).key()).isEqualTo(CLIENT.publicKey());
-    SSLEngine strange = Stranger.honest(CLIENT).engine("TLSv1.3", false);
-    Both asServer = connect(strange, NodeTls.of(SERVER).clientEngine(), new byte[1], new byte[1]);
-    assertThat(asServer.client().get(20, TimeUnit.SECONDS).key()).isEqualTo(CLIENT.publicKey());
+    Stranger honest = Stranger.honest(CLIENT);
+    Future<Seen> server = asClient(honest.engine("TLSv1.3", true)).server();
+    assertThat(server.get(20, TimeUnit.SECONDS).key()).isEqualTo(CLIENT.publicKey());
+    Future<Seen> client = asServer(honest.engine("TLSv1.3", false)).client();
+    assertThat(client.get(20, TimeUnit.SECONDS).key()).isEqualTo(CLIENT.publicKey());
   }
 
   @ParameterizedTest
   @MethodSource("refused")
-  void aServerRefusesAClientWith(Stranger stranger) throws Exception {
-    Both both =
-        connect(
-            NodeTls.of(SERVER).serverEngine(),
-            stranger.engine("TLSv1.3", true),
-            new byte[1],
-            new byte[1]);
-    assertRefused(both.server());
-    assertRefused(both.client());
-  }
-
-  @ParameterizedTest
-  @MethodSource("refused")
-  void aClientRefusesAServerWith(Stranger stranger) throws Exception {
-    Both both =
-        connect(
-            stranger.engine("TLSv1.3", false),
-            NodeTls.of(CLIENT).clientEngine(),
-            new byte[1],
-            new byte[1]);
-    assertRefused(both.client());
-    assertRefused(both.server());
+  void bothSidesRefuseAPeerWith(Stranger stranger) throws Exception {
+    assertRefusedInBothRoles(stranger, "TLSv1.3");
   }
 
   @Test
   void rejectsTls12() throws Exception {
-    Both asClient =
-        connect(
-            NodeTls.of(SERVER).serverEngine(),
-            Stranger.honest(CLIENT).engine("TLSv1.2", true),
-            new byte[1],
-            new byte[1]);
-    assertRefused(asClient.server());
-    Both asServer =
-        connect(
-            Stranger.honest(CLIENT).engine("TLSv1.2", false),
-            NodeTls.of(CLIENT).clientEngine(),
-            new byte[1],
-            new byte[1]);
-    assertRefused(asServer.client());
+    assertRefusedInBothRoles(Stranger.honest(CLIENT), "TLSv1.2");
   }
 
   /**
@@ -196,55 +156,52 @@ class NodeTlsTest {
             "another's certificate",
             Optional.of(NodeCertificate.of(SERVER).privateKey()),
             Stranger.honest(CLIENT).chain());
-    Both asClient =
-        connect(
-            NodeTls.of(SERVER).serverEngine(),
-            thief.engine("TLSv1.3", true),
-            new byte[1],
-            new byte[1]);
-    assertRefused(asClient.server());
-    Both asServer =
-        connect(
-            thief.engine("TLSv1.3", false),
-            NodeTls.of(CLIENT).clientEngine(),
-            new byte[1],
-            new byte[1]);
-    assertRefused(asServer.client());
+    assertRefusedInBothRoles(thief, "TLSv1.3");
   }
 
-  static List<Stranger> refused() {
-    return refused;
-  }
-
-  @BeforeAll
-  static void makesStrangers() throws Exception {
+  static List<Stranger> refused() throws Exception {
     java.security.KeyPair rsa = Stranger.generate("RSA");
     java.security.KeyPair ec = Stranger.generate("EC");
     java.security.KeyPair one = Stranger.generate("Ed25519");
     java.security.KeyPair two = Stranger.generate("Ed25519");
-    refused =
-        List.of(
-            new Stranger("no certificate", Optional.empty(), List.of()),
-            Stranger.with("an RSA key", rsa, Stranger.selfSigned(rsa, rsa, "SHA256withRSA", 0)),
-            Stranger.with("an EC key", ec, Stranger.selfSigned(ec, ec, "SHA256withECDSA", 0)),
-            Stranger.with(
-                "an RSA signature over it", one, Stranger.selfSigned(one, rsa, "SHA256withRSA", 0)),
-            Stranger.with(
-                "another key's signature", one, Stranger.selfSigned(one, two, "Ed25519", 0)),
-            Stranger.with(
-                "another issuer", one, Stranger.certificate("CN=b", one, one, "Ed25519", 0)),
-            Stranger.with(
-                "an expired certificate", one, Stranger.selfSigned(one, one, "Ed25519", -1000)),
-            Stranger.with(
-                "a certificate of the future", one, Stranger.selfSigned(one, one, "Ed25519", 1000)),
-            Stranger.with(
-                "two certificates",
-                one,
-                Stranger.selfSigned(one, one, "Ed25519", 0),
-                Stranger.selfSigned(two, two, "Ed25519", 0)));
+    return List.of(
+        new Stranger("no certificate", Optional.empty(), List.of()),
+        Stranger.with("an RSA key", rsa, Stranger.selfSigned(rsa, rsa, "SHA256withRSA", 0)),
+        Stranger.with("an EC key", ec, Stranger.selfSigned(ec, ec, "SHA256withECDSA", 0)),
+        Stranger.with(
+            "an RSA signature over it", one, Stranger.selfSigned(one, rsa, "SHA256withRSA", 0)),
+        Stranger.with("another key's signature", one, Stranger.selfSigned(one, two, "Ed25519", 0)),
+        Stranger.with("another issuer", one, Stranger.certificate("CN=b", one, one, "Ed25519", 0)),
+        Stranger.with(
+            "an expired certificate", one, Stranger.selfSigned(one, one, "Ed25519", -1000)),
+        Stranger.with(
+            "a certificate of the future", one, Stranger.selfSigned(one, one, "Ed25519", 1000)),
+        Stranger.with(
+            "two certificates",
+            one,
+            Stranger.selfSigned(one, one, "Ed25519", 0),
+            Stranger.selfSigned(two, two, "Ed25519", 0)));
   }
 
   private record Both(Future<Seen> server, Future<Seen> client) {}
+
+  /** Connects a test peer, as the client, to a real node. */
+  private Both asClient(SSLEngine peer) throws IOException {
+    return connect(NodeTls.of(SERVER).serverEngine(), peer, new byte[1], new byte[1]);
+  }
+
+  /** Connects a real node to a test peer that is the server. */
+  private Both asServer(SSLEngine peer) throws IOException {
+    return connect(peer, NodeTls.of(SERVER).clientEngine(), new byte[1], new byte[1]);
+  }
+
+  private void assertRefusedInBothRoles(Stranger peer, String protocol) throws Exception {
+    for (Both both :
+        List.of(asClient(peer.engine(protocol, true)), asServer(peer.engine(protocol, false)))) {
+      assertRefused(both.server());
+      assertRefused(both.client());
+    }
+  }
 
   private Both connect(SSLEngine server, SSLEngine client, byte[] fromServer, byte[] fromClient)
       throws IOException {

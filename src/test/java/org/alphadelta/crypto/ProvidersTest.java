@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Outside TLS every signature is BouncyCastle's and every hash the JDK's, and neither is chosen by
- * a provider's order.
+ * Checks that, outside TLS, BouncyCastle does all signing and the JDK all hashing, regardless of
+ * the order of security providers.
  */
 @ArchTag("slow")
 @AnalyzeClasses(locations = ArchitectureTest.Built.class)
@@ -47,10 +47,7 @@ class ProvidersTest {
   };
   private static final Map<String, ArchRule> RULES = rules();
 
-  /**
-   * Tools too: the simulator judges signatures with the same verifier. Only its trace hashes by
-   * itself.
-   */
+  /** The rules apply to the tools too, except that the simulator computes its trace hash itself. */
   @ArchTest
   static void everyClassKeepsEveryRule(JavaClasses built) {
     assertThat(built.contain(Ed25519.class)).isTrue();
@@ -63,7 +60,7 @@ class ProvidersTest {
                     : built));
   }
 
-  /** A rule that nothing can break proves nothing: this class's own offenders break each. */
+  /** Checks that each rule can fail, by applying it to a class that breaks them all. */
   @Test
   void everyRuleCatchesItsOffender() {
     JavaClasses offenders = new ClassFileImporter().importClasses(Offender.class);

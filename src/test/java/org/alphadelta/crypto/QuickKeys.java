@@ -31,21 +31,25 @@ public final class QuickKeys {
     }
   }
 
-  /** Writes a key file, also over another. */
+  /** Writes a key file, replacing any existing one. */
   static void write(Path file, KeyPair key, Passphrase passphrase) {
     byte[] content =
         Pkcs8Encryption.encrypt(Pkcs8Encryption.plain(key), passphrase, 1, new SecureRandom());
     String text =
         "Ed25519 public key: "
             + key.publicKey().hex()
-            + "\n-----BEGIN ENCRYPTED PRIVATE KEY-----\n"
-            + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content)
-            + "\n-----END ENCRYPTED PRIVATE KEY-----\n";
+            + "\n"
+            + pem("ENCRYPTED PRIVATE KEY", content);
     try {
       Files.writeString(file, text, StandardCharsets.US_ASCII);
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  static String pem(String type, byte[] content) {
+    String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
+    return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(type, body, type);
   }
 }

@@ -1,14 +1,12 @@
 package org.alphadelta.genesis;
 
-import static org.alphadelta.governance.Actors.committee;
+import static org.alphadelta.genesis.TestGenesis.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.junit.jupiter.api.Tag;
@@ -22,21 +20,7 @@ class AlteredCertificateTest {
   /** Caches results, because an altered certificate shares most signatures with the original. */
   private static final SignatureVerifier VERIFIER = new VerifiedSignatures(Ed25519.verifier());
 
-  private static final GenesisPair SOURCE =
-      TestGenesis.pair(NetworkId.TESTNET, 0, committee(4, 1), Optional.empty());
-  private static final UpgradeCertificate CERTIFICATE =
-      TestGenesis.upgrade(
-              SOURCE,
-              NetworkId.TESTNET,
-              1,
-              committee(List.of(1, 2, 3, 5), List.of(6)),
-              List.of(1, 2, 3, 5))
-          .certificate();
-
-  @Test
-  void theUnalteredBytesProveTheUpgrade() {
-    assertThat(proves(CERTIFICATE.canonical().toArray())).isTrue();
-  }
+  private static final UpgradeCertificate CERTIFICATE = TestGenesis.UPGRADE.certificate();
 
   /** Flips one bit in each byte in turn, varying the bit position. */
   @Test
@@ -55,6 +39,7 @@ class AlteredCertificateTest {
   @Test
   void missingOrAddedBytesFail() {
     Bytes bytes = CERTIFICATE.canonical();
+    assertThat(proves(bytes.toArray())).isTrue();
     for (int length = 0; length < bytes.length(); length += 97) {
       assertThat(proves(bytes.slice(0, length).toArray())).isFalse();
     }
@@ -66,7 +51,7 @@ class AlteredCertificateTest {
     return UpgradeCertificate.CODEC
         .decode(Bytes.of(bytes))
         .toOptional()
-        .map(c -> UpgradeCertificates.verify(c, TestGenesis.pins(SOURCE), VERIFIER))
+        .map(c -> UpgradeCertificates.verify(c, Pairs.pins(SOURCE), VERIFIER))
         .filter(UpgradeVerdict.Verified.class::isInstance)
         .isPresent();
   }

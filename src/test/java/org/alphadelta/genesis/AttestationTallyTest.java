@@ -1,5 +1,6 @@
 package org.alphadelta.genesis;
 
+import static org.alphadelta.core.Hashes.hash;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.pair;
 import static org.alphadelta.governance.Actors.v;
@@ -9,10 +10,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
@@ -23,20 +25,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AttestationTallyTest {
   private static final SignatureVerifier VERIFIER = Ed25519.verifier();
-  private static final GenesisPair PAIR =
-      TestGenesis.pair(NetworkId.TESTNET, 0, committee(7, 0), Optional.empty());
-  private static final GenesisPair OTHER =
-      TestGenesis.pair(NetworkId.TESTNET, 0, committee(7, 1), Optional.empty());
-  private static final Pins PINS = TestGenesis.pins(PAIR);
+  private static final GenesisPair PAIR = TestGenesis.testnet(0, committee(7, 0));
+  private static final GenesisPair OTHER = TestGenesis.testnet(0, committee(7, 1));
+  private static final Pins PINS = Pairs.pins(PAIR);
 
   private AttestationTally agreement = AttestationTally.of(PINS);
 
   @Test
   void fourOfSevenAreShortAndSayWhatIsNeeded() {
-    hear(1, 2, 3, 4);
+    receive(1, 2, 3, 4);
     Result.Short few = (Result.Short) agreement.result();
     assertThat(few.words()).isEqualTo("4 of 5 needed");
-    hear(5);
+    receive(5);
     Result.Agreed agreed = (Result.Agreed) agreement.result();
     assertThat(agreed.pair()).isEqualTo(PAIR.id());
     assertThat(agreed.attestations()).hasSize(5);
@@ -46,11 +46,10 @@ class AttestationTallyTest {
   @ParameterizedTest
   @CsvSource({"1,1", "2,2", "3,3", "4,3", "5,4", "6,5", "7,5", "8,6", "9,7", "10,7"})
   void theDenominatorIsThePinFile(int governors, int needed) {
-    GenesisPair pair =
-        TestGenesis.pair(NetworkId.TESTNET, 0, committee(governors, 0), Optional.empty());
-    AttestationTally counting = AttestationTally.of(TestGenesis.pins(pair));
+    GenesisPair pair = TestGenesis.testnet(0, committee(governors, 0));
+    AttestationTally counting = AttestationTally.of(Pairs.pins(pair));
     for (int i = 1; i <= governors; i++) {
-      counting = counting.with(TestGenesis.attest(pair, pair(i)), VERIFIER).tally();
+      counting = counting.with(Pairs.attestation(pair, i), VERIFIER).tally();
       assertThat(counting.result() instanceof Result.Agreed).isEqualTo(i >= needed);
     }
   }
@@ -58,31 +57,30 @@ class AttestationTallyTest {
   @Test
   void aKnownDoubleAttesterDoesNotCountButStaysInTheDenominator() {
     DoubleAttestation known =
-        new DoubleAttestation(
-            TestGenesis.attest(OTHER, pair(1)), TestGenesis.attest(PAIR, pair(1)));
+        new DoubleAttestation(Pairs.attestation(OTHER, 1), Pairs.attestation(PAIR, 1));
     for (List<DoubleAttestation> evidence :
         List.of(List.of(known), List.of(new DoubleAttestation(known.second(), known.first())))) {
       agreement = AttestationTally.of(PINS, evidence);
-      hear(1, 2, 3, 4, 5);
+      receive(1, 2, 3, 4, 5);
       assertThat(((Result.Short) agreement.result()).words()).isEqualTo("4 of 5 needed");
-      hear(6);
+      receive(6);
       assertThat(((Result.Agreed) agreement.result()).attestations())
           .extracting(a -> a.attestation().governor())
           .doesNotContain(pair(1).publicKey())
           .hasSize(5);
     }
-    agreement = AttestationTally.of(TestGenesis.pins(OTHER), List.of());
-    hear(1);
+    agreement = AttestationTally.of(Pairs.pins(OTHER), List.of());
+    receive(1);
     assertThat(agreement.conflicts()).isEmpty();
   }
 
   @Test
   void aHundredSybilsGetNowhereAndCostNoSignatureCheck() {
     for (int i = 8; i <= 24; i++) {
-      assertThat(agreement.isNews(TestGenesis.attest(PAIR, pair(i)))).isFalse();
+      assertThat(agreement.isNews(Pairs.attestation(PAIR, i))).isFalse();
       AttestationTally.Added heard =
           agreement.with(
-              TestGenesis.attest(PAIR, pair(i)),
+              Pairs.attestation(PAIR, i),
               (key, message, signature) -> {
                 throw new AssertionError("checked a stranger's signature");
               });
@@ -95,16 +93,10 @@ class AttestationTallyTest {
   @Test
   void anotherNetworkOrGenerationIsNotCounted() {
     GenesisPair devnet = TestGenesis.pair(NetworkId.DEVNET, 0, committee(7, 0), Optional.empty());
-    Hash source = Sha256.plain(Bytes.utf8("source"));
+    Hash source = hash("source");
     GenesisPair next = TestGenesis.pair(NetworkId.TESTNET, 1, committee(7, 0), Optional.of(source));
     for (GenesisPair wrong : List.of(devnet, next)) {
-      assertThat(
-              agreement
-                  .with(TestGenesis.attest(wrong, pair(1)), VERIFIER)
-                  .rejection()
-                  .orElseThrow()
-                  .code())
-          .isEqualTo("genesis-wrong-network");
+      assertThat(code(Pairs.attestation(wrong, 1))).isEqualTo("genesis-wrong-network");
     }
   }
 
@@ -112,9 +104,8 @@ class AttestationTallyTest {
   void aForgedAttestationDoesNotBlockTheRealOne() {
     Attestation attestation = Attestation.of(OTHER, v(1));
     SignedAttestation forged = TestGenesis.sign(attestation, pair(2));
-    assertThat(agreement.with(forged, VERIFIER).rejection().orElseThrow().code())
-        .isEqualTo("attestation-bad-signature");
-    hear(1, 2, 3, 4, 5);
+    assertThat(code(forged)).isEqualTo("attestation-bad-signature");
+    receive(1, 2, 3, 4, 5);
     agreement = agreement.with(forged, VERIFIER).tally();
     assertThat(agreement.conflicts()).isEmpty();
     assertThat(agreement.result()).isInstanceOf(Result.Agreed.class);
@@ -122,42 +113,42 @@ class AttestationTallyTest {
 
   @Test
   void theSameAttestationTwiceCountsOnce() {
-    hear(1, 2, 3, 4);
-    hear(1, 2, 3, 4);
+    receive(1, 2, 3, 4);
+    receive(1, 2, 3, 4);
     assertThat(((Result.Short) agreement.result()).have()).isEqualTo(4);
   }
 
   @Test
   void aGovernorThatContradictsItselfIsEvidenceAndCountsNoMore() {
-    hear(1, 2, 3, 4, 5);
-    SignedAttestation second = TestGenesis.attest(OTHER, pair(5));
+    receive(1, 2, 3, 4, 5);
+    SignedAttestation second = Pairs.attestation(OTHER, 5);
     AttestationTally.Added heard = agreement.with(second, VERIFIER);
-    DoubleAttestation evidence = new DoubleAttestation(TestGenesis.attest(PAIR, pair(5)), second);
+    DoubleAttestation evidence = new DoubleAttestation(Pairs.attestation(PAIR, 5), second);
     assertThat(heard.evidence()).contains(evidence);
     assertThat(heard.rejection()).contains(GenesisRejections.conflicting(evidence));
     agreement = heard.tally();
     assertThat(agreement.conflicts()).containsOnlyKeys(v(5));
     assertThat(((Result.Short) agreement.result()).words()).isEqualTo("4 of 5 needed");
     assertThat(agreement.counted()).hasSize(4);
-    hear(6);
+    receive(6);
     assertThat(agreement.result()).isInstanceOf(Result.Agreed.class);
   }
 
   @Test
   void theOrderOfConflictingAttestationsDoesNotMatter() {
-    agreement = agreement.with(TestGenesis.attest(OTHER, pair(5)), VERIFIER).tally();
-    hear(1, 2, 3, 4, 5);
+    agreement = agreement.with(Pairs.attestation(OTHER, 5), VERIFIER).tally();
+    receive(1, 2, 3, 4, 5);
     assertThat(((Result.Short) agreement.result()).have()).isEqualTo(4);
   }
 
   @Test
   void whenGovernorsDisagreeBothAnswersAndWhoGaveThemAreShown() {
-    hear(1, 2, 3, 4);
+    receive(1, 2, 3, 4);
     for (int i : List.of(5, 6)) {
-      agreement = agreement.with(TestGenesis.attest(OTHER, pair(i)), VERIFIER).tally();
+      agreement = agreement.with(Pairs.attestation(OTHER, i), VERIFIER).tally();
     }
     assertThat(agreement.result()).isInstanceOf(Result.Short.class);
-    agreement = agreement.with(TestGenesis.attest(OTHER, pair(7)), VERIFIER).tally();
+    agreement = agreement.with(Pairs.attestation(OTHER, 7), VERIFIER).tally();
     Result.Disputed disputed = (Result.Disputed) agreement.result();
     assertThat(disputed.answers()).hasSize(2);
     assertThat(disputed.answers().get(0).governors())
@@ -167,23 +158,18 @@ class AttestationTallyTest {
 
   @Test
   void anotherManifestForTheSamePairIsAnotherAnswer() {
-    hear(1, 2, 3, 4);
+    receive(1, 2, 3, 4);
     Attestation lie =
-        new Attestation(
-            PAIR.id(),
-            Manifest.of(Bytes.utf8("endless")),
-            Manifest.of(PAIR.delta().canonical()),
-            v(5));
+        Records.with(Attestation.of(PAIR, v(5)), "alpha", Manifest.of(Bytes.utf8("endless")));
     agreement = agreement.with(TestGenesis.sign(lie, pair(5)), VERIFIER).tally();
     assertThat(((Result.Short) agreement.result()).have()).isEqualTo(4);
   }
 
   @Test
   void anAttestationIsValidForOneGenesisOnly() {
-    SignedAttestation real = TestGenesis.attest(PAIR, pair(1));
+    SignedAttestation real = Pairs.attestation(PAIR, 1);
     SignedAttestation moved = new SignedAttestation(Attestation.of(OTHER, v(1)), real.signature());
-    assertThat(agreement.with(moved, VERIFIER).rejection().orElseThrow().code())
-        .isEqualTo("attestation-bad-signature");
+    assertThat(code(moved)).isEqualTo("attestation-bad-signature");
   }
 
   @Test
@@ -192,9 +178,13 @@ class AttestationTallyTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  private void hear(int... governors) {
+  private String code(SignedAttestation refused) {
+    return agreement.with(refused, VERIFIER).rejection().orElseThrow().code();
+  }
+
+  private void receive(int... governors) {
     for (int i : governors) {
-      agreement = agreement.with(TestGenesis.attest(PAIR, pair(i)), VERIFIER).tally();
+      agreement = agreement.with(Pairs.attestation(PAIR, i), VERIFIER).tally();
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.genesis;
 
+import static org.alphadelta.core.Hashes.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
@@ -9,16 +10,16 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Downloads of 20 chunks from simulated peers, in ticks of virtual time. */
 class DownloadTest {
@@ -27,11 +28,7 @@ class DownloadTest {
   private static final int CHUNKS = 20;
   private static final AttestationTally.Result.Agreed AGREED =
       new AttestationTally.Result.Agreed(
-          new GenesisPairId(
-              NetworkId.TESTNET,
-              0,
-              Sha256.plain(Bytes.utf8("alpha")),
-              Sha256.plain(Bytes.utf8("delta"))),
+          new GenesisPairId(NetworkId.TESTNET, 0, hash("alpha"), hash("delta")),
           Manifest.of(ALPHA),
           Manifest.of(DELTA),
           List.of());
@@ -57,6 +54,12 @@ class DownloadTest {
   private void peer(String name, int pace) {
     ticksPerChunk.put(name, pace);
     waiting.put(name, new ArrayDeque<>());
+  }
+
+  private void silentPeers(int count) {
+    for (int i = 0; i < count; i++) {
+      peer("silent-" + i, SILENT);
+    }
   }
 
   private void send(List<ChunkRequests.Request<String, Download.Piece>> requests) {
@@ -86,12 +89,12 @@ class DownloadTest {
 
   private void serve(String peer) {
     int pace = ticksPerChunk.get(peer);
-    Deque<Download.Piece> wishes = waiting.get(peer);
-    if (pace == SILENT || wishes.isEmpty() || busy.merge(peer, 1, Integer::sum) < pace) {
+    Deque<Download.Piece> requests = waiting.get(peer);
+    if (pace == SILENT || requests.isEmpty() || busy.merge(peer, 1, Integer::sum) < pace) {
       return;
     }
     busy.put(peer, 0);
-    Download.Piece piece = wishes.remove();
+    Download.Piece piece = requests.remove();
     Bytes content = liars.contains(peer) ? Bytes.utf8("something else") : chunk(piece);
     switch (download.take(peer, new Download.Chunk(AGREED.pair().alpha(), piece, content))) {
       case Download.Taken.Kept(Hash hash) -> assertThat(kept.add(hash)).isTrue();
@@ -112,18 +115,14 @@ class DownloadTest {
 
   @Test
   void fiveHundredSilentPeersAndOneHonestOneEndInUnderTenSeconds() {
-    for (int i = 0; i < 500; i++) {
-      peer("silent-" + i, SILENT);
-    }
+    silentPeers(500);
     peer("honest", 1);
     assertThat(run() * ChunkRequests.TICK_MILLIS).isLessThan(10_000);
   }
 
   @Test
   void howeverManyAreSilentFewerAreAskedAtOnce() {
-    for (int i = 0; i < 500; i++) {
-      peer("silent-" + i, SILENT);
-    }
+    silentPeers(500);
     for (int tick = 0; tick < 20 * ChunkRequests.PATIENCE_TICKS; tick++) {
       assertThat(download.requests().tick(peers())).hasSizeLessThanOrEqualTo(128);
     }
@@ -132,9 +131,7 @@ class DownloadTest {
   @Test
   void besideAFastPeerNewOnesAreAskedForFewChunks() {
     peer("fast", 1);
-    for (int i = 0; i < 500; i++) {
-      peer("silent-" + i, SILENT);
-    }
+    silentPeers(500);
     send(download.requests().tick(peers()));
     serve("fast");
     assertThat(waiting.values().stream().mapToInt(Deque::size).sum()).isEqualTo(16);
@@ -156,35 +153,19 @@ class DownloadTest {
     }
   }
 
-  @Test
-  void aSilentPeerCostsOneTimeOutInAllAndNotOnePerChunk() {
-    peer("silent", SILENT);
-    peer("honest", 1);
-    assertThat(run()).isLessThan(CHUNKS + 2 * ChunkRequests.PATIENCE_TICKS);
-    assertThat(asked.get("silent")).isEqualTo(1);
-  }
-
-  @Test
-  void aSlowPeerIsLeftAsideWhileAFastOneIsThere() {
-    peer("slow", 60);
+  /** A pace of -1 is a silent peer. */
+  @ParameterizedTest(name = "{0} ticks per chunk")
+  @CsvSource({"-1, 2, 1", "60, 2, 1", "9, 1, 2"})
+  void aSlowPeerIsHardlyUsedBesideAFastOne(int pace, int mostTimeouts, int mostRequests) {
+    peer("slow", pace);
     peer("fast", 1);
-    assertThat(run()).isLessThan(CHUNKS + 2 * ChunkRequests.PATIENCE_TICKS);
-    assertThat(asked.get("slow")).isEqualTo(1);
-  }
-
-  @Test
-  void aPeerThatDeliversNineTimesSlowerIsNotWaitedFor() {
-    peer("slow", 9);
-    peer("fast", 1);
-    assertThat(run()).isLessThan(CHUNKS + ChunkRequests.PATIENCE_TICKS);
-    assertThat(asked.get("slow")).isLessThanOrEqualTo(2);
+    assertThat(run()).isLessThan(CHUNKS + mostTimeouts * ChunkRequests.PATIENCE_TICKS);
+    assertThat(asked.get("slow")).isBetween(1, mostRequests);
   }
 
   @Test
   void peersThatAttestThePairAreAskedFirst() {
-    for (int i = 0; i < 500; i++) {
-      peer("other-" + i, SILENT);
-    }
+    silentPeers(500);
     peer("honest", 1);
     download = new Download<>(AGREED, "honest"::equals, hash -> false);
     assertThat(download.requests().tick(peers()).getFirst().peer()).isEqualTo("honest");
@@ -194,7 +175,7 @@ class DownloadTest {
   void aChunkOfAnotherPairIsNotHeldAgainstItsPeer() {
     peer("honest", 1);
     Download.Piece piece = download.requests().tick(peers()).getFirst().piece();
-    Hash other = Sha256.plain(Bytes.utf8("other"));
+    Hash other = hash("other");
     assertThat(download.take("honest", new Download.Chunk(other, piece, Bytes.utf8("other"))))
         .isEqualTo(new Download.Taken.Ignored());
   }
@@ -276,6 +257,6 @@ class DownloadTest {
         .isEqualTo(new Download.Taken.Ignored());
     assertThat(download.take("late", chunk)).isInstanceOf(Download.Taken.Kept.class);
     assertThat(download.take("late", chunk)).isEqualTo(new Download.Taken.Ignored());
-    assertThat(Optional.of(download.requests().missing())).contains(CHUNKS - 1);
+    assertThat(download.requests().missing()).isEqualTo(CHUNKS - 1);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
@@ -18,15 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class FollowRuleTest {
   private static final Committee NEXT = Actors.committee(List.of(1, 2, 3, 5), List.of());
-  private static final GenesisPair SOURCE =
-      TestGenesis.pair(NetworkId.TESTNET, 0, Actors.committee(4, 0), Optional.empty());
+  private static final GenesisPair SOURCE = TestGenesis.testnet(0, Actors.committee(4, 0));
   private static final TestGenesis.Upgrade FIRST =
       TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, NEXT, List.of(1, 2, 3));
   private static final TestGenesis.Upgrade SECOND =
       TestGenesis.upgrade(FIRST.target(), NetworkId.MAINNET, 0, NEXT, List.of(1, 2, 3, 5));
   private static final Succession.Line LINE =
-      new Succession.Line(
-          TestGenesis.pins(SOURCE), List.of(FIRST.certificate(), SECOND.certificate()));
+      new Succession.Line(Pairs.pins(SOURCE), List.of(FIRST.certificate(), SECOND.certificate()));
 
   /**
    * Validator 0 means a node without a validator key. {@code signedIn} is the testnet generation in
@@ -65,8 +64,7 @@ class FollowRuleTest {
     TestGenesis.Upgrade later =
         TestGenesis.upgrade(out.target(), NetworkId.TESTNET, 2, NEXT, List.of(1, 2, 3, 5));
     Succession.Line line =
-        new Succession.Line(
-            TestGenesis.pins(SOURCE), List.of(out.certificate(), later.certificate()));
+        new Succession.Line(Pairs.pins(SOURCE), List.of(out.certificate(), later.certificate()));
     FollowRule rule = new FollowRule(true, Optional.of(Actors.pair(4).publicKey()), any -> true);
 
     assertThat(rule.joined(line, pair -> pair.generation() == 0))

@@ -5,18 +5,16 @@ import static org.alphadelta.governance.Actors.pair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.GenesisCommand.Decision;
 import org.junit.jupiter.api.Test;
 
 class GenesisStateTest {
-  private static final GenesisPair PAIR =
-      TestGenesis.pair(NetworkId.TESTNET, 0, committee(4, 1), Optional.empty());
-  private static final GenesisPair OTHER =
-      TestGenesis.pair(NetworkId.TESTNET, 0, committee(4, 2), Optional.empty());
-  private static final Pins PINS = TestGenesis.pins(PAIR);
+  private static final GenesisPair PAIR = TestGenesis.SOURCE;
+  private static final GenesisPair OTHER = TestGenesis.testnet(0, committee(4, 2));
+  private static final Pins PINS = Pairs.pins(PAIR);
 
   private GenesisState state = GenesisState.EMPTY;
 
@@ -40,7 +38,7 @@ class GenesisStateTest {
 
   @Test
   void anImportThatContradictsThePinsIsRefused() {
-    GenesisPair five = TestGenesis.pair(NetworkId.TESTNET, 0, committee(5, 0), Optional.empty());
+    GenesisPair five = TestGenesis.testnet(0, committee(5, 0));
     assertThat(code(state.decide(new GenesisCommand.Import(five, PINS))))
         .isEqualTo("genesis-governors-differ");
   }
@@ -58,10 +56,10 @@ class GenesisStateTest {
 
   @Test
   void aGovernorAttestsOnceAGeneration() {
-    SignedAttestation attestation = TestGenesis.attest(PAIR, pair(1));
+    SignedAttestation attestation = Pairs.attestation(PAIR, 1);
     assertThat(take(state.decide(new GenesisCommand.Attest(attestation)))).hasSize(1);
     assertThat(take(state.decide(new GenesisCommand.Attest(attestation)))).isEmpty();
-    assertThat(code(state.decide(new GenesisCommand.Attest(TestGenesis.attest(OTHER, pair(1))))))
+    assertThat(code(state.decide(new GenesisCommand.Attest(Pairs.attestation(OTHER, 1)))))
         .isEqualTo("attestation-conflicting");
     assertThat(state.attested(NetworkId.TESTNET, 0)).contains(attestation);
   }
@@ -73,8 +71,8 @@ class GenesisStateTest {
         .containsExactly(new GenesisEvent.AttestedTwice(found));
     assertThat(accuse(found)).isEmpty();
     assertThat(accuse(twice(1, OTHER, PAIR), twice(2, PAIR, OTHER))).hasSize(1);
-    GenesisPair next = TestGenesis.pair(NetworkId.TESTNET, 1, committee(4, 1), Optional.empty());
-    GenesisPair rival = TestGenesis.pair(NetworkId.TESTNET, 1, committee(4, 2), Optional.empty());
+    GenesisPair next = TestGenesis.testnet(1, committee(4, 1));
+    GenesisPair rival = TestGenesis.testnet(1, committee(4, 2));
     assertThat(accuse(twice(1, next, rival))).hasSize(1);
     assertThat(state.contradictions().all()).hasSize(3);
   }
@@ -83,7 +81,7 @@ class GenesisStateTest {
   void contradictionsAreBounded() {
     DoubleAttestation[] many = new DoubleAttestation[DoubleAttestations.MAX + 4];
     for (int i = 0; i < many.length; i++) {
-      GenesisPair of = TestGenesis.pair(NetworkId.TESTNET, i, committee(4, 1), Optional.empty());
+      GenesisPair of = TestGenesis.testnet(i, committee(4, 1));
       many[i] = twice(1, of, of);
     }
     assertThat(accuse(many)).hasSize(DoubleAttestations.MAX);
@@ -92,14 +90,14 @@ class GenesisStateTest {
 
   @Test
   void evidenceNeedsOneGovernorOneGenerationAndValidSignatures() {
-    GenesisPair next = TestGenesis.pair(NetworkId.TESTNET, 1, committee(4, 1), Optional.empty());
-    SignedAttestation one = TestGenesis.attest(PAIR, pair(1));
-    SignedAttestation other = TestGenesis.attest(OTHER, pair(1));
+    GenesisPair next = TestGenesis.testnet(1, committee(4, 1));
+    SignedAttestation one = Pairs.attestation(PAIR, 1);
+    SignedAttestation other = Pairs.attestation(OTHER, 1);
     assertThat(proven(one, other)).isTrue();
     assertThat(proven(other, one)).isTrue();
     assertThat(proven(one, one)).isFalse();
-    assertThat(proven(one, TestGenesis.attest(OTHER, pair(2)))).isFalse();
-    assertThat(proven(one, TestGenesis.attest(next, pair(1)))).isFalse();
+    assertThat(proven(one, Pairs.attestation(OTHER, 2))).isFalse();
+    assertThat(proven(one, Pairs.attestation(next, 1))).isFalse();
     assertThat(proven(one, new SignedAttestation(other.attestation(), one.signature()))).isFalse();
     assertThat(proven(new SignedAttestation(one.attestation(), other.signature()), other))
         .isFalse();
@@ -111,7 +109,7 @@ class GenesisStateTest {
 
   private static DoubleAttestation twice(int governor, GenesisPair one, GenesisPair other) {
     return new DoubleAttestation(
-        TestGenesis.attest(one, pair(governor)), TestGenesis.attest(other, pair(governor)));
+        Pairs.attestation(one, governor), Pairs.attestation(other, governor));
   }
 
   private List<GenesisEvent> accuse(DoubleAttestation... found) {
@@ -128,7 +126,7 @@ class GenesisStateTest {
   }
 
   private static AttestationTally.Result.Agreed agreed(GenesisPair pair) {
-    AttestationTally agreement = AttestationTally.of(TestGenesis.pins(pair));
+    AttestationTally agreement = AttestationTally.of(Pairs.pins(pair));
     for (SignedAttestation one : TestGenesis.attestations(pair)) {
       agreement = agreement.with(one, Ed25519.verifier()).tally();
     }

@@ -8,44 +8,32 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
 
 class SuccessionTest {
   private static final SignatureVerifier VERIFIER = Ed25519.verifier();
   private static final Committee C = committee(4, 1);
-  private static final GenesisPair G0 = TestGenesis.pair(NetworkId.TESTNET, 0, C, Optional.empty());
-  private static final TestGenesis.Upgrade FIRST =
-      TestGenesis.upgrade(
-          G0,
-          NetworkId.TESTNET,
-          1,
-          committee(List.of(1, 2, 3, 5), List.of(6)),
-          List.of(1, 2, 3, 5));
+  private static final Committee FOUR = committee(List.of(1, 2, 3, 5), List.of());
+  private static final GenesisPair G0 = TestGenesis.SOURCE;
+  private static final TestGenesis.Upgrade FIRST = TestGenesis.UPGRADE;
   private static final TestGenesis.Upgrade SECOND =
-      TestGenesis.upgrade(
-          FIRST.target(),
-          NetworkId.TESTNET,
-          2,
-          committee(List.of(1, 2, 3, 5), List.of()),
-          List.of(1, 2, 3, 5));
+      TestGenesis.upgrade(FIRST.target(), NetworkId.TESTNET, 2, FOUR, List.of(1, 2, 3, 5));
   private static final TestGenesis.Upgrade THIRD =
-      TestGenesis.upgrade(
-          SECOND.target(),
-          NetworkId.MAINNET,
-          0,
-          committee(List.of(1, 2, 3, 5), List.of()),
-          List.of(1, 2, 3, 5));
-  private static final Pins PINS = TestGenesis.pins(G0);
+      TestGenesis.upgrade(SECOND.target(), NetworkId.MAINNET, 0, FOUR, List.of(1, 2, 3, 5));
+  private static final Pins PINS = Pairs.pins(G0);
 
   @Test
   void aListLeadsFromOldPinsToTheNewestGovernors() {
     Succession.Line line = line(FIRST, SECOND, THIRD);
     assertThat(line.newest()).contains(THIRD.target().id());
-    assertThat(line.pins()).isEqualTo(TestGenesis.pins(THIRD.target()));
+    assertThat(line.pins()).isEqualTo(Pairs.pins(THIRD.target()));
   }
 
   @Test
@@ -56,31 +44,28 @@ class SuccessionTest {
 
   @Test
   void aCertificateForAnotherGenesisOfTheNextGenerationDoesNotFollow() {
-    GenesisPair other =
-        TestGenesis.pair(
-            NetworkId.TESTNET,
-            1,
-            FIRST.target().committee(),
-            Optional.of(FIRST.target().delta().hash()));
+    Optional<Hash> predecessor = Optional.of(FIRST.target().delta().hash());
+    GenesisPair other = TestGenesis.pair(NetworkId.TESTNET, 1, Actors.TARGET, predecessor);
     TestGenesis.Upgrade wrong =
-        TestGenesis.upgrade(
-            other, NetworkId.TESTNET, 2, FIRST.target().committee(), List.of(1, 2, 3, 5));
-    assertThat(UpgradeCertificates.verify(wrong.certificate(), TestGenesis.pins(other), VERIFIER))
+        TestGenesis.upgrade(other, NetworkId.TESTNET, 2, Actors.TARGET, List.of(1, 2, 3, 5));
+    assertThat(UpgradeCertificates.verify(wrong.certificate(), Pairs.pins(other), VERIFIER))
         .isInstanceOf(UpgradeVerdict.Verified.class);
     assertThat(line(FIRST, wrong).certificates()).isEqualTo(certificates(FIRST));
   }
 
   private static Succession.Line line(TestGenesis.Upgrade... upgrades) {
+    return line(G0, certificates(upgrades));
+  }
+
+  private static Succession.Line line(GenesisPair pinned, List<UpgradeCertificate> certificates) {
     return (Succession.Line)
-        Succession.longest(PINS, Optional.empty(), certificates(upgrades), VERIFIER);
+        Succession.longest(Pairs.pins(pinned), Optional.empty(), certificates, VERIFIER);
   }
 
   @Test
   void findsTheLongestSeriesAmongUnorderedCertificates() {
-    List<UpgradeCertificate> heap = new ArrayList<>(certificates(THIRD, FIRST, SECOND, FIRST));
-    Succession.Line line =
-        (Succession.Line) Succession.longest(PINS, Optional.empty(), heap, VERIFIER);
-    assertThat(line.certificates()).isEqualTo(certificates(FIRST, SECOND, THIRD));
+    assertThat(line(THIRD, FIRST, SECOND, FIRST).certificates())
+        .isEqualTo(certificates(FIRST, SECOND, THIRD));
     Succession.Line two =
         (Succession.Line)
             Succession.longest(PINS, Optional.of(G0.id()), certificates(SECOND, FIRST), VERIFIER);
@@ -94,13 +79,7 @@ class SuccessionTest {
         TestGenesis.upgrade(devnet, NetworkId.TESTNET, 0, C, List.of(1, 2, 3, 4));
     TestGenesis.Upgrade mainnet =
         TestGenesis.upgrade(testnet.target(), NetworkId.MAINNET, 0, C, List.of(1, 2, 3, 4));
-    Succession.Line line =
-        (Succession.Line)
-            Succession.longest(
-                TestGenesis.pins(devnet),
-                Optional.empty(),
-                certificates(mainnet, testnet),
-                VERIFIER);
+    Succession.Line line = line(devnet, certificates(mainnet, testnet));
     assertThat(line.newest()).contains(mainnet.target().id());
     assertThat(line.until(testnet.target().id())).contains(line.first(1));
   }
@@ -111,7 +90,7 @@ class SuccessionTest {
   @Test
   void anEndlessSuccessionIsFollowedUpToALimit() {
     Committee one = committee(1, 0);
-    GenesisPair first = TestGenesis.pair(NetworkId.TESTNET, 0, one, Optional.empty());
+    GenesisPair first = TestGenesis.testnet(0, one);
     List<UpgradeCertificate> endless = new ArrayList<>();
     GenesisPair last = first;
     for (int generation = 1; generation <= Succession.MAX_UPGRADES + 1; generation++) {
@@ -120,17 +99,13 @@ class SuccessionTest {
       endless.add(next.certificate());
       last = next.target();
     }
-    Succession.Line line =
-        (Succession.Line)
-            Succession.longest(TestGenesis.pins(first), Optional.empty(), endless, VERIFIER);
-    assertThat(line.certificates()).isEqualTo(endless.subList(0, Succession.MAX_UPGRADES));
+    assertThat(line(first, endless).certificates())
+        .isEqualTo(endless.subList(0, Succession.MAX_UPGRADES));
   }
 
   @Test
   void withoutACertificateThePinsStay() {
-    Succession.Line line =
-        (Succession.Line)
-            Succession.longest(PINS, Optional.empty(), certificates(SECOND), VERIFIER);
+    Succession.Line line = line(SECOND);
     assertThat(line.certificates()).isEmpty();
     assertThat(line.newest()).isEmpty();
     assertThat(line.pins()).isEqualTo(PINS);

@@ -3,11 +3,12 @@ package org.alphadelta.genesis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
@@ -24,6 +25,13 @@ import org.alphadelta.ledger.TestChains;
  */
 final class TestGenesis {
   static final ChainParameters NUMBERS = new ChainParameters(400, 5, 8, 2, 100, 3, 1);
+
+  /** Generation 0 of the testnet, with four governors and one public validator. */
+  static final GenesisPair SOURCE = testnet(0, Actors.committee(4, 1));
+
+  /** An upgrade of {@link #SOURCE} that all validators but number 4 vote for. */
+  static final Upgrade UPGRADE =
+      upgrade(SOURCE, NetworkId.TESTNET, 1, Actors.TARGET, List.of(1, 2, 3, 5));
 
   private TestGenesis() {}
 
@@ -42,13 +50,9 @@ final class TestGenesis {
         predecessor);
   }
 
-  static Pins pins(GenesisPair pair) {
-    GenesisPairId id = pair.id();
-    return new Pins(id.network(), id.generation(), pair.committee().keys(Role.GOVERNOR));
-  }
-
-  static SignedAttestation attest(GenesisPair pair, KeyPair governor) {
-    return sign(Attestation.of(pair, governor.publicKey()), governor);
+  /** Returns a testnet pair without a predecessor. */
+  static GenesisPair testnet(int generation, Committee committee) {
+    return pair(NetworkId.TESTNET, generation, committee, Optional.empty());
   }
 
   static SignedAttestation sign(Attestation attestation, KeyPair signer) {
@@ -58,27 +62,12 @@ final class TestGenesis {
   /** Returns an attestation from every governor. */
   static List<SignedAttestation> attestations(GenesisPair pair) {
     return pair.committee().keys(Role.GOVERNOR).stream()
-        .map(key -> attest(pair, Actors.pair(key)))
+        .map(key -> Pairs.attestation(pair, Actors.pair(key)))
         .toList();
   }
 
   static ProposalTerms terms(GenesisPair source, GenesisPair target, long activation) {
-    return new ProposalTerms(
-        source.id().network(),
-        target.id().network(),
-        target.id().generation(),
-        activation,
-        target.alpha().hash(),
-        target.alpha().parameters().cid(),
-        target.delta().hash(),
-        target.delta().parameters().cid(),
-        target.alpha().header().deltaMinAlphaBlocks(),
-        1,
-        0,
-        false,
-        target.alpha().header(),
-        target.delta().header(),
-        target.committee());
+    return Records.with(Pairs.terms(source, target, activation), "readinessRequired", false);
   }
 
   /**

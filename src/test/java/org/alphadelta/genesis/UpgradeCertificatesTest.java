@@ -1,5 +1,10 @@
 package org.alphadelta.genesis;
 
+import static org.alphadelta.Records.with;
+import static org.alphadelta.core.Hashes.OTHER;
+import static org.alphadelta.core.Hashes.hash;
+import static org.alphadelta.genesis.TestGenesis.SOURCE;
+import static org.alphadelta.genesis.TestGenesis.UPGRADE;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.pair;
 import static org.alphadelta.governance.Actors.v;
@@ -12,10 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
@@ -23,14 +27,11 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
@@ -46,7 +47,6 @@ import org.alphadelta.governance.BallotCount;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.ledger.Headers;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
@@ -54,33 +54,29 @@ import org.alphadelta.ledger.Transaction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class UpgradeCertificatesTest {
   private static final SignatureVerifier VERIFIER = Ed25519.verifier();
-  private static final Hash OTHER = Sha256.plain(Bytes.utf8("other"));
-  private static final GenesisPair SOURCE =
-      TestGenesis.pair(NetworkId.TESTNET, 0, committee(4, 1), Optional.empty());
-  private static final Committee N = committee(List.of(1, 2, 3, 5), List.of(6));
-  private static final TestGenesis.Upgrade UPGRADE =
-      TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, N, List.of(1, 2, 3, 5));
-  private static final Pins PINS = TestGenesis.pins(SOURCE);
+  private static final UpgradeCertificate GOOD = UPGRADE.certificate();
+  private static final Pins PINS = Pairs.pins(SOURCE);
 
   @Test
   void anApprovedUpgradeIsVerifiedFromThePinnedGovernorsAlone() {
-    UpgradeVerdict verdict = UpgradeCertificates.verify(UPGRADE.certificate(), PINS, VERIFIER);
+    UpgradeVerdict verdict = UpgradeCertificates.verify(GOOD, PINS, VERIFIER);
     UpgradeVerdict.Verified verified = (UpgradeVerdict.Verified) verdict;
     assertThat(verified.source()).isEqualTo(SOURCE.id());
     assertThat(verified.successor()).isEqualTo(UPGRADE.target().id());
-    assertThat(verified.pins()).isEqualTo(TestGenesis.pins(UPGRADE.target()));
-    assertThat(UPGRADE.certificate().stayers()).isEqualTo(committee(List.of(4), List.of()));
+    assertThat(verified.pins()).isEqualTo(Pairs.pins(UPGRADE.target()));
+    assertThat(GOOD.stayers()).isEqualTo(committee(List.of(4), List.of()));
   }
 
   /** Changes one byte at a time, over the whole certificate. */
   @Test
   @Tag("slow")
   void everySingleByteThatIsChangedIsRefused() {
-    byte[] bytes = UPGRADE.certificate().canonical().toArray();
+    byte[] bytes = GOOD.canonical().toArray();
     SignatureVerifier remembers = new VerifiedSignatures(VERIFIER);
     Random random = new Random(1);
     for (int at = 0; at < bytes.length; at++) {
@@ -99,27 +95,20 @@ class UpgradeCertificatesTest {
   void aCertificateOfAHundredGovernorsIsSmall() {
     List<KeyPair> keys =
         IntStream.range(0, 100)
-            .mapToObj(i -> KeyPair.ofSeed(Sha256.plain(Bytes.utf8("governor " + i)).bytes()))
+            .mapToObj(i -> KeyPair.ofSeed(hash("governor " + i).bytes()))
             .toList();
     Committee all =
         Committee.of(keys.stream().map(k -> new Member(k.publicKey(), Role.GOVERNOR)).toList());
-    GenesisPair source = TestGenesis.pair(NetworkId.TESTNET, 0, all, Optional.empty());
+    GenesisPair source = TestGenesis.testnet(0, all);
     GenesisPair target =
         TestGenesis.pair(NetworkId.TESTNET, 1, all, Optional.of(source.alpha().hash()));
     ProposalTerms terms = TestGenesis.terms(source, target, 500);
     PublicKey proposer = keys.getFirst().publicKey();
     ChainId chain = source.id().chain(ChainKind.ALPHA);
+    Hash id = terms.id(chain, proposer, 0);
+    BallotCount none = BallotCount.NONE;
     Proposal proposal =
-        new Proposal(
-            terms.id(chain, proposer, 0),
-            terms,
-            proposer,
-            0,
-            1,
-            26,
-            BallotCount.NONE,
-            BallotCount.NONE,
-            ProposalStatus.APPROVED);
+        new Proposal(id, terms, proposer, 0, 1, 26, none, none, ProposalStatus.APPROVED);
     Header header =
         new Header(
             chain,
@@ -131,14 +120,14 @@ class UpgradeCertificatesTest {
             all.hash(),
             Committee.EMPTY.hash(),
             proposer,
-            Optional.of(proposal.id()),
+            Optional.of(id),
             Optional.empty());
 
     UpgradeCertificate certificate =
         UpgradeCertificates.assemble(
             source.alpha().header(),
             all,
-            keys.stream().map(k -> TestGenesis.attest(source, k)).toList(),
+            keys.stream().map(k -> Pairs.attestation(source, k)).toList(),
             proposal,
             keys.stream().map(k -> yes(chain, k, proposal.id())).toList(),
             header,
@@ -146,14 +135,12 @@ class UpgradeCertificatesTest {
                 500, 0, header.hash(), keys.stream().map(k -> precommit(header, k)).toList()));
 
     assertThat(certificate.canonical().length()).isLessThan(64 * 1024);
-    assertThat(UpgradeCertificates.verify(certificate, TestGenesis.pins(source), VERIFIER))
+    assertThat(UpgradeCertificates.verify(certificate, Pairs.pins(source), VERIFIER))
         .isInstanceOf(UpgradeVerdict.Verified.class);
   }
 
   private static SignedTransaction yes(ChainId chain, KeyPair voter, Hash proposal) {
-    return SignedTransaction.sign(
-        new Transaction(chain, voter.publicKey(), 9, new Payload.CastVote(proposal, Ballot.YES)),
-        voter);
+    return TestChains.sign(chain, voter, 9, new Payload.CastVote(proposal, Ballot.YES));
   }
 
   private static VoteSignature precommit(Header header, KeyPair key) {
@@ -165,11 +152,9 @@ class UpgradeCertificatesTest {
 
   @Test
   void itHasNoMoreAttestationsThanItNeeds() {
-    Fields fields = new Fields(UPGRADE.certificate());
-    assertThat(fields.attestations).hasSize(3);
-    assertThat(verdict(fields.build())).isInstanceOf(UpgradeVerdict.Verified.class);
-    fields.attestations.remove(2);
-    assertThat(refusal(fields.build())).startsWith("equal attestations 2");
+    assertThat(GOOD.attestations()).hasSize(3);
+    assertThat(refusal(with(GOOD, "attestations", GOOD.attestations().subList(0, 2))))
+        .startsWith("equal attestations 2");
   }
 
   @Test
@@ -180,173 +165,125 @@ class UpgradeCertificatesTest {
     assertThat(verdict(all.certificate())).isInstanceOf(UpgradeVerdict.Verified.class);
   }
 
-  record Tampering(String what, String found, Consumer<Fields> change) {
-    @Override
-    public String toString() {
-      return what;
-    }
-  }
-
-  static Stream<Tampering> tamperings() {
+  /** Returns altered certificates, each with the start of the reason for its rejection. */
+  static Stream<Arguments> tamperings() {
+    List<SignedAttestation> all = TestGenesis.attestations(SOURCE);
+    Attestation first = all.getFirst().attestation();
+    SignedAttestation otherPair =
+        TestGenesis.sign(
+            with(first, "pair", with(first.pair(), "delta", OTHER)), pair(first.governor()));
+    List<SignedAttestation> three = GOOD.attestations();
+    List<SignedTransaction> yes = GOOD.yesVotes();
+    Transaction cast = yes.getFirst().transaction();
+    SignedTransaction no =
+        TestChains.sign(
+            cast.chain(),
+            pair(cast.sender()),
+            cast.sequence(),
+            new Payload.CastVote(GOOD.proposal(), Ballot.NO));
+    ProposalTerms later = with(GOOD.terms(), "activationHeight", 31L);
+    List<VoteSignature> precommits = GOOD.commit().signatures();
+    String badAttestation = "invalid attestation in the upgrade certificate: attestation-";
+    String badCommit = "invalid commit certificate in the upgrade certificate: certificate-";
     return Stream.of(
-        new Tampering(
-            "source state",
-            "attested alpha genesis",
-            f -> f.source = Records.with(f.source, "stateRoot", OTHER)),
-        new Tampering("source is delta", "source kind", f -> f.source = SOURCE.delta().header()),
-        new Tampering(
-            "role",
-            "source committee",
-            f -> f.committee = committee(List.of(1, 2, 3), List.of(4, 5))),
-        new Tampering("member", "source committee", f -> f.committee = committee(4, 2)),
-        new Tampering("no attestation", "equal attestations 0", f -> f.attestations.clear()),
-        new Tampering(
-            "attestation signature",
-            "invalid attestation in the upgrade certificate: attestation-bad-signature",
-            f ->
-                f.attestations.set(
-                    2,
-                    new SignedAttestation(
-                        f.attestations.get(2).attestation(),
-                        flip(f.attestations.get(2).signature())))),
-        new Tampering(
-            "attestation of a stranger",
-            "invalid attestation in the upgrade certificate: attestation-not-a-governor",
-            f -> {
-              f.attestations.clear();
-              f.attestations.add(TestGenesis.attest(SOURCE, pair(9)));
-            }),
-        new Tampering(
-            "attestation of another pair",
-            "attestations of another pair 1",
-            f -> {
-              f.attestations.clear();
-              f.attestations.addAll(TestGenesis.attestations(SOURCE));
-              f.attestations.replaceAll(a -> otherDeltaIfFirst(f, a));
-            }),
-        new Tampering("proposal id", "proposal", f -> f.proposal = OTHER),
-        new Tampering("proposer", "proposal", f -> f.proposer = v(2)),
-        new Tampering("sequence", "proposal", f -> f.sequence++),
-        new Tampering("terms", "proposal", f -> f.terms = otherHeight(f.terms)),
-        new Tampering(
-            "terms and id",
-            "yes vote",
-            f -> {
-              f.terms = otherHeight(f.terms);
-              f.proposal = f.terms.id(f.source.chain(), f.proposer, f.sequence);
-            }),
-        new Tampering(
-            "stranger's proposal",
-            "proposer in the committee",
-            f -> {
-              f.proposer = v(9);
-              f.proposal = f.terms.id(f.source.chain(), f.proposer, f.sequence);
-            }),
-        new Tampering("a vote less", "stayers", f -> f.yes.remove(0)),
-        new Tampering(
-            "vote signature",
-            "signature of yes voter",
-            f ->
-                f.yes.set(
-                    1,
-                    new SignedTransaction(
-                        f.yes.get(1).transaction(), flip(f.yes.get(1).signature())))),
-        new Tampering("a No", "yes vote", f -> f.yes.set(0, recast(f, Ballot.NO))),
-        new Tampering(
-            "a stayer's Yes",
-            "stayers",
-            f -> {
-              f.yes.add(vote(f, 4));
-              f.yes.sort(Comparator.comparing(t -> t.transaction().sender()));
-            }),
-        new Tampering(
-            "a stranger's Yes",
-            "yes voter",
-            f -> {
-              f.yes.add(vote(f, 9));
-              f.yes.sort(Comparator.comparing(t -> t.transaction().sender()));
-            }),
-        new Tampering("nobody stays", "stayers", f -> f.stayers = Committee.EMPTY),
-        new Tampering(
-            "a leaver stays", "stayers", f -> f.stayers = committee(List.of(1, 4), List.of())),
-        new Tampering("height", "activation height", f -> f.header(h -> h.height = 31)),
-        new Tampering("upgrade", "upgrade", f -> f.header(h -> h.upgrade = Optional.empty())),
-        new Tampering(
-            "other upgrade", "upgrade", f -> f.header(h -> h.upgrade = Optional.of(OTHER))),
-        new Tampering("committee", "activation committee", f -> f.header(h -> h.committee = OTHER)),
-        new Tampering("next", "next committee", f -> f.header(h -> h.nextCommittee = OTHER)),
-        new Tampering("proposer", "activation proposer", f -> f.header(h -> h.proposer = v(9))),
-        new Tampering("time", "committed block", f -> f.header(h -> h.timeMillis++)),
-        new Tampering("root", "committed block", f -> f.header(h -> h.stateRoot = OTHER)),
-        new Tampering(
-            "transactions", "committed block", f -> f.header(h -> h.transactionRoot = OTHER)),
-        new Tampering("previous", "committed block", f -> f.header(h -> h.previous = OTHER)),
-        new Tampering(
-            "commit signature",
-            "invalid commit certificate in the upgrade certificate: certificate-bad-signature",
-            f -> f.commit(30, 0, f.commit.value(), flipped(f.commit.signatures()))),
-        new Tampering(
-            "commit round",
-            "invalid commit certificate in the upgrade certificate: certificate-bad-signature",
-            f -> f.commit(30, 1, f.commit.value(), f.commit.signatures())),
-        new Tampering(
-            "commit height",
-            "commit height",
-            f -> f.commit(29, 0, f.commit.value(), f.commit.signatures())),
-        new Tampering(
-            "commit value", "committed block", f -> f.commit(30, 0, OTHER, f.commit.signatures())),
-        new Tampering(
-            "too few commits",
-            "invalid commit certificate in the upgrade certificate: certificate-too-little-weight",
-            f -> f.commit(30, 0, f.commit.value(), f.commit.signatures().subList(0, 3))));
+        part("attested alpha genesis", "source", with(GOOD.source(), "stateRoot", OTHER)),
+        part("source kind", "source", SOURCE.delta().header()),
+        part("source committee", "committee", committee(List.of(1, 2, 3), List.of(4, 5))),
+        part("source committee", "committee", committee(4, 2)),
+        part("equal attestations 0", "attestations", List.of()),
+        part(
+            badAttestation + "bad-signature",
+            "attestations",
+            forged(three, 2, three.get(2).signature())),
+        part(
+            badAttestation + "not-a-governor",
+            "attestations",
+            List.of(Pairs.attestation(SOURCE, 9))),
+        part("attestations of another pair 1", "attestations", replaced(all, 0, otherPair)),
+        part("proposal", "proposal", OTHER),
+        part("proposal", "proposer", v(2)),
+        part("proposal", "sequence", GOOD.sequence() + 1),
+        part("proposal", "terms", later),
+        Arguments.of("yes vote", proposed(GOOD, later, GOOD.proposer())),
+        Arguments.of("proposer in the committee", proposed(GOOD, GOOD.terms(), v(9))),
+        part("stayers", "yesVotes", yes.subList(1, 4)),
+        part("signature of yes voter", "yesVotes", forged(yes, 1, yes.get(1).signature())),
+        part("yes vote", "yesVotes", replaced(yes, 0, no)),
+        Arguments.of("stayers", votedBy(GOOD, List.of(1, 2, 3, 4, 5))),
+        Arguments.of("yes voter", votedBy(GOOD, List.of(1, 2, 3, 5, 9))),
+        part("stayers", "stayers", Committee.EMPTY),
+        part("stayers", "stayers", committee(List.of(1, 4), List.of())),
+        header("activation height", "height", 31L),
+        header("upgrade", "upgrade", Optional.empty()),
+        header("upgrade", "upgrade", Optional.of(OTHER)),
+        header("activation committee", "committee", OTHER),
+        header("next committee", "nextCommittee", OTHER),
+        header("activation proposer", "proposer", v(9)),
+        header("committed block", "timeMillis", GOOD.activation().timeMillis() + 1),
+        header("committed block", "stateRoot", OTHER),
+        header("committed block", "transactionRoot", OTHER),
+        header("committed block", "previous", OTHER),
+        commit(
+            badCommit + "bad-signature",
+            "signatures",
+            forged(precommits, 1, precommits.get(1).signature())),
+        commit(badCommit + "bad-signature", "round", 1),
+        commit("commit height", "height", 29L),
+        commit("committed block", "value", OTHER),
+        commit(badCommit + "too-little-weight", "signatures", precommits.subList(0, 3)));
   }
 
-  @ParameterizedTest
+  private static Arguments part(String found, String component, Object value) {
+    return Arguments.of(found, with(GOOD, component, value));
+  }
+
+  private static Arguments header(String found, String field, Object value) {
+    return part(found, "activation", with(GOOD.activation(), field, value));
+  }
+
+  private static Arguments commit(String found, String field, Object value) {
+    return part(found, "commit", with(GOOD.commit(), field, value));
+  }
+
+  @ParameterizedTest(name = "{index}: {0}")
   @MethodSource("tamperings")
-  void anAlteredPartIsRefused(Tampering tampering) {
-    Fields fields = new Fields(UPGRADE.certificate());
-    tampering.change().accept(fields);
-    assertThat(refusal(fields.build())).startsWith(tampering.found());
-  }
-
-  static Stream<Tampering> disorders() {
-    return Stream.of(
-        new Tampering(
-            "attestation twice", "governor", f -> f.attestations.add(1, f.attestations.get(0))),
-        new Tampering(
-            "attestation order", "governor", f -> f.attestations.add(0, f.attestations.remove(2))),
-        new Tampering("vote twice", "Yes voter", f -> f.yes.add(0, f.yes.get(0))),
-        new Tampering("vote order", "Yes voter", f -> f.yes.add(0, f.yes.remove(3))));
+  void anAlteredPartIsRefused(String found, UpgradeCertificate altered) {
+    assertThat(refusal(altered)).startsWith(found);
   }
 
   /** Signers are sorted and unique, so that one set of signers has only one encoding. */
-  @ParameterizedTest
-  @MethodSource("disorders")
-  void signersInAnotherOrderOrTwiceMakeNoCertificate(Tampering disorder) {
-    Fields fields = new Fields(UPGRADE.certificate());
-    assertThat(UpgradeCertificate.CODEC.decode(fields.bytes()).orThrow())
-        .isEqualTo(UPGRADE.certificate());
-    disorder.change().accept(fields);
-    assertThatIllegalArgumentException()
-        .isThrownBy(fields::build)
-        .withMessageContaining("names each " + disorder.found() + " once");
-    assertThat(UpgradeCertificate.CODEC.decode(fields.bytes()))
-        .isInstanceOf(Decoded.Malformed.class);
+  @Test
+  void signersInAnotherOrderOrTwiceMakeNoCertificate() {
+    List<SignedAttestation> attestations = GOOD.attestations();
+    List<SignedTransaction> yes = GOOD.yesVotes();
+    assertThat(decode(attestations, yes).orThrow()).isEqualTo(GOOD);
+    for (var wrong :
+        List.of(attestations.reversed(), replaced(attestations, 1, attestations.get(0)))) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> with(GOOD, "attestations", wrong))
+          .withMessageContaining("names each governor once");
+      assertThat(decode(wrong, yes)).isInstanceOf(Decoded.Malformed.class);
+    }
+    for (var wrong : List.of(yes.reversed(), replaced(yes, 1, yes.get(0)))) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> with(GOOD, "yesVotes", wrong))
+          .withMessageContaining("names each Yes voter once");
+      assertThat(decode(attestations, wrong)).isInstanceOf(Decoded.Malformed.class);
+    }
   }
 
   @Test
   void assemblyPutsSignersInOrder() {
-    UpgradeCertificate good = UPGRADE.certificate();
     UpgradeCertificate again =
         UpgradeCertificates.assemble(
-            good.source(),
-            good.committee(),
-            good.attestations().reversed(),
-            UPGRADE.chains().alpha.state().governance().proposal(good.proposal()).orElseThrow(),
-            good.yesVotes().reversed(),
-            good.activation(),
-            good.commit());
-    assertThat(again).isEqualTo(good);
+            GOOD.source(),
+            GOOD.committee(),
+            GOOD.attestations().reversed(),
+            UPGRADE.chains().alpha.state().governance().proposal(GOOD.proposal()).orElseThrow(),
+            GOOD.yesVotes().reversed(),
+            GOOD.activation(),
+            GOOD.commit());
+    assertThat(again).isEqualTo(GOOD);
   }
 
   @Test
@@ -355,80 +292,46 @@ class UpgradeCertificatesTest {
     Pins later = new Pins(NetworkId.TESTNET, 1, PINS.governors());
     Pins devnet = new Pins(NetworkId.DEVNET, 0, PINS.governors());
     for (Pins pins : List.of(others, later, devnet)) {
-      assertThat(UpgradeCertificates.verify(UPGRADE.certificate(), pins, VERIFIER))
+      assertThat(UpgradeCertificates.verify(GOOD, pins, VERIFIER))
           .isInstanceOf(UpgradeVerdict.Refused.class);
     }
   }
 
   @Test
   void aSourceThatIsKnownToBeAnotherPairIsRefused() {
-    assertThat(
-            UpgradeCertificates.verify(
-                UPGRADE.certificate(), PINS, Optional.of(SOURCE.id()), VERIFIER))
+    assertThat(UpgradeCertificates.verify(GOOD, PINS, Optional.of(SOURCE.id()), VERIFIER))
         .isInstanceOf(UpgradeVerdict.Verified.class);
-    assertThat(
-            UpgradeCertificates.verify(
-                UPGRADE.certificate(), PINS, Optional.of(UPGRADE.target().id()), VERIFIER))
+    assertThat(UpgradeCertificates.verify(GOOD, PINS, Optional.of(UPGRADE.target().id()), VERIFIER))
         .isInstanceOf(UpgradeVerdict.Refused.class);
   }
 
   /** The public validators forge a certificate with every signature that they can create. */
   @Test
   void publicValidatorsAloneNeverMakeACertificate() {
-    Committee c =
-        committee(List.of(1, 2, 3, 4), List.of(5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16));
-    GenesisPair source = bigPair(c);
-    List<Integer> publics = List.of(5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16);
-    GenesisPair target =
-        TestGenesis.pair(
-            NetworkId.TESTNET,
-            1,
-            committee(publics, List.of()),
-            Optional.of(source.alpha().hash()));
-    ProposalTerms terms = TestGenesis.terms(source, target, 30);
-    Fields f = new Fields(UPGRADE.certificate());
-    f.source = source.alpha().header();
-    f.committee = c;
-    f.terms = terms;
-    f.proposer = v(5);
-    f.proposal = terms.id(f.source.chain(), v(5), 0);
-    f.attestations =
-        new ArrayList<>(publics.stream().map(i -> TestGenesis.attest(source, pair(i))).toList());
-    f.attestations.sort(Comparator.comparing(a -> a.attestation().governor()));
-    assertThat(UpgradeCertificates.verify(f.build(), TestGenesis.pins(source), VERIFIER))
-        .isInstanceOf(UpgradeVerdict.Refused.class);
-    f.attestations = new ArrayList<>(TestGenesis.attestations(source));
-    f.yes = new ArrayList<>(publics.stream().map(i -> vote(f, i)).toList());
-    f.yes.sort(Comparator.comparing(t -> t.transaction().sender()));
-    f.stayers = committee(4, 0);
-    assertThat(
-            ((UpgradeVerdict.Refused)
-                    UpgradeCertificates.verify(f.build(), TestGenesis.pins(source), VERIFIER))
-                .rejection()
-                .found())
-        .contains("can-never-pass");
-    GenesisPair polite =
-        TestGenesis.pair(
-            NetworkId.TESTNET,
-            1,
-            committee(List.of(1, 5, 6, 7), List.of(8, 9, 10, 11, 12, 13, 14, 15, 16)),
-            Optional.of(source.alpha().hash()));
-    f.terms = TestGenesis.terms(source, polite, 30);
-    f.proposal = f.terms.id(f.source.chain(), v(5), 0);
-    f.yes = new ArrayList<>(publics.stream().map(i -> vote(f, i)).toList());
-    f.yes.sort(Comparator.comparing(t -> t.transaction().sender()));
-    assertThat(
-            ((UpgradeVerdict.Refused)
-                    UpgradeCertificates.verify(f.build(), TestGenesis.pins(source), VERIFIER))
-                .rejection()
-                .found())
-        .isEqualTo("governors_yes 0");
+    List<Integer> publics = IntStream.rangeClosed(5, 16).boxed().toList();
+    GenesisPair source = TestGenesis.testnet(0, committee(4, 12));
+    Pins pins = Pairs.pins(source);
+    UpgradeCertificate base =
+        with(with(GOOD, "source", source.alpha().header()), "committee", source.committee());
+    UpgradeCertificate takeover =
+        proposed(base, terms(source, committee(publics, List.of())), v(5));
+    List<SignedAttestation> own = new ArrayList<>(Pairs.attestations(source, 5, 16));
+    own.sort(Comparator.comparing(a -> a.attestation().governor()));
+    assertThat(refusal(with(takeover, "attestations", own), pins)).contains("not-a-governor");
+
+    takeover = with(takeover, "attestations", TestGenesis.attestations(source));
+    takeover = with(takeover, "stayers", committee(4, 0));
+    assertThat(refusal(votedBy(takeover, publics), pins)).contains("can-never-pass");
+
+    Committee withAGovernor = committee(List.of(1, 5, 6, 7), publics.subList(3, 12));
+    takeover = proposed(takeover, terms(source, withAGovernor), v(5));
+    assertThat(refusal(votedBy(takeover, publics), pins)).isEqualTo("governors_yes 0");
   }
 
   @Test
   void anUpgradeToMainnetIsProvenToo() {
     TestGenesis.Upgrade mainnet =
-        TestGenesis.upgrade(SOURCE, NetworkId.MAINNET, 0, N, List.of(1, 2, 3, 5));
+        TestGenesis.upgrade(SOURCE, NetworkId.MAINNET, 0, Actors.TARGET, List.of(1, 2, 3, 5));
     UpgradeVerdict.Verified verified = (UpgradeVerdict.Verified) verdict(mainnet.certificate());
     assertThat(verified.pins().network()).isEqualTo(NetworkId.MAINNET);
   }
@@ -437,18 +340,18 @@ class UpgradeCertificatesTest {
   void differentBlocksForOneSourceContradictDifferentSignersDoNot() {
     TestGenesis.Upgrade other =
         TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, committee(4, 1), List.of(1, 2, 3, 5));
-    assertThat(UpgradeCertificates.contradict(UPGRADE.certificate(), other.certificate())).isTrue();
-    assertThat(
-            UpgradeCertificates.contradiction(List.of(UPGRADE.certificate(), other.certificate())))
-        .contains(new Succession.Contradiction(UPGRADE.certificate(), other.certificate()));
-    Fields more = new Fields(UPGRADE.certificate());
-    more.commit =
-        TestChains.commit(
-            SOURCE.alpha().header().chain(), 30, 0, more.commit.value(), SOURCE.committee().keys());
-    assertThat(verdict(more.build())).isInstanceOf(UpgradeVerdict.Verified.class);
-    assertThat(UpgradeCertificates.contradict(UPGRADE.certificate(), more.build())).isFalse();
-    assertThat(UpgradeCertificates.contradiction(List.of(UPGRADE.certificate(), more.build())))
-        .isEmpty();
+    assertThat(UpgradeCertificates.contradict(GOOD, other.certificate())).isTrue();
+    assertThat(UpgradeCertificates.contradiction(List.of(GOOD, other.certificate())))
+        .contains(new Succession.Contradiction(GOOD, other.certificate()));
+    List<PublicKey> all = SOURCE.committee().keys();
+    UpgradeCertificate more =
+        with(
+            GOOD,
+            "commit",
+            TestChains.commit(GOOD.source().chain(), 30, 0, GOOD.commit().value(), all));
+    assertThat(verdict(more)).isInstanceOf(UpgradeVerdict.Verified.class);
+    assertThat(UpgradeCertificates.contradict(GOOD, more)).isFalse();
+    assertThat(UpgradeCertificates.contradiction(List.of(GOOD, more))).isEmpty();
   }
 
   private static UpgradeVerdict verdict(UpgradeCertificate certificate) {
@@ -456,114 +359,59 @@ class UpgradeCertificatesTest {
   }
 
   private static String refusal(UpgradeCertificate certificate) {
-    UpgradeVerdict verdict = verdict(certificate);
-    assertThat(verdict).isInstanceOf(UpgradeVerdict.Refused.class);
+    return refusal(certificate, PINS);
+  }
+
+  private static String refusal(UpgradeCertificate certificate, Pins pins) {
+    UpgradeVerdict verdict = UpgradeCertificates.verify(certificate, pins, VERIFIER);
     return ((UpgradeVerdict.Refused) verdict).rejection().found();
   }
 
-  private static GenesisPair bigPair(Committee c) {
-    return TestGenesis.pair(NetworkId.TESTNET, 0, c, Optional.empty());
+  private static ProposalTerms terms(GenesisPair source, Committee next) {
+    Optional<Hash> predecessor = Optional.of(source.alpha().hash());
+    return TestGenesis.terms(source, TestGenesis.pair(NetworkId.TESTNET, 1, next, predecessor), 30);
   }
 
-  private static SignedTransaction vote(Fields f, int voter) {
-    return TestChains.sign(
-        f.source.chain(), pair(voter), 0, new Payload.CastVote(f.proposal, Ballot.YES));
+  /** Replaces the terms and the proposer, and computes the proposal id that matches them. */
+  private static UpgradeCertificate proposed(
+      UpgradeCertificate c, ProposalTerms terms, PublicKey proposer) {
+    Hash id = terms.id(c.source().chain(), proposer, c.sequence());
+    return with(with(with(c, "terms", terms), "proposer", proposer), "proposal", id);
   }
 
-  private static SignedTransaction recast(Fields f, Ballot ballot) {
-    Transaction t = f.yes.get(0).transaction();
-    return TestChains.sign(
-        t.chain(), Actors.pair(t.sender()), t.sequence(), new Payload.CastVote(f.proposal, ballot));
+  /** Replaces the Yes votes with correctly signed votes of these validators. */
+  private static UpgradeCertificate votedBy(UpgradeCertificate c, List<Integer> voters) {
+    List<SignedTransaction> votes =
+        voters.stream()
+            .map(i -> yes(c.source().chain(), pair(i), c.proposal()))
+            .sorted(Comparator.comparing(t -> t.transaction().sender()))
+            .toList();
+    return with(c, "yesVotes", votes);
   }
 
-  private static SignedAttestation otherDeltaIfFirst(Fields f, SignedAttestation a) {
-    if (!a.equals(f.attestations.get(0))) {
-      return a;
-    }
-    Attestation w = a.attestation();
-    Attestation other =
-        new Attestation(
-            new GenesisPairId(w.pair().network(), w.pair().generation(), w.pair().alpha(), OTHER),
-            w.alpha(),
-            w.delta(),
-            w.governor());
-    return TestGenesis.sign(other, Actors.pair(w.governor()));
-  }
-
-  private static ProposalTerms otherHeight(ProposalTerms t) {
-    return Records.with(t, "activationHeight", t.activationHeight() + 1);
-  }
-
-  private static Signature flip(Signature signature) {
+  /** Replaces the signature of one element with a copy in which one bit is flipped. */
+  private static <R extends Record> List<R> forged(List<R> signed, int index, Signature signature) {
     byte[] bytes = signature.bytes().toArray();
     bytes[5] ^= 1;
-    return Signature.of(bytes);
+    return replaced(signed, index, with(signed.get(index), "signature", Signature.of(bytes)));
   }
 
-  private static List<VoteSignature> flipped(List<VoteSignature> signatures) {
-    List<VoteSignature> out = new ArrayList<>(signatures);
-    out.set(1, new VoteSignature(out.get(1).validator(), flip(out.get(1).signature())));
-    return out;
+  private static <T> List<T> replaced(List<T> list, int index, T element) {
+    List<T> copy = new ArrayList<>(list);
+    copy.set(index, element);
+    return copy;
   }
 
-  /** A mutable copy of a certificate's parts, so that tests can change one at a time. */
-  private static final class Fields {
-    GenesisHeader source;
-    Committee committee;
-    List<SignedAttestation> attestations;
-    Hash proposal;
-    ProposalTerms terms;
-    PublicKey proposer;
-    long sequence;
-    List<SignedTransaction> yes;
-    Committee stayers;
-    Header activation;
-    CommitCertificate commit;
-
-    Fields(UpgradeCertificate c) {
-      source = c.source();
-      committee = c.committee();
-      attestations = new ArrayList<>(c.attestations());
-      proposal = c.proposal();
-      terms = c.terms();
-      proposer = c.proposer();
-      sequence = c.sequence();
-      yes = new ArrayList<>(c.yesVotes());
-      stayers = c.stayers();
-      activation = c.activation();
-      commit = c.commit();
-    }
-
-    void header(Consumer<Headers> change) {
-      activation = Headers.edit(activation, change);
-    }
-
-    void commit(long height, int round, Hash value, List<VoteSignature> signatures) {
-      commit = CommitCertificate.of(height, round, value, signatures);
-    }
-
-    /** Encodes these parts as a certificate, even if the constructor would reject them. */
-    Bytes bytes() {
-      CanonicalWriter out = new CanonicalWriter().message(1, source).message(2, committee);
-      attestations.forEach(a -> out.message(3, a));
-      out.bytes(4, proposal.bytes()).message(5, terms).bytes(6, proposer.bytes()).uint(7, sequence);
-      yes.forEach(v -> out.message(8, v));
-      return out.message(9, stayers).message(10, activation).message(11, commit).toBytes();
-    }
-
-    UpgradeCertificate build() {
-      return new UpgradeCertificate(
-          source,
-          committee,
-          attestations,
-          proposal,
-          terms,
-          proposer,
-          sequence,
-          yes,
-          stayers,
-          activation,
-          commit);
-    }
+  /** Decodes the bytes of a certificate with these lists, which its constructor might reject. */
+  private static Decoded<UpgradeCertificate> decode(
+      List<SignedAttestation> attestations, List<SignedTransaction> yes) {
+    CanonicalWriter out =
+        new CanonicalWriter().message(1, GOOD.source()).message(2, GOOD.committee());
+    attestations.forEach(a -> out.message(3, a));
+    out.bytes(4, GOOD.proposal().bytes()).message(5, GOOD.terms());
+    out.bytes(6, GOOD.proposer().bytes()).uint(7, GOOD.sequence());
+    yes.forEach(v -> out.message(8, v));
+    out.message(9, GOOD.stayers()).message(10, GOOD.activation()).message(11, GOOD.commit());
+    return UpgradeCertificate.CODEC.decode(out.toBytes());
   }
 }

@@ -1,11 +1,11 @@
 package org.alphadelta.governance;
 
+import static org.alphadelta.core.Hashes.hash;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
@@ -15,8 +15,14 @@ import org.alphadelta.crypto.KeyPair;
 public final class Actors {
   private static final List<KeyPair> PAIRS =
       IntStream.rangeClosed(1, 24)
-          .mapToObj(i -> KeyPair.ofSeed(Sha256.plain(Bytes.utf8("test validator " + i)).bytes()))
+          .mapToObj(i -> KeyPair.ofSeed(hash("test validator " + i).bytes()))
           .toList();
+
+  /**
+   * The usual target committee for an upgrade of {@code committee(4, 1)}. It leaves out validator
+   * 4.
+   */
+  public static final Committee TARGET = committee(List.of(1, 2, 3, 5), List.of(6));
 
   private Actors() {}
 

@@ -5,6 +5,7 @@ import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -53,32 +54,24 @@ class ApprovalTest {
   void silenceIsNotYes() {
     Polls polls = new Polls(committee(7, 0));
     Hash id = polls.submit(v(1), 0, TermsBuilder.from(Polls.CHAIN, polls.committee).build());
-    for (int i = 1; i <= 4; i++) {
-      polls.vote(v(i), id, Ballot.YES);
-    }
-    assertThat(Approval.evaluate(polls.proposal(id), polls.state, polls.committee).approved())
-        .isFalse();
-    polls.vote(v(5), id, Ballot.YES);
-    assertThat(Approval.evaluate(polls.proposal(id), polls.state, polls.committee).approved())
-        .isTrue();
+    polls.yes(id, 1, 2, 3, 4);
+    assertThat(approval(polls, id).approved()).isFalse();
+    polls.yes(id, 5);
+    assertThat(approval(polls, id).approved()).isTrue();
   }
 
   @Test
   void committedIsYesAndMemberOfTheNewCommitteeAndReadyIfRequired() {
-    Committee n = committee(List.of(1, 2, 3, 5), List.of(6));
     Polls polls = new Polls(committee(4, 1));
-    Hash id = polls.submit(v(1), 0, TermsBuilder.from(Polls.CHAIN, n).readiness().build());
-    for (int i = 1; i <= 5; i++) {
-      polls.vote(v(i), id, Ballot.YES);
-    }
+    Hash id = polls.submit(v(1), 0, Polls.terms().readiness().build());
+    polls.yes(id, 1, 2, 3, 4, 5);
     polls.attest(v(1), id).attest(v(4), id);
-    Approval some = Approval.evaluate(polls.proposal(id), polls.state, polls.committee);
+    Approval some = approval(polls, id);
     assertThat(some.yes()).hasSize(5);
     assertThat(some.committed()).containsExactly(v(1));
     assertThat(some.approved()).isFalse();
     polls.attest(v(2), id).attest(v(3), id).attest(v(5), id);
-    assertThat(Approval.evaluate(polls.proposal(id), polls.state, polls.committee).approved())
-        .isTrue();
+    assertThat(approval(polls, id).approved()).isTrue();
   }
 
   @Test
@@ -86,17 +79,16 @@ class ApprovalTest {
     Polls polls = new Polls(committee(3, 0));
     Hash id =
         polls.submit(v(1), 0, TermsBuilder.from(Polls.CHAIN, polls.committee).readiness().build());
-    for (int i = 1; i <= 3; i++) {
-      polls.vote(v(i), id, Ballot.YES);
-    }
+    polls.yes(id, 1, 2, 3);
     polls.attest(v(1), id).attest(v(2), id);
     Hash expected = polls.proposal(id).terms().alphaExpectedHash();
-    GovernanceOutcome outcome =
-        Governance.attest(polls.context(), polls.state, v(3), id, expected, expected);
-    polls.state = ((GovernanceOutcome.Accepted) outcome).state();
-    Approval approval = Approval.evaluate(polls.proposal(id), polls.state, polls.committee);
-    assertThat(approval.committed()).hasSize(2);
-    assertThat(approval.approved()).isFalse();
+    assertThat(polls.tryAttest(v(3), id, expected, expected)).isEqualTo(Polls.OK);
+    assertThat(approval(polls, id).committed()).hasSize(2);
+    assertThat(approval(polls, id).approved()).isFalse();
+  }
+
+  private static Approval approval(Polls polls, Hash id) {
+    return Approval.evaluate(polls.proposal(id), polls.state, polls.committee);
   }
 
   /**
@@ -145,12 +137,8 @@ class ApprovalTest {
         && count(n, Role.GOVERNOR, committed) / newGovernors >= 0.67;
   }
 
-  private static long count(Committee of, Role role, Iterable<PublicKey> keys) {
-    long count = 0;
-    for (PublicKey key : keys) {
-      count += of.role(key).filter(r -> r == role).isPresent() ? 1 : 0;
-    }
-    return count;
+  private static long count(Committee of, Role role, Collection<PublicKey> keys) {
+    return keys.stream().filter(of.keys(role)::contains).count();
   }
 
   /**

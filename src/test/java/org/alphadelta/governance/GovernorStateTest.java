@@ -11,7 +11,6 @@ import org.alphadelta.Records;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class GovernorStateTest {
@@ -23,16 +22,9 @@ class GovernorStateTest {
 
   private final List<GovernorEvent> journal = new ArrayList<>();
   private GovernorState state = GovernorState.EMPTY;
-  private Polls polls;
-  private Hash id;
-  private ProposalTerms terms;
-
-  @BeforeEach
-  void aProposalIsOpen() {
-    polls = new Polls(C);
-    terms = TermsBuilder.from(Polls.CHAIN, committee(List.of(1, 2, 3, 5), List.of(6))).build();
-    id = polls.submit(v(1), 0, terms);
-  }
+  private final Polls polls = new Polls(C);
+  private final ProposalTerms terms = Polls.terms().build();
+  private final Hash id = polls.submit(v(1), 0, terms);
 
   @Test
   void journalsWhatTheChainRecordsOnce() {
@@ -109,9 +101,7 @@ class GovernorStateTest {
   @Test
   void aYesJournalsTheGenesisOfThisBuildWhereAnEarlierOneComputedAnother() {
     observe();
-    take(state.decide(new GovernorCommand.PinParameters(CHAIN, terms.alphaParams(), 9)));
-    take(state.decide(new GovernorCommand.PinParameters(CHAIN, terms.deltaParams(), 9)));
-    take(state.decide(new GovernorCommand.RecordRebuild(CHAIN, id, id, id)));
+    pinAndRebuild(id, id);
     onDisk = Optional.of(expected());
     take(decideVote(Ballot.YES));
     polls.vote(v(2), id, Ballot.YES);
@@ -206,12 +196,13 @@ class GovernorStateTest {
 
   private void prepare() {
     onDisk = Optional.of(expected());
+    pinAndRebuild(terms.alphaExpectedHash(), terms.deltaExpectedHash());
+  }
+
+  private void pinAndRebuild(Hash alpha, Hash delta) {
     take(state.decide(new GovernorCommand.PinParameters(CHAIN, terms.alphaParams(), 9)));
     take(state.decide(new GovernorCommand.PinParameters(CHAIN, terms.deltaParams(), 9)));
-    take(
-        state.decide(
-            new GovernorCommand.RecordRebuild(
-                CHAIN, id, terms.alphaExpectedHash(), terms.deltaExpectedHash())));
+    take(state.decide(new GovernorCommand.RecordRebuild(CHAIN, id, alpha, delta)));
   }
 
   private GovernorDecision decideVote(Ballot ballot) {

@@ -2,9 +2,9 @@ package org.alphadelta.governance;
 
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
+import static org.alphadelta.governance.Polls.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.alphadelta.core.Hash;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,8 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * activation height is 100.
  */
 class HeightsTest {
-  private static final String OK = "ok";
-
   @ParameterizedTest(name = "at {0}: {1}; vote {2}, readiness {3}, withdrawal {4}, new one {5}")
   @CsvSource({
     " 10, OPEN,     ok,                ok,                ok,                ok",
@@ -44,12 +42,9 @@ class HeightsTest {
       String withdrawal,
       String submission) {
     Polls polls = new Polls(committee(4, 1));
-    ProposalTerms terms =
-        TermsBuilder.from(Polls.CHAIN, committee(List.of(1, 2, 3, 5), List.of(6))).build();
+    ProposalTerms terms = Polls.terms().build();
     Hash id = polls.submit(v(1), 0, terms);
-    for (int yes : List.of(1, 2, 3, 5)) {
-      polls.vote(v(yes), id, Ballot.YES);
-    }
+    polls.yes(id, 1, 2, 3, 5);
     for (long next = 11; next <= height; next++) {
       polls.at(next).close();
     }
@@ -61,12 +56,5 @@ class HeightsTest {
     assertThat(code(Governance.attest(at, state, v(2), id, id, id))).isEqualTo(readiness);
     assertThat(code(Governance.withdraw(at, state, v(1), id))).isEqualTo(withdrawal);
     assertThat(code(Governance.submit(at, state, v(2), 0, terms))).isEqualTo(submission);
-  }
-
-  private static String code(GovernanceOutcome outcome) {
-    return switch (outcome) {
-      case GovernanceOutcome.Accepted accepted -> OK;
-      case GovernanceOutcome.Refused refused -> refused.rejection().code();
-    };
   }
 }

@@ -39,7 +39,7 @@ class OverlappingProposalsTest {
         boolean can =
             Tally.canStillPass(proposal, polls.state, C, Polls.PARAMETERS.freeze(), polls.height);
         assertThat(couldPass.getOrDefault(proposal.id(), true) || !can)
-            .as(when + ": hope came back")
+            .as(when + ": became possible again")
             .isTrue();
         couldPass.put(proposal.id(), can);
         assertThat(proposal.governors().total() + proposal.publics().total())
@@ -98,7 +98,7 @@ class OverlappingProposalsTest {
       TermsBuilder terms = TermsBuilder.from(Polls.CHAIN, C).activation(95 + random.nextInt(6));
       ProposalTerms wanted = random.nextBoolean() ? terms.readiness().build() : terms.build();
       PublicKey proposer = v(ids.size() + 1);
-      if (take(polls, Governance.submit(polls.context(), polls.state, proposer, 0, wanted))) {
+      if (polls.trySubmit(proposer, 0, wanted).equals(Polls.OK)) {
         ids.add(wanted.id(Polls.CHAIN, proposer, 0));
       }
     }
@@ -106,31 +106,13 @@ class OverlappingProposalsTest {
 
   private static void act(Polls polls, Hash id, PublicKey key, Random random) {
     int what = random.nextInt(150);
-    ProposalTerms terms = polls.proposal(id).terms();
     if (what < 6) {
       Ballot ballot = what < 4 ? Ballot.YES : what < 5 ? Ballot.NO : Ballot.ABSTAIN;
-      take(
-          polls, Governance.vote(polls.context(), polls.state, key, id, ballot, Polls.TRANSACTION));
+      polls.tryVote(key, id, ballot);
     } else if (what < 12) {
-      take(
-          polls,
-          Governance.attest(
-              polls.context(),
-              polls.state,
-              key,
-              id,
-              terms.alphaExpectedHash(),
-              terms.deltaExpectedHash()));
+      polls.tryAttest(key, id);
     } else if (what == 12 && random.nextInt(8) == 0) {
-      take(polls, Governance.withdraw(polls.context(), polls.state, key, id));
+      polls.tryWithdraw(key, id);
     }
-  }
-
-  private static boolean take(Polls polls, GovernanceOutcome outcome) {
-    if (outcome instanceof GovernanceOutcome.Accepted accepted) {
-      polls.state = accepted.state();
-      return true;
-    }
-    return false;
   }
 }

@@ -1,12 +1,10 @@
 package org.alphadelta.governance;
 
+import static org.alphadelta.core.Hashes.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -14,12 +12,13 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * A fixture for the governance state of one Alpha chain. Each operation either must be accepted or
- * returns its rejection.
+ * A fixture for the governance state of one Alpha chain. A {@code try} method applies a transaction
+ * if it is accepted, and returns {@link #OK} or the rejection code. The other methods fail on a
+ * rejection.
  */
 final class Polls {
   static final ChainId CHAIN =
-      new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.utf8("alpha genesis")));
+      new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, hash("alpha genesis"));
 
   /**
    * Voting 25, notice 16, freeze 5, horizon 1000, pause 10. A proposal created at height 10 can
@@ -28,7 +27,8 @@ final class Polls {
   static final ChainParameters PARAMETERS = new ChainParameters(400, 25, 16, 5, 1000, 10, 1);
 
   static final long DELTA_MIN = 3;
-  static final Hash TRANSACTION = Sha256.plain(Bytes.utf8("transaction"));
+  static final String OK = "ok";
+  private static final Hash TRANSACTION = hash("transaction");
 
   final Committee committee;
   GovernanceState state = GovernanceState.EMPTY;
@@ -47,38 +47,62 @@ final class Polls {
     return this;
   }
 
+  /** Returns valid terms for an upgrade to {@link Actors#TARGET} at height 100. */
+  static TermsBuilder terms() {
+    return TermsBuilder.from(CHAIN, Actors.TARGET);
+  }
+
   Hash submit(PublicKey proposer, long sequence, ProposalTerms terms) {
-    take(Governance.submit(context(), state, proposer, sequence, terms));
+    assertThat(trySubmit(proposer, sequence, terms)).isEqualTo(OK);
     return terms.id(CHAIN, proposer, sequence);
   }
 
   Polls vote(PublicKey voter, Hash proposal, Ballot ballot) {
-    take(Governance.vote(context(), state, voter, proposal, ballot, TRANSACTION));
+    assertThat(tryVote(voter, proposal, ballot)).isEqualTo(OK);
     return this;
   }
 
+  void yes(Hash proposal, int... voters) {
+    for (int voter : voters) {
+      vote(Actors.v(voter), proposal, Ballot.YES);
+    }
+  }
+
   Polls attest(PublicKey voter, Hash proposal) {
-    ProposalTerms terms = proposal(proposal).terms();
-    take(
-        Governance.attest(
-            context(),
-            state,
-            voter,
-            proposal,
-            terms.alphaExpectedHash(),
-            terms.deltaExpectedHash()));
+    assertThat(tryAttest(voter, proposal)).isEqualTo(OK);
     return this;
+  }
+
+  void withdraw(PublicKey sender, Hash proposal) {
+    assertThat(tryWithdraw(sender, proposal)).isEqualTo(OK);
+  }
+
+  String trySubmit(PublicKey proposer, long sequence, ProposalTerms terms) {
+    return apply(Governance.submit(context(), state, proposer, sequence, terms));
+  }
+
+  String tryVote(PublicKey voter, Hash proposal, Ballot ballot) {
+    return apply(Governance.vote(context(), state, voter, proposal, ballot, TRANSACTION));
+  }
+
+  /** Attests the genesis hashes that the proposal expects. */
+  String tryAttest(PublicKey voter, Hash proposal) {
+    ProposalTerms terms = proposal(proposal).terms();
+    return tryAttest(voter, proposal, terms.alphaExpectedHash(), terms.deltaExpectedHash());
+  }
+
+  String tryAttest(PublicKey voter, Hash proposal, Hash alpha, Hash delta) {
+    return apply(Governance.attest(context(), state, voter, proposal, alpha, delta));
+  }
+
+  String tryWithdraw(PublicKey sender, Hash proposal) {
+    return apply(Governance.withdraw(context(), state, sender, proposal));
   }
 
   Governance.Closed close() {
     Governance.Closed closed = Governance.closeAt(context(), state);
     state = closed.state();
     return closed;
-  }
-
-  String voteCodeOf(PublicKey voter, Hash proposal) {
-    return refusal(Governance.vote(context(), state, voter, proposal, Ballot.YES, TRANSACTION))
-        .code();
   }
 
   Proposal proposal(Hash id) {
@@ -89,16 +113,14 @@ final class Polls {
     return proposal(id).status();
   }
 
-  static Rejection refusal(GovernanceOutcome outcome) {
-    assertThat(outcome).isInstanceOf(GovernanceOutcome.Refused.class);
-    return ((GovernanceOutcome.Refused) outcome).rejection();
+  static String code(GovernanceOutcome outcome) {
+    return outcome instanceof GovernanceOutcome.Refused refused ? refused.rejection().code() : OK;
   }
 
-  private void take(GovernanceOutcome outcome) {
-    switch (outcome) {
-      case GovernanceOutcome.Accepted accepted -> state = accepted.state();
-      case GovernanceOutcome.Refused refused ->
-          throw new AssertionError(refused.rejection().sentence());
+  private String apply(GovernanceOutcome outcome) {
+    if (outcome instanceof GovernanceOutcome.Accepted accepted) {
+      state = accepted.state();
     }
+    return code(outcome);
   }
 }

@@ -2,14 +2,10 @@ package org.alphadelta.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.alphadelta.core.chain.NetworkId;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class ProgressionTest {
   /**
@@ -34,41 +30,21 @@ class ProgressionTest {
           "devnet 1 devnet 2",
           "devnet 2 devnet 3");
 
-  record Row(NetworkId source, int generation, NetworkId target, int targetGeneration) {
-    @Override
-    public String toString() {
-      return source + " " + generation + " " + target + " " + targetGeneration;
-    }
-  }
-
-  static Stream<Row> wholeTable() {
-    return Arrays.stream(NetworkId.values())
-        .flatMap(
-            source ->
-                Arrays.stream(NetworkId.values())
-                    .flatMap(
-                        target ->
-                            IntStream.range(0, 3)
-                                .boxed()
-                                .flatMap(
-                                    g ->
-                                        IntStream.range(0, 5)
-                                            .mapToObj(t -> new Row(source, g, target, t)))));
-  }
-
-  @ParameterizedTest
-  @MethodSource("wholeTable")
-  void allowsExactlyTheListedTargets(Row row) {
-    assertThat(
-            Progression.allows(
-                row.source(), row.generation(), row.target(), row.targetGeneration()))
-        .isEqualTo(ALLOWED.contains(row.toString()));
-  }
-
   @Test
-  void theTableHas135RowsAnd15AreAllowed() {
-    assertThat(wholeTable().count()).isEqualTo(135);
-    assertThat(wholeTable().filter(r -> ALLOWED.contains(r.toString())).count()).isEqualTo(15);
+  void allowsExactlyTheListedTargets() {
+    List<String> allowed = new ArrayList<>();
+    for (NetworkId source : NetworkId.values()) {
+      for (NetworkId target : NetworkId.values()) {
+        for (int from = 0; from < 3; from++) {
+          for (int to = 0; to < 5; to++) {
+            if (Progression.allows(source, from, target, to)) {
+              allowed.add(source + " " + from + " " + target + " " + to);
+            }
+          }
+        }
+      }
+    }
+    assertThat(allowed).containsExactlyInAnyOrderElementsOf(ALLOWED);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package org.alphadelta.governance;
 
+import static org.alphadelta.core.Hashes.OTHER;
+import static org.alphadelta.core.Hashes.hash;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,13 +17,11 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
@@ -29,150 +29,84 @@ import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.BlockLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ProposalRulesTest {
   private static final Committee C = committee(4, 1);
-  private static final Committee N = committee(List.of(1, 2, 3, 5), List.of(6));
-  private static final Hash OTHER = Sha256.plain(Bytes.utf8("other"));
 
-  record Wrong(String what, Consumer<TermsBuilder> change, String code, String found) {
-    @Override
-    public String toString() {
-      return what;
-    }
-  }
+  private final Polls polls = new Polls(C);
+  private final ProposalTerms terms = Polls.terms().build();
 
-  static Stream<Wrong> wrongTerms() {
+  static Stream<Arguments> wrongTerms() {
+    Anchor anchor = Polls.terms().build().deltaHeader().anchor().orElseThrow();
     return Stream.of(
-        new Wrong("source", t -> t.sourceNetwork = NetworkId.DEVNET, "wrong-source", "devnet"),
-        new Wrong("generation", t -> t.targetGeneration = 2, "forbidden-target", "testnet g2"),
-        new Wrong("target", t -> t.target(NetworkId.DEVNET, 0), "forbidden-target", "devnet g0"),
-        new Wrong("same", t -> t.targetGeneration = 0, "forbidden-target", "testnet g0"),
-        new Wrong("mainnet", t -> t.target(NetworkId.MAINNET, 1), "forbidden-target", "mainnet g1"),
-        new Wrong("gate", t -> t.deltaMin = 1_000_001, "too-large", "1000001"),
-        new Wrong("governors", t -> t.minGovernors = 0, "no-governor-required", "0"),
-        new Wrong("height", t -> t.activation = 50, "impossible-heights", "50"),
-        new Wrong("horizon", t -> t.activation = 1011, "impossible-heights", "1011"),
-        new Wrong("far", t -> t.activation = Long.MAX_VALUE, "impossible-heights", "9223372036"),
-        new Wrong("past", t -> t.activation = 0, "impossible-heights", "0"),
-        new Wrong(
-            "hash", t -> t.alphaExpected = Optional.of(OTHER), "header-differs", "alpha hash"),
-        new Wrong(
-            "hash", t -> t.deltaExpected = Optional.of(OTHER), "header-differs", "delta hash"),
-        new Wrong(
-            "network",
-            t -> t.alphaEdit = h -> edit(h, b -> b.network = NetworkId.DEVNET),
-            "header-differs",
-            "alpha network"),
-        new Wrong(
-            "delta network",
-            t -> t.deltaEdit = h -> edit(h, b -> b.network = NetworkId.DEVNET),
-            "header-differs",
-            "delta network"),
-        new Wrong(
-            "generation",
-            t -> t.alphaEdit = h -> edit(h, b -> b.generation = 7),
-            "header-differs",
-            "alpha generation"),
-        new Wrong(
-            "predecessor",
-            t -> t.predecessor = Optional.of(OTHER),
-            "header-differs",
-            "predecessor"),
-        new Wrong(
-            "none", t -> t.predecessor = Optional.empty(), "header-differs", "predecessor none"),
-        new Wrong(
-            "gate in header",
-            t -> t.deltaEdit = h -> edit(h, b -> b.deltaMin = 4),
-            "header-differs",
-            "delta delta_min_alpha_blocks 4"),
-        new Wrong(
-            "gate in alpha's header",
-            t -> t.alphaEdit = h -> edit(h, b -> b.deltaMin = 4),
-            "header-differs",
-            "alpha delta_min_alpha_blocks 4"),
-        new Wrong(
-            "committee",
-            t -> t.alphaEdit = h -> edit(h, b -> b.committee = OTHER),
-            "header-differs",
-            "alpha committee"),
-        new Wrong(
-            "delta's committee",
-            t -> t.deltaEdit = h -> edit(h, b -> b.committee = OTHER),
-            "header-differs",
-            "delta committee"),
-        new Wrong(
-            "parameters",
-            t -> t.alphaEdit = h -> edit(h, b -> b.parameters = OTHER),
-            "header-differs",
-            "alpha parameters"),
-        new Wrong(
-            "delta's parameters",
-            t -> t.deltaEdit = h -> edit(h, b -> b.parameters = OTHER),
-            "header-differs",
-            "delta parameters"),
-        new Wrong(
-            "anchor height",
-            t ->
-                t.deltaEdit =
-                    h ->
-                        edit(
-                            h, b -> b.anchor = Optional.of(new Anchor(1, h.anchor().get().hash()))),
-            "header-differs",
-            "delta anchor"),
-        new Wrong(
-            "anchor hash",
-            t -> t.deltaEdit = h -> edit(h, b -> b.anchor = Optional.of(new Anchor(0, OTHER))),
-            "header-differs",
-            "delta anchor"),
-        new Wrong("nobody", t -> t.successor = Committee.EMPTY, "can-never-pass", "committed"),
-        new Wrong(
-            "strangers",
-            t -> t.successor = committee(List.of(7, 8, 9), List.of()),
-            "can-never-pass",
-            "committed_governors 0"),
-        new Wrong(
-            "too many strangers",
-            t -> t.successor = committee(List.of(1, 2), List.of(10, 11)),
-            "can-never-pass",
-            "committed_of_new_committee 2"),
-        new Wrong(
-            "new governors",
-            t -> t.successor = committee(List.of(1, 10), List.of(2, 3, 4, 5)),
-            "can-never-pass",
-            "committed_governors_of_new_committee 1"),
-        new Wrong(
-            "no governors in N",
-            t -> t.successor = committee(List.of(), List.of(1, 2, 3)),
-            "can-never-pass",
-            "committed_governors_of_new_committee 0"),
-        new Wrong("minimum", t -> t.minimum(4, 0), "can-never-pass", "committed_governors 3"),
-        new Wrong("public", t -> t.minimum(1, 2), "can-never-pass", "committed_public 1"),
-        new Wrong(
-            "key",
-            t -> t.successor = withKey(C, PublicKey.of(new byte[32])),
-            "invalid-key",
-            "00000000"));
+        wrong("wrong-source", "devnet", t -> t.sourceNetwork = NetworkId.DEVNET),
+        wrong("forbidden-target", "testnet g2", t -> t.targetGeneration = 2),
+        wrong("forbidden-target", "devnet g0", t -> t.target(NetworkId.DEVNET, 0)),
+        wrong("forbidden-target", "testnet g0", t -> t.targetGeneration = 0),
+        wrong("forbidden-target", "mainnet g1", t -> t.target(NetworkId.MAINNET, 1)),
+        wrong("too-large", "1000001", t -> t.deltaMin = 1_000_001),
+        wrong("no-governor-required", "0", t -> t.minGovernors = 0),
+        wrong("impossible-heights", "50", t -> t.activation = 50),
+        wrong("impossible-heights", "1011", t -> t.activation = 1011),
+        wrong("impossible-heights", "9223372036", t -> t.activation = Long.MAX_VALUE),
+        wrong("impossible-heights", "0", t -> t.activation = 0),
+        wrong("header-differs", "alpha hash", t -> t.alphaExpected = Optional.of(OTHER)),
+        wrong("header-differs", "delta hash", t -> t.deltaExpected = Optional.of(OTHER)),
+        wrong("header-differs", "predecessor", t -> t.predecessor = Optional.of(OTHER)),
+        wrong("header-differs", "predecessor none", t -> t.predecessor = Optional.empty()),
+        wrongAlpha("alpha network", "network", NetworkId.DEVNET),
+        wrongDelta("delta network", "network", NetworkId.DEVNET),
+        wrongAlpha("alpha generation", "generation", 7),
+        wrongAlpha("alpha delta_min_alpha_blocks 4", "deltaMinAlphaBlocks", 4L),
+        wrongDelta("delta delta_min_alpha_blocks 4", "deltaMinAlphaBlocks", 4L),
+        wrongAlpha("alpha committee", "committee", OTHER),
+        wrongDelta("delta committee", "committee", OTHER),
+        wrongAlpha("alpha parameters", "parameters", OTHER),
+        wrongDelta("delta parameters", "parameters", OTHER),
+        wrongDelta("delta anchor", "anchor", Optional.of(new Anchor(1, anchor.hash()))),
+        wrongDelta("delta anchor", "anchor", Optional.of(new Anchor(0, OTHER))),
+        wrongTarget("committed", List.of(), List.of()),
+        wrongTarget("committed_governors 0", List.of(7, 8, 9), List.of()),
+        wrongTarget("committed_of_new_committee 2", List.of(1, 2), List.of(10, 11)),
+        wrongTarget("committed_governors_of_new_committee 1", List.of(1, 10), List.of(2, 3, 4, 5)),
+        wrongTarget("committed_governors_of_new_committee 0", List.of(), List.of(1, 2, 3)),
+        wrong("can-never-pass", "committed_governors 3", t -> t.minimum(4, 0)),
+        wrong("can-never-pass", "committed_public 1", t -> t.minimum(1, 2)),
+        wrong(
+            "invalid-key", "00000000", t -> t.successor = withKey(C, PublicKey.of(new byte[32]))));
   }
 
-  @ParameterizedTest
+  private static Arguments wrong(String code, String found, Consumer<TermsBuilder> change) {
+    return Arguments.of(code, found, Polls.terms().with(change).build());
+  }
+
+  private static Arguments wrongAlpha(String found, String field, Object value) {
+    return wrong("header-differs", found, t -> t.alphaEdit = h -> Records.with(h, field, value));
+  }
+
+  private static Arguments wrongDelta(String found, String field, Object value) {
+    return wrong("header-differs", found, t -> t.deltaEdit = h -> Records.with(h, field, value));
+  }
+
+  private static Arguments wrongTarget(
+      String found, List<Integer> governors, List<Integer> publics) {
+    return wrong("can-never-pass", found, t -> t.successor = committee(governors, publics));
+  }
+
+  @ParameterizedTest(name = "{0}: {1}")
   @MethodSource("wrongTerms")
-  void refusesTermsThatCanNeverFireOrStart(Wrong wrong) {
-    ProposalTerms terms = TermsBuilder.from(Polls.CHAIN, N).with(wrong.change()).build();
-    Polls polls = new Polls(C);
-    Rejection refusal =
-        Polls.refusal(Governance.submit(polls.context(), polls.state, v(1), 0, terms));
-    assertThat(refusal.code()).isEqualTo(wrong.code());
-    assertThat(refusal.found()).contains(wrong.found());
+  void refusesTermsThatCanNeverFireOrStart(String code, String found, ProposalTerms wrong) {
+    GovernanceOutcome outcome = Governance.submit(polls.context(), polls.state, v(1), 0, wrong);
+    assertThat(Polls.code(outcome)).isEqualTo(code);
+    assertThat(((GovernanceOutcome.Refused) outcome).rejection().found()).contains(found);
   }
 
   @Test
   void takesTermsThatAgreeAndSetsTheHeights() {
-    Polls polls = new Polls(C);
-    Hash id = polls.submit(v(1), 4, TermsBuilder.from(Polls.CHAIN, N).build());
-    Proposal proposal = polls.proposal(id);
+    Proposal proposal = polls.proposal(polls.submit(v(1), 4, terms));
     assertThat(proposal.createdAtHeight()).isEqualTo(10);
     assertThat(proposal.votingEndsHeight()).isEqualTo(35);
     assertThat(proposal.status()).isEqualTo(ProposalStatus.OPEN);
@@ -210,9 +144,7 @@ class ProposalRulesTest {
 
   @Test
   void deltaMayWaitForAMillionAlphaBlocksAndNoMore() {
-    ProposalTerms terms =
-        TermsBuilder.from(Polls.CHAIN, N).with(t -> t.deltaMin = 1_000_000).build();
-    assertThat(new Polls(C).submit(v(1), 0, terms)).isNotNull();
+    polls.submit(v(1), 0, Polls.terms().with(t -> t.deltaMin = 1_000_000).build());
   }
 
   @Test
@@ -230,55 +162,44 @@ class ProposalRulesTest {
 
   @Test
   void onlyMembersProposeAndOnlyOnAlphaAboveItsGate() {
-    ProposalTerms terms = TermsBuilder.from(Polls.CHAIN, N).build();
-    Polls polls = new Polls(C);
-    assertThat(submitCode(polls, v(9), 0, terms)).isEqualTo("not-a-member");
-    assertThat(submitCode(polls.at(3), v(1), 0, terms)).isEqualTo("too-early");
+    assertThat(polls.trySubmit(v(9), 0, terms)).isEqualTo("not-a-member");
+    assertThat(polls.at(3).trySubmit(v(1), 0, terms)).isEqualTo("too-early");
     ChainId delta = new ChainId(NetworkId.TESTNET, 0, ChainKind.DELTA, OTHER);
     GovernanceContext context = new GovernanceContext(delta, Polls.PARAMETERS, C, 10, 3);
-    assertThat(Polls.refusal(Governance.submit(context, polls.state, v(1), 0, terms)).code())
+    assertThat(Polls.code(Governance.submit(context, polls.state, v(1), 0, terms)))
         .isEqualTo("not-alpha");
   }
 
   @Test
   void theFirstHeightAboveTheGateTakesProposals() {
-    Polls polls = new Polls(C).at(4);
-    polls.submit(v(1), 0, TermsBuilder.from(Polls.CHAIN, N).build());
+    polls.at(4).submit(v(1), 0, terms);
     assertThat(polls.state.proposals()).hasSize(1);
   }
 
   @Test
   void aProposerHasOneOpenProposalAndWaitsAfterItClosed() {
-    Polls polls = new Polls(C);
-    ProposalTerms terms = TermsBuilder.from(Polls.CHAIN, N).build();
     Hash id = polls.submit(v(1), 0, terms);
-    assertThat(submitCode(polls, v(1), 1, terms)).isEqualTo("open-proposal");
+    assertThat(polls.trySubmit(v(1), 1, terms)).isEqualTo("open-proposal");
     polls.submit(v(2), 0, terms);
-    polls.at(12);
-    polls.state =
-        ((GovernanceOutcome.Accepted) Governance.withdraw(polls.context(), polls.state, v(1), id))
-            .state();
-    assertThat(submitCode(polls.at(21), v(1), 1, terms)).isEqualTo("resubmission-pause");
+    polls.at(12).withdraw(v(1), id);
+    assertThat(polls.at(21).trySubmit(v(1), 1, terms)).isEqualTo("resubmission-pause");
     polls.at(22).submit(v(1), 1, terms);
   }
 
   @Test
   void anIdThatExistsIsRefusedInAnyState() {
-    Polls polls = new Polls(C);
-    ProposalTerms terms = TermsBuilder.from(Polls.CHAIN, N).build();
     Hash id = polls.submit(v(1), 0, terms);
     for (ProposalStatus status : ProposalStatus.values()) {
       if (status != ProposalStatus.OPEN && status != ProposalStatus.APPROVED) {
         Polls later = new Polls(C).at(60);
         later.state = polls.state.closed(polls.proposal(id), status, 12);
-        assertThat(submitCode(later, v(1), 0, terms)).isEqualTo("proposal-exists");
+        assertThat(later.trySubmit(v(1), 0, terms)).isEqualTo("proposal-exists");
       }
     }
   }
 
   @Test
   void theIdCoversSourceTermsProposerAndSequenceButNotInclusion() {
-    ProposalTerms terms = TermsBuilder.from(Polls.CHAIN, N).build();
     Hash id = terms.id(Polls.CHAIN, v(1), 0);
     ChainId other = new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, OTHER);
     assertThat(
@@ -286,7 +207,7 @@ class ProposalRulesTest {
                 terms.id(other, v(1), 0),
                 terms.id(Polls.CHAIN, v(2), 0),
                 terms.id(Polls.CHAIN, v(1), 1),
-                TermsBuilder.from(Polls.CHAIN, N).activation(101).build().id(Polls.CHAIN, v(1), 0)))
+                Polls.terms().activation(101).build().id(Polls.CHAIN, v(1), 0)))
         .doesNotContain(id)
         .doesNotHaveDuplicates();
     assertThat(new Polls(C).at(20).submit(v(1), 0, terms)).isEqualTo(id);
@@ -296,16 +217,10 @@ class ProposalRulesTest {
   void theTermsWithTheLargestCommitteeFitATransaction() {
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < Committee.MAX_MEMBERS; i++) {
-      members.add(
-          new Member(new PublicKey(Sha256.plain(Bytes.utf8("k" + i)).bytes()), Role.GOVERNOR));
+      members.add(new Member(new PublicKey(hash("k" + i).bytes()), Role.GOVERNOR));
     }
-    ProposalTerms terms = TermsBuilder.from(Polls.CHAIN, Committee.of(members)).build();
-    assertThat(terms.canonical().length()).isLessThan(BlockLimits.MAX_TRANSACTION_BYTES / 3);
-  }
-
-  private static String submitCode(Polls polls, PublicKey by, long sequence, ProposalTerms terms) {
-    return Polls.refusal(Governance.submit(polls.context(), polls.state, by, sequence, terms))
-        .code();
+    ProposalTerms largest = TermsBuilder.from(Polls.CHAIN, Committee.of(members)).build();
+    assertThat(largest.canonical().length()).isLessThan(BlockLimits.MAX_TRANSACTION_BYTES / 3);
   }
 
   private static Committee withKey(Committee committee, PublicKey key) {
@@ -314,41 +229,10 @@ class ProposalRulesTest {
     return Committee.of(members);
   }
 
-  private static final class HeaderFields {
-    NetworkId network;
-    int generation;
-    Hash parameters;
-    Hash committee;
-    long deltaMin;
-    Optional<Anchor> anchor;
-  }
-
-  private static GenesisHeader edit(GenesisHeader h, Consumer<HeaderFields> change) {
-    HeaderFields f = new HeaderFields();
-    f.network = h.network();
-    f.generation = h.generation();
-    f.parameters = h.parameters();
-    f.committee = h.committee();
-    f.deltaMin = h.deltaMinAlphaBlocks();
-    f.anchor = h.anchor();
-    change.accept(f);
-    return new GenesisHeader(
-        f.network,
-        f.generation,
-        h.kind(),
-        h.predecessor(),
-        f.parameters,
-        f.committee,
-        h.stateRoot(),
-        f.deltaMin,
-        f.anchor);
-  }
-
   @Test
   void anotherContentIdThanTheHeadersIsRefused() {
-    ProposalTerms terms = TermsBuilder.from(Polls.CHAIN, N).build();
     Cid other = Cid.ofContent(Bytes.utf8("other"));
     ProposalTerms wrong = Records.with(terms, "alphaParams", other);
-    assertThat(submitCode(new Polls(C), v(1), 0, wrong)).isEqualTo("header-differs");
+    assertThat(polls.trySubmit(v(1), 0, wrong)).isEqualTo("header-differs");
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.governance;
 
+import static org.alphadelta.core.Hashes.hash;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,9 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +18,7 @@ class RatifierStateTest {
   private static final Hash CHAIN = Polls.CHAIN.genesis();
 
   private static Optional<Hash> blockAt(long height) {
-    return Optional.of(Sha256.plain(Bytes.utf8("block " + height)));
+    return Optional.of(hash("block " + height));
   }
 
   /**
@@ -29,37 +28,39 @@ class RatifierStateTest {
   private static List<GovernanceState> story() {
     List<GovernanceState> states = new ArrayList<>();
     Polls polls = new Polls(C);
-    ProposalTerms terms =
-        TermsBuilder.from(Polls.CHAIN, committee(List.of(1, 2, 3, 5), List.of(6))).build();
+    ProposalTerms terms = Polls.terms().build();
     Hash id = polls.submit(v(1), 0, terms);
     Hash withdrawn = polls.submit(v(2), 0, terms);
     polls.submit(v(3), 0, terms);
-    for (int i : List.of(1, 2, 3, 5)) {
-      polls.vote(v(i), id, Ballot.YES);
-    }
+    polls.yes(id, 1, 2, 3, 5);
     for (long height = 10; height <= 110; height++) {
       polls.at(height).close();
       if (height == 20) {
-        polls.state =
-            ((GovernanceOutcome.Accepted)
-                    Governance.withdraw(polls.context(), polls.state, v(2), withdrawn))
-                .state();
+        polls.withdraw(v(2), withdrawn);
       }
       states.add(polls.state);
     }
     return states;
   }
 
+  private static RatifierState replay(List<RatifierEvent> journal) {
+    RatifierState ratifier = RatifierState.EMPTY;
+    for (RatifierEvent event : journal) {
+      ratifier = ratifier.after(event);
+    }
+    return ratifier;
+  }
+
+  /** Returns the events that a node with this journal adds when it sees the state. */
+  private static List<RatifierEvent> decide(List<RatifierEvent> journal, GovernanceState state) {
+    return replay(journal).decide(CHAIN, state, C, RatifierStateTest::blockAt);
+  }
+
   @Test
   void oneDecisionForEachProposalWhenFollowingBlockByBlock() {
     List<RatifierEvent> journal = new ArrayList<>();
-    RatifierState ratifier = RatifierState.EMPTY;
-    for (GovernanceState state : story()) {
-      for (RatifierEvent event : ratifier.decide(CHAIN, state, C, RatifierStateTest::blockAt)) {
-        journal.add(event);
-        ratifier = ratifier.after(event);
-      }
-    }
+    story().forEach(state -> journal.addAll(decide(journal, state)));
+    RatifierState ratifier = replay(journal);
     assertThat(journal).hasSize(3);
     RatifierEvent.ProposalApproved approved = ratifier.approved(CHAIN).orElseThrow();
     assertThat(approved.height()).isEqualTo(100);
@@ -71,17 +72,10 @@ class RatifierStateTest {
 
   @Test
   void aNodeThatSyncsPastTheHeightJournalsTheSameDecisions() {
-    List<GovernanceState> story = story();
-    RatifierState followed = RatifierState.EMPTY;
-    for (GovernanceState state : story) {
-      for (RatifierEvent event : followed.decide(CHAIN, state, C, RatifierStateTest::blockAt)) {
-        followed = followed.after(event);
-      }
-    }
-    GovernanceState last = story.get(story.size() - 1);
-    List<RatifierEvent> late =
-        RatifierState.EMPTY.decide(CHAIN, last, C, RatifierStateTest::blockAt);
-    assertThat(late).containsExactlyInAnyOrderElementsOf(followed.decisions().values());
+    List<RatifierEvent> journal = new ArrayList<>();
+    story().forEach(state -> journal.addAll(decide(journal, state)));
+    assertThat(decide(List.of(), story().getLast()))
+        .containsExactlyInAnyOrderElementsOf(replay(journal).decisions().values());
   }
 
   @Test
@@ -103,28 +97,17 @@ class RatifierStateTest {
       List<RatifierEvent> durable = new ArrayList<>();
       int at = 0;
       while (at < story.size()) {
-        RatifierState ratifier = RatifierState.EMPTY;
-        for (RatifierEvent event : durable) {
-          ratifier = ratifier.after(event);
-        }
         at = Math.max(0, at - random.nextInt(4));
         while (at < story.size() && random.nextInt(20) > 0) {
-          for (RatifierEvent e :
-              ratifier.decide(CHAIN, story.get(at), C, RatifierStateTest::blockAt)) {
+          for (RatifierEvent event : decide(durable, story.get(at))) {
             if (random.nextInt(3) > 0) {
-              durable.add(e);
-              ratifier = ratifier.after(e);
+              durable.add(event);
             }
           }
           at += 1 + random.nextInt(5);
         }
       }
-      RatifierState last = RatifierState.EMPTY;
-      for (RatifierEvent event : durable) {
-        last = last.after(event);
-      }
-      durable.addAll(
-          last.decide(CHAIN, story.get(story.size() - 1), C, RatifierStateTest::blockAt));
+      durable.addAll(decide(durable, story.getLast()));
       assertThat(durable.stream().map(RatifierEvent::proposal))
           .as("seed %d", seed)
           .doesNotHaveDuplicates()

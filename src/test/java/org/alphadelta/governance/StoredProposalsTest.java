@@ -1,5 +1,6 @@
 package org.alphadelta.governance;
 
+import static org.alphadelta.core.Hashes.OTHER;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,10 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,10 +33,8 @@ class StoredProposalsTest {
       Random random = new Random(seed);
       Polls polls = new Polls(C);
       ProposalTerms terms = terms(random);
-      if (Governance.submit(polls.context(), polls.state, v(1), 0, terms)
-          instanceof GovernanceOutcome.Accepted accepted) {
+      if (polls.trySubmit(v(1), 0, terms).equals(Polls.OK)) {
         taken++;
-        polls.state = accepted.state();
         Hash id = terms.id(Polls.CHAIN, v(1), 0);
         C.keys().forEach(key -> polls.vote(key, id, Ballot.YES).attest(key, id));
         Governance.Closed closed = polls.at(terms.activationHeight()).close();
@@ -84,13 +81,10 @@ class StoredProposalsTest {
         assertThat(begun.closure(proposal.id()).isEmpty()).as("seed %d", seed).isEqualTo(open);
       }
       if (height < LAST_HEIGHT - 70 && random.nextInt(4) == 0) {
-        take(
-            polls,
-            Governance.submit(
-                polls.context(), polls.state, anyone(random), sequence++, terms(random)));
+        polls.trySubmit(anyone(random), sequence++, terms(random));
       }
       for (Hash id : new ArrayList<>(polls.state.proposals().keySet())) {
-        take(polls, anything(polls, random, id));
+        actOn(id, polls, random);
       }
       assertFinalStaysFinal(begun, polls.state, seed);
     }
@@ -100,31 +94,16 @@ class StoredProposalsTest {
     return polls;
   }
 
-  private static GovernanceOutcome anything(Polls polls, Random random, Hash id) {
-    GovernanceContext context = polls.context();
+  private static void actOn(Hash id, Polls polls, Random random) {
     ProposalTerms terms = polls.proposal(id).terms();
     PublicKey sender = anyone(random);
-    return switch (random.nextInt(20)) {
-      case 0 -> Governance.withdraw(context, polls.state, sender, id);
-      case 1 ->
-          Governance.attest(
-              context,
-              polls.state,
-              sender,
-              id,
-              terms.alphaExpectedHash(),
-              terms.deltaExpectedHash());
-      case 2 ->
-          Governance.attest(
-              context,
-              polls.state,
-              sender,
-              id,
-              terms.deltaExpectedHash(),
-              terms.alphaExpectedHash());
-      case 3, 4 -> Governance.vote(context, polls.state, sender, id, Ballot.NO, Polls.TRANSACTION);
-      default -> Governance.vote(context, polls.state, sender, id, Ballot.YES, Polls.TRANSACTION);
-    };
+    switch (random.nextInt(20)) {
+      case 0 -> polls.tryWithdraw(sender, id);
+      case 1 -> polls.tryAttest(sender, id);
+      case 2 -> polls.tryAttest(sender, id, terms.deltaExpectedHash(), terms.alphaExpectedHash());
+      case 3, 4 -> polls.tryVote(sender, id, Ballot.NO);
+      default -> polls.tryVote(sender, id, Ballot.YES);
+    }
   }
 
   private static void assertFinalStaysFinal(
@@ -133,13 +112,6 @@ class StoredProposalsTest {
         .filter(p -> p.status() != ProposalStatus.OPEN)
         .forEach(
             p -> assertThat(after.proposal(p.id())).as("seed %d", seed).isEqualTo(Optional.of(p)));
-  }
-
-  private static void take(Polls polls, GovernanceOutcome outcome) {
-    switch (outcome) {
-      case GovernanceOutcome.Accepted accepted -> polls.state = accepted.state();
-      case GovernanceOutcome.Refused refused -> {}
-    }
   }
 
   private static PublicKey anyone(Random random) {
@@ -162,13 +134,9 @@ class StoredProposalsTest {
     if (random.nextInt(3) == 0) {
       terms.readiness();
     }
-    return terms
-        .with(
-            t -> {
-              if (random.nextInt(20) == 0) {
-                t.alphaExpected = Optional.of(Sha256.plain(Bytes.utf8("other")));
-              }
-            })
-        .build();
+    if (random.nextInt(20) == 0) {
+      terms.alphaExpected = Optional.of(OTHER);
+    }
+    return terms.build();
   }
 }

@@ -9,7 +9,6 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Committee;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,13 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TallyTest {
   private static final List<Ballot> BALLOTS = List.of(Ballot.YES, Ballot.NO, Ballot.ABSTAIN);
-  private static final Committee C = committee(4, 1);
-  private static final Committee N = committee(List.of(1, 2, 3, 5), List.of(6));
+
+  private final Polls polls = new Polls(committee(4, 1));
 
   @Test
   void saysWhatIsNeededAndMissing() {
-    Polls polls = new Polls(C);
-    Hash id = polls.submit(v(1), 0, TermsBuilder.from(Polls.CHAIN, N).build());
+    Hash id = polls.submit(v(1), 0, Polls.terms().build());
     polls.vote(v(1), id, Ballot.YES).vote(v(4), id, Ballot.NO).vote(v(5), id, Ballot.YES);
     Tally tally = tally(polls, id, 20);
     assertThat(tally.needed()).isEqualTo(3);
@@ -40,8 +38,7 @@ class TallyTest {
 
   @Test
   void afterVotingEndedWhatIsMissingStaysMissing() {
-    Polls polls = new Polls(C);
-    Hash id = polls.submit(v(1), 0, TermsBuilder.from(Polls.CHAIN, N).build());
+    Hash id = polls.submit(v(1), 0, Polls.terms().build());
     polls.vote(v(1), id, Ballot.YES).vote(v(2), id, Ballot.YES);
     assertThat(tally(polls, id, 34).canStillPass()).isTrue();
     assertThat(tally(polls, id, 35).canStillPass()).isFalse();
@@ -49,29 +46,20 @@ class TallyTest {
 
   @Test
   void missingReadinessAfterTheFreezeCannotPass() {
-    Polls polls = new Polls(C);
-    Hash id = polls.submit(v(1), 0, TermsBuilder.from(Polls.CHAIN, N).readiness().build());
-    for (int i : List.of(1, 2, 3, 5)) {
-      polls.vote(v(i), id, Ballot.YES);
-    }
+    Hash id = polls.submit(v(1), 0, Polls.terms().readiness().build());
+    polls.yes(id, 1, 2, 3, 5);
     polls.attest(v(1), id).attest(v(2), id).attest(v(3), id);
     assertThat(tally(polls, id, 94).canStillPass()).isTrue();
     assertThat(tally(polls, id, 95).canStillPass()).isFalse();
-    Hash other = polls.proposal(id).id();
-    GovernanceOutcome outcome =
-        Governance.attest(polls.context(), polls.state, v(5), id, other, other);
-    polls.state = ((GovernanceOutcome.Accepted) outcome).state();
+    polls.tryAttest(v(5), id, id, id);
     assertThat(tally(polls, id, 40).canStillPass()).isFalse();
     assertThat(tally(polls, id, 40).divergent()).containsExactly(v(5));
   }
 
   @Test
   void aClosedProposalPassesOnlyIfItDid() {
-    Polls polls = new Polls(C);
-    Hash id = polls.submit(v(1), 0, TermsBuilder.from(Polls.CHAIN, N).build());
-    for (int i : List.of(1, 2, 3, 5)) {
-      polls.vote(v(i), id, Ballot.YES);
-    }
+    Hash id = polls.submit(v(1), 0, Polls.terms().build());
+    polls.yes(id, 1, 2, 3, 5);
     assertThat(tally(polls, id, 99).canStillPass()).isTrue();
     polls.at(100).close();
     assertThat(tally(polls, id, 100).canStillPass()).isTrue();
@@ -96,10 +84,8 @@ class TallyTest {
     for (long seed = 0; seed < 400; seed++) {
       Random random = new Random(seed);
       Polls polls = new Polls(committee(1 + random.nextInt(5), random.nextInt(3)));
-      ProposalTerms terms =
-          random.nextBoolean()
-              ? TermsBuilder.from(Polls.CHAIN, polls.committee).readiness().build()
-              : TermsBuilder.from(Polls.CHAIN, polls.committee).build();
+      TermsBuilder builder = TermsBuilder.from(Polls.CHAIN, polls.committee);
+      ProposalTerms terms = random.nextBoolean() ? builder.readiness().build() : builder.build();
       Hash id = polls.submit(v(1), 0, terms);
       boolean could = true;
       for (long height = 11; height < 100; height++) {
@@ -108,7 +94,7 @@ class TallyTest {
           act(polls, id, key, random);
         }
         boolean can = tally(polls, id, height).canStillPass();
-        assertThat(could || !can).as("seed %d: hope came back at %d", seed, height).isTrue();
+        assertThat(could || !can).as("seed %d: became possible again at %d", seed, height).isTrue();
         could = can;
       }
       boolean approved = polls.at(100).close().approved().isPresent();
@@ -121,21 +107,11 @@ class TallyTest {
   private static void act(Polls polls, Hash id, PublicKey key, Random random) {
     int what = random.nextInt(40);
     if (what < BALLOTS.size()) {
-      GovernanceOutcome outcome =
-          Governance.vote(
-              polls.context(), polls.state, key, id, BALLOTS.get(what), Polls.TRANSACTION);
-      if (outcome instanceof GovernanceOutcome.Accepted accepted) {
-        polls.state = accepted.state();
-      }
+      polls.tryVote(key, id, BALLOTS.get(what));
     } else if (what < 5) {
       ProposalTerms terms = polls.proposal(id).terms();
       Hash delta = random.nextInt(50) == 0 ? id : terms.deltaExpectedHash();
-      GovernanceOutcome outcome =
-          Governance.attest(
-              polls.context(), polls.state, key, id, terms.alphaExpectedHash(), delta);
-      if (outcome instanceof GovernanceOutcome.Accepted accepted) {
-        polls.state = accepted.state();
-      }
+      polls.tryAttest(key, id, terms.alphaExpectedHash(), delta);
     }
   }
 

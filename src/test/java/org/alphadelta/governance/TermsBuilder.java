@@ -1,12 +1,13 @@
 package org.alphadelta.governance;
 
+import static org.alphadelta.core.Hashes.hash;
+
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -107,7 +108,7 @@ public final class TermsBuilder {
         predecessor,
         parameters.digest(),
         successor.hash(),
-        Sha256.plain(Bytes.utf8("state of " + kind)),
+        hash("state of " + kind),
         deltaMin,
         anchor);
   }

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Joiners that pin seven governors, five of whom must agree, and meet their peers over real
- * sockets. Each genesis has two chunks.
+ * Tests joining over real sockets. The joiner pins seven governors, of whom five must agree. Each
+ * genesis has two chunks.
  */
 @Tag("slow")
 class JoiningTest {
@@ -45,8 +45,8 @@ class JoiningTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /**
-   * Under 10 s on a machine with two free processors, which shake hands for both sides; one
-   * time-out each would be eight minutes.
+   * Joining takes under 10 s on two free cores. One timeout per silent peer would take eight
+   * minutes.
    */
   private static final Duration AMONG_HUNDREDS = Duration.ofMinutes(3);
 
@@ -86,13 +86,15 @@ class JoiningTest {
     return new SocketJoiner(home, Pairs.pins(pinned), addresses);
   }
 
-  private void joins(SocketJoiner joiner, Duration patience) {
-    GenesisFetcher.Verified verified = joiner.awaits(GenesisFetcher.Verified.class, patience);
-    assertThat(verified.source()).isEqualTo(GenesisSource.PEERS);
-    assertThat(verified.pair()).isEqualTo(RIGHT);
+  private void joins(Duration patience) {
+    try (SocketJoiner joiner = joiner()) {
+      GenesisFetcher.Verified verified = joiner.awaits(GenesisFetcher.Verified.class, patience);
+      assertThat(verified.source()).isEqualTo(GenesisSource.PEERS);
+      assertThat(verified.pair()).isEqualTo(RIGHT);
+    }
   }
 
-  /** Attestations as asked, chunks as {@code chunks} answers. */
+  /** Returns a peer that sends all attestations and leaves chunk requests to {@code chunks}. */
   private static GenesisPeer.Conduct attesting(GenesisPeer.Conduct chunks) {
     return (message, joiner) -> {
       if (message instanceof GenesisMessage.AttestationsRequest) {
@@ -106,9 +108,7 @@ class JoiningTest {
   @Test
   void aNodeWithPinsAndOnePeerObtainsBothGenesisBlocksInUnderTenSeconds() throws IOException {
     peer(GenesisPeer.honest(RIGHT, ALL));
-    try (SocketJoiner joiner = joiner()) {
-      joins(joiner, TEN_SECONDS);
-    }
+    joins(TEN_SECONDS);
   }
 
   @Test
@@ -127,12 +127,10 @@ class JoiningTest {
     assertThat(peers)
         .allSatisfy(p -> assertThat(p.heard(GenesisMessage.GenesisChunkRequest.class)).isEmpty());
     peer(GenesisPeer.honest(RIGHT, Pairs.attestations(RIGHT, 5, 5)));
-    try (SocketJoiner joiner = joiner()) {
-      joins(joiner, PATIENCE);
-    }
+    joins(PATIENCE);
   }
 
-  /** Nothing is easier on a network for tests. */
+  /** Test networks have the same threshold as mainnet. */
   @ParameterizedTest
   @EnumSource
   void everyNetworkNeedsFiveOfSevenGovernors(NetworkId network) throws IOException {
@@ -169,9 +167,7 @@ class JoiningTest {
       assertThat(joiner.awaitsProgress("", PATIENCE)).isEqualTo("0 of 5 needed");
     }
     peer(GenesisPeer.honest(RIGHT, ALL));
-    try (SocketJoiner joiner = joiner()) {
-      joins(joiner, PATIENCE);
-    }
+    joins(PATIENCE);
   }
 
   private static List<SignedAttestation> ownGovernors() {
@@ -186,7 +182,7 @@ class JoiningTest {
     return own;
   }
 
-  /** Half of them do not even shake hands, half attest first. */
+  /** Half of the silent peers never complete the handshake. The others send attestations first. */
   @Test
   void fiveHundredSilentPeersAndAnHonestOneCostSeconds() throws IOException {
     for (int i = 0; i < 250; i++) {
@@ -194,9 +190,7 @@ class JoiningTest {
       peer(attesting(SILENT));
     }
     peer(GenesisPeer.honest(RIGHT, ALL));
-    try (SocketJoiner joiner = joiner()) {
-      joins(joiner, AMONG_HUNDREDS);
-    }
+    joins(AMONG_HUNDREDS);
   }
 
   /** Two of the seven governors may lie; their nodes do everything that a server can do wrong. */
@@ -214,14 +208,15 @@ class JoiningTest {
     peer(attesting(SILENT));
     peer(SILENT);
     peer(GenesisPeer.honest(RIGHT, Pairs.attestations(RIGHT, 1, 5)));
-    try (SocketJoiner joiner = joiner()) {
-      joins(joiner, PATIENCE);
-    }
+    joins(PATIENCE);
     assertThat(wrong.heard(GenesisMessage.GenesisChunkRequest.class)).hasSizeLessThanOrEqualTo(1);
     assertThat(huge.heard(GenesisMessage.GenesisChunkRequest.class)).hasSizeLessThanOrEqualTo(1);
   }
 
-  /** Another pair may share chunks with the right one, and who sends one is asked for more. */
+  /**
+   * Sends bytes that belong to no genesis. Another pair would not do, because it may share chunks
+   * with the right one.
+   */
   private static void neverRight(PeerMessage message, WireClient joiner) throws IOException {
     GenesisMessage.GenesisChunkRequest ask = (GenesisMessage.GenesisChunkRequest) message;
     joiner.send(
@@ -229,7 +224,7 @@ class JoiningTest {
             ask.pair().alpha(), ask.chain(), ask.index(), Bytes.utf8("wrong")));
   }
 
-  /** A frame that announces 1 GiB, and as much of it as the joiner takes. */
+  /** Announces a frame of 1 GiB, and sends as much of it as the joiner reads. */
   private static void endless(PeerMessage ask, WireClient joiner) throws IOException {
     joiner.write(new byte[] {0x40, 0, 0, 0, (byte) 0xAA, 0x01});
     while (true) {
@@ -237,7 +232,7 @@ class JoiningTest {
     }
   }
 
-  /** A byte now and then, of a frame that never ends. */
+  /** Sends a frame that never ends, one byte at a time. */
   private static void slow(PeerMessage ask, WireClient joiner) throws IOException {
     joiner.write(new byte[] {0, 4, 0, 0, (byte) 0xAA, 0x01});
     try {
@@ -275,18 +270,14 @@ class JoiningTest {
   @Test
   void oneFlippedBitInTheCacheMovesItToQuarantineAndTheGenesisIsFetchedAgain() throws IOException {
     GenesisPeer honest = peer(GenesisPeer.honest(RIGHT, ALL));
-    try (SocketJoiner joiner = joiner()) {
-      joins(joiner, PATIENCE);
-    }
+    joins(PATIENCE);
     Path cache = home.resolve("genesis.cache");
     Bytes before = Bytes.of(Files.readAllBytes(cache));
     int asked = honest.heard(GenesisMessage.GenesisChunkRequest.class).size();
     byte[] flipped = before.toArray();
     flipped[flipped.length / 3] ^= 4;
     Files.write(cache, flipped);
-    try (SocketJoiner joiner = joiner()) {
-      joins(joiner, PATIENCE);
-    }
+    joins(PATIENCE);
     assertThat(honest.heard(GenesisMessage.GenesisChunkRequest.class).size()).isGreaterThan(asked);
     assertThat(Files.readAllBytes(home.resolve("quarantine").resolve("genesis.cache.1")))
         .isEqualTo(flipped);

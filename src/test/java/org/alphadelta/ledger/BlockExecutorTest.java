@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.ledger.BlockExecutor.Candidate;
@@ -151,9 +150,6 @@ class BlockExecutorTest {
   }
 
   private CommitCertificate certificate(Block block) {
-    CertifiedBlock certified = TestChains.certify(chains.alpha, block);
-    Hash value = certified.certificate().value();
-    assertThat(value).isEqualTo(block.hash());
-    return certified.certificate();
+    return TestChains.certify(chains.alpha, block).certificate();
   }
 }

@@ -1,8 +1,10 @@
 package org.alphadelta.ledger;
 
+import static org.alphadelta.core.Hashes.OTHER;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.pair;
 import static org.alphadelta.governance.Actors.v;
+import static org.alphadelta.ledger.TestChains.edit;
 import static org.alphadelta.ledger.TestChains.pay;
 import static org.alphadelta.ledger.TestChains.sign;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,60 +12,44 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.core.Bytes;
+import org.alphadelta.Records;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.TermsBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class BlockRulesTest {
-  private static final Hash OTHER = Sha256.plain(Bytes.utf8("other"));
 
   private final TestChains chains = new TestChains(committee(4, 1), 0);
 
-  record Wrong(String code, Consumer<Headers> change) {
-    @Override
-    public String toString() {
-      return code;
-    }
-  }
-
-  static Stream<Wrong> wrongHeaders() {
+  static Stream<Arguments> wrongHeaders() {
+    ChainId chain = new TestChains(committee(4, 1), 0).alpha.chain();
     return Stream.of(
-        new Wrong("wrong-chain", h -> h.chain = other(h)),
-        new Wrong("wrong-height", h -> h.height = 4),
-        new Wrong("wrong-height", h -> h.height = 2),
-        new Wrong("wrong-previous", h -> h.previous = OTHER),
-        new Wrong("time-not-after-parent", h -> h.timeMillis = 1400),
-        new Wrong("wrong-committee", h -> h.committee = OTHER),
-        new Wrong("proposer-not-a-member", h -> h.proposer = v(6)),
-        new Wrong("wrong-transaction-root", h -> h.transactionRoot = OTHER),
-        new Wrong("wrong-upgrade", h -> h.upgrade = Optional.of(OTHER)),
-        new Wrong("wrong-next-committee", h -> h.nextCommittee = Committee.EMPTY.hash()),
-        new Wrong("wrong-state-root", h -> h.stateRoot = OTHER));
-  }
-
-  private static ChainId other(Headers h) {
-    return new ChainId(h.chain.network(), 1, h.chain.kind(), h.chain.genesis());
+        Arguments.of("wrong-chain", "chain", Records.with(chain, "generation", 1)),
+        Arguments.of("wrong-height", "height", 4L),
+        Arguments.of("wrong-height", "height", 2L),
+        Arguments.of("wrong-previous", "previous", OTHER),
+        Arguments.of("time-not-after-parent", "timeMillis", 1400L),
+        Arguments.of("wrong-committee", "committee", OTHER),
+        Arguments.of("proposer-not-a-member", "proposer", v(6)),
+        Arguments.of("wrong-transaction-root", "transactionRoot", OTHER),
+        Arguments.of("wrong-upgrade", "upgrade", Optional.of(OTHER)),
+        Arguments.of("wrong-next-committee", "nextCommittee", Committee.EMPTY.hash()),
+        Arguments.of("wrong-state-root", "stateRoot", OTHER));
   }
 
   @ParameterizedTest
   @MethodSource("wrongHeaders")
-  void everyFieldOfAHeaderIsChecked(Wrong wrong) {
+  void everyFieldOfAHeaderIsChecked(String code, String field, Object value) {
     chains.alphaTo(2);
     Block good = chains.build(chains.alpha, sign(chains.alpha, pair(1), pay(v(9), 1)));
     assertThat(verdict(good)).isInstanceOf(BlockVerdict.Valid.class);
-    BlockVerdict verdict = verdict(Headers.edit(good, wrong.change()));
-    assertThat(verdict).isInstanceOf(BlockVerdict.Invalid.class);
-    assertThat(((BlockVerdict.Invalid) verdict).rejection().code()).isEqualTo(wrong.code());
+    assertThat(code(edit(good, field, value))).isEqualTo(code);
   }
 
   @Test
@@ -78,14 +64,14 @@ class BlockRulesTest {
   @Test
   void anotherMembersBlockProposedAgainIsJustAsValid() {
     Block block = chains.build(chains.alpha);
-    Block others = Headers.edit(block, h -> h.proposer = v(5));
+    Block others = edit(block, "proposer", v(5));
     assertThat(verdict(others)).isInstanceOf(BlockVerdict.Valid.class);
   }
 
   @ParameterizedTest
   @CsvSource({"1000,true", "1100,true", "1101,false"})
   void driftIsForFreshProposalsAndNoPartOfValidity(long time, boolean fresh) {
-    Block block = Headers.edit(chains.build(chains.alpha), h -> h.timeMillis = time);
+    Block block = edit(chains.build(chains.alpha), "timeMillis", time);
     assertThat(BlockRules.checkDrift(block.header(), 1000, 100).isEmpty()).isEqualTo(fresh);
     assertThat(verdict(block)).isInstanceOf(BlockVerdict.Valid.class);
   }
@@ -109,7 +95,7 @@ class BlockRulesTest {
 
   @Test
   void theActivationBlockNamesTheProposalAndTheStayers() {
-    Hash id = chains.upgrade(terms(20), List.of(1, 2, 3, 5));
+    Hash id = chains.splitAt(20);
     Block h = chains.alphaBlocks.get(19).block();
     assertThat(h.height()).isEqualTo(20);
     assertThat(h.header().upgrade()).contains(id);
@@ -126,28 +112,28 @@ class BlockRulesTest {
 
   @Test
   void anActivationBlockThatHidesTheUpgradeIsInvalid() {
-    chains.upgrade(terms(20), List.of(1, 2, 3, 5));
+    chains.splitAt(20);
     ChainHead before = chains.alphaHeads.get(19);
     Block h = chains.alphaBlocks.get(19).block();
-    assertThat(code(before, Headers.edit(h, x -> x.upgrade = Optional.empty())))
+    assertThat(chains.code(before, edit(h, "upgrade", Optional.empty())))
         .isEqualTo("wrong-upgrade");
-    assertThat(code(before, Headers.edit(h, x -> x.nextCommittee = x.committee)))
+    assertThat(chains.code(before, edit(h, "nextCommittee", h.header().committee())))
         .isEqualTo("wrong-next-committee");
   }
 
   @Test
   void theStayersGoOnAlone() {
-    chains.upgrade(terms(20), List.of(1, 2, 3, 5));
+    chains.splitAt(20);
     chains.alphaBlock(sign(chains.alpha, pair(4), pay(v(9), 1)));
     chains.alphaTo(25);
     assertThat(chains.alpha.committee()).isEqualTo(committee(List.of(4), List.of()));
-    Block by1 = Headers.edit(chains.build(chains.alpha), h -> h.proposer = v(1));
+    Block by1 = edit(chains.build(chains.alpha), "proposer", v(1));
     assertThat(code(by1)).isEqualTo("proposer-not-a-member");
   }
 
   @Test
   void aRejectedProposalChangesNothing() {
-    chains.upgrade(terms(20), List.of(1, 2, 5));
+    chains.upgrade(chains.terms(20), List.of(1, 2, 5));
     assertThat(chains.alpha.height()).isEqualTo(20);
     assertThat(chains.alpha.split()).isEmpty();
     assertThat(chains.alpha.committee()).isEqualTo(committee(4, 1));
@@ -156,39 +142,21 @@ class BlockRulesTest {
 
   @Test
   void withNobodyLeftTheChainIsConcluded() {
-    chains.upgrade(terms(20), List.of(1, 2, 3, 4, 5));
+    chains.upgrade(chains.terms(20), List.of(1, 2, 3, 4, 5));
     assertThat(chains.alpha.concluded()).isTrue();
     Block last = chains.alphaBlocks.get(19).block();
-    Block next =
-        Headers.edit(
-            last,
-            h -> {
-              h.height = 21;
-              h.previous = last.hash();
-            });
+    Block next = edit(edit(last, "height", 21L), "previous", last.hash());
     assertThat(code(next)).isEqualTo("chain-concluded");
     assertThat(
             BlockBuilder.build(chains.alpha, chains.view, v(1), 0, List.of(), TestChains.VERIFIER))
         .isInstanceOf(BuiltBlock.Refused.class);
   }
 
-  private ProposalTerms terms(long activation) {
-    return TermsBuilder.from(chains.alpha.chain(), committee(List.of(1, 2, 3, 5), List.of(6)))
-        .activation(activation)
-        .build();
-  }
-
   private BlockVerdict verdict(Block block) {
-    return BlockRules.check(chains.alpha, block, chains.view, TestChains.VERIFIER);
+    return chains.verdict(chains.alpha, block);
   }
 
   private String code(Block block) {
-    return code(chains.alpha, block);
-  }
-
-  private String code(ChainHead head, Block block) {
-    BlockVerdict verdict = BlockRules.check(head, block, chains.view, TestChains.VERIFIER);
-    assertThat(verdict).isInstanceOf(BlockVerdict.Invalid.class);
-    return ((BlockVerdict.Invalid) verdict).rejection().code();
+    return chains.code(chains.alpha, block);
   }
 }

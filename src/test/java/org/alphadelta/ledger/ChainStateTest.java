@@ -1,5 +1,6 @@
 package org.alphadelta.ledger;
 
+import static org.alphadelta.core.Hashes.hash;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.pair;
 import static org.alphadelta.governance.Actors.v;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -24,23 +24,22 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.ledger.tree.StateTree;
 import org.junit.jupiter.api.Test;
 
 class ChainStateTest {
   private static final Path PUBLISHED = Path.of("src/test/resources/golden/state-proofs.txt");
-  private static final Hash ANY = Sha256.plain(Bytes.utf8("any"));
+  private static final Hash ANY = hash("any");
+
+  private final ChainState state = upgraded();
 
   private static PublicKey owner(int i) {
-    return new PublicKey(Sha256.plain(Bytes.utf8("owner " + i)).bytes());
+    return new PublicKey(hash("owner " + i).bytes());
   }
 
   @Test
   void everyValueIsProvenAndNoOtherIs() {
-    ChainState state = upgraded().alpha.state();
     for (StateKey at : keys(state)) {
       StateProof proof = state.prove(at).orElseThrow();
       assertThat(proof.value()).isEqualTo(value(state, at)).isPresent();
@@ -60,7 +59,6 @@ class ChainStateTest {
 
   @Test
   void aKeyWithoutAValueIsProvenToHaveNone() {
-    ChainState state = upgraded().alpha.state();
     for (int i = 0; i < 200; i++) {
       StateKey at = TestChains.accountKey(ChainKind.ALPHA, owner(i));
       StateProof proof = state.prove(at).orElseThrow();
@@ -75,14 +73,12 @@ class ChainStateTest {
   /** A malicious peer presents a leaf that is in the tree, but not on the key's path. */
   @Test
   void theAbsenceOfAValueThatExistsCannotBeProven() {
-    ChainState state = upgraded().alpha.state();
     List<StateKey> keys = keys(state);
     for (StateKey at : keys) {
       for (StateKey other : keys) {
         StateProof shown = state.prove(other).orElseThrow();
         Bytes value = shown.value().orElseThrow();
-        StateProof.End end =
-            new StateProof.Other(Sha256.plain(Bytes.utf8(other.key())), Sha256.plain(value));
+        StateProof.End end = new StateProof.Other(hash(other.key()), Sha256.plain(value));
         StateProof lie = new StateProof(at, end, shown.siblings(), shown.mappings());
         assertThat(lie.verify(state.root())).as(at + " hidden behind " + other).isFalse();
       }
@@ -91,7 +87,6 @@ class ChainStateTest {
 
   @Test
   void aChangeThatChangesNothingIsTheSameState() {
-    ChainState state = upgraded().alpha.state();
     assertThat(state.with(new TreeMap<>(), state.governance())).isSameAs(state);
     assertThat(state.with(new TreeMap<>(Map.of(v(1), state.account(v(1)))), state.governance()))
         .isSameAs(state);
@@ -99,7 +94,6 @@ class ChainStateTest {
 
   @Test
   void theTreesLeadBackToTheSameState() {
-    ChainState state = upgraded().alpha.state();
     ChainState read = ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, state.trees());
     assertThat(read).isEqualTo(state);
     assertThat(read.governance()).isEqualTo(state.governance());
@@ -108,7 +102,6 @@ class ChainStateTest {
 
   @Test
   void treesWithForeignEntriesAreDamage() {
-    ChainState state = upgraded().alpha.state();
     List<StateTree> trees = new ArrayList<>(state.trees());
     Collections.swap(trees, 1, 2);
     assertThatThrownBy(() -> ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, trees))
@@ -118,7 +111,7 @@ class ChainStateTest {
   @Test
   void queriesFindValuesUnderTheNamesThatRoutesUse() {
     TestChains chains = new TestChains(committee(4, 1), 0);
-    Hash id = chains.upgrade(terms(chains), List.of(1));
+    Hash id = chains.upgrade(chains.terms(14), List.of(1));
     String address = new Address(NetworkId.TESTNET, v(1)).toString();
     ChainState state = chains.alpha.state();
     assertThat(value(state, new StateKey("credits.alpha", "account", address)))
@@ -136,50 +129,35 @@ class ChainStateTest {
    */
   @Test
   void matchesThePublishedProofs() throws IOException {
-    ChainState state = upgraded().alpha.state();
     List<StateKey> keys = new ArrayList<>(keys(state));
     for (int i = 0; i < 4; i++) {
       keys.add(TestChains.accountKey(ChainKind.ALPHA, owner(i)));
     }
     keys.add(new StateKey("credits.alpha", Mappings.READINESS, "any"));
-    String lines =
-        keys.stream()
-            .map(at -> state.prove(at).orElseThrow())
-            .map(
-                proof ->
-                    state.root()
-                        + " "
-                        + proof.canonical()
-                        + " "
-                        + proof.value().map(Bytes::hex).orElse("-")
-                        + "\n")
-            .collect(Collectors.joining());
-    assertThat(lines).isEqualTo(Files.readString(PUBLISHED));
+    StringBuilder lines = new StringBuilder();
+    for (StateKey at : keys) {
+      StateProof proof = state.prove(at).orElseThrow();
+      String value = proof.value().map(Bytes::hex).orElse("-");
+      lines.append("%s %s %s\n".formatted(state.root(), proof.canonical(), value));
+    }
+    assertThat(lines).hasToString(Files.readString(PUBLISHED));
   }
 
   private static List<StateKey> keys(ChainState state) {
     List<StateKey> keys = new ArrayList<>();
     for (int i = 0; i < state.trees().size(); i++) {
       String mapping = Mappings.of(ChainKind.ALPHA).get(i);
-      state
-          .trees()
-          .get(i)
-          .forEach((key, value) -> keys.add(new StateKey("credits.alpha", mapping, key.utf8())));
+      StateTree tree = state.trees().get(i);
+      tree.forEach((key, value) -> keys.add(new StateKey("credits.alpha", mapping, key.utf8())));
     }
     return keys;
   }
 
-  private static TestChains upgraded() {
+  private static ChainState upgraded() {
     TestChains chains = new TestChains(committee(4, 1), 0);
     chains.alphaBlock(TestChains.sign(chains.alpha, pair(1), TestChains.pay(v(9), 5)));
-    chains.upgrade(terms(chains), List.of(1, 2, 3, 5));
-    return chains;
-  }
-
-  private static ProposalTerms terms(TestChains chains) {
-    return TermsBuilder.from(chains.alpha.chain(), committee(List.of(1, 2, 3, 5), List.of(6)))
-        .activation(chains.alpha.height() + 14)
-        .build();
+    chains.splitAt(15);
+    return chains.alpha.state();
   }
 
   private static Optional<Bytes> value(ChainState state, StateKey at) {

@@ -1,8 +1,10 @@
 package org.alphadelta.ledger;
 
+import static org.alphadelta.core.Hashes.OTHER;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.pair;
 import static org.alphadelta.governance.Actors.v;
+import static org.alphadelta.ledger.TestChains.edit;
 import static org.alphadelta.ledger.TestChains.pay;
 import static org.alphadelta.ledger.TestChains.sign;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,13 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.TermsBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +44,7 @@ class DeltaAnchorTest {
   @Test
   void anOldAnchorIsValid() {
     chains.alphaTo(5);
-    assertThat(verdictAnchoredAt(1)).isInstanceOf(BlockVerdict.Valid.class);
+    assertThat(verdict(anchoredAt(1))).isInstanceOf(BlockVerdict.Valid.class);
   }
 
   @Test
@@ -60,26 +58,14 @@ class DeltaAnchorTest {
   void anAnchorIsAnExecutedAlphaBlockWithThatHash() {
     chains.alphaTo(2);
     Block block = chains.build(chains.delta);
-    Block forged =
-        Headers.edit(
-            block, h -> h.anchor = Optional.of(new Anchor(2, Sha256.plain(Bytes.utf8("forged")))));
-    assertThat(code(forged)).isEqualTo("anchor-unknown");
-    Block future =
-        Headers.edit(
-            block, h -> h.anchor = Optional.of(new Anchor(3, Sha256.plain(Bytes.utf8("future")))));
-    assertThat(verdict(future)).isEqualTo(new BlockVerdict.Waits(3));
+    assertThat(code(withUnknownAnchor(block, 2))).isEqualTo("anchor-unknown");
+    assertThat(verdict(withUnknownAnchor(block, 3))).isEqualTo(new BlockVerdict.Waits(3));
   }
 
   @Test
   void anInvalidBlockDoesNotWaitForItsAnchor() {
     chains.alphaTo(2);
-    Block future =
-        Headers.edit(
-            chains.build(chains.delta),
-            h -> {
-              h.anchor = Optional.of(new Anchor(9, h.previous));
-              h.proposer = v(9);
-            });
+    Block future = edit(withUnknownAnchor(chains.build(chains.delta), 9), "proposer", v(9));
     assertThat(code(future)).isEqualTo("proposer-not-a-member");
   }
 
@@ -92,7 +78,7 @@ class DeltaAnchorTest {
     assertThat(early).isEqualTo(new BuiltBlock.BeforeGate(3));
     chains.alphaTo(4);
     assertThat(code(anchoredAt(2))).isEqualTo("anchor-below-gate");
-    assertThat(verdictAnchoredAt(3)).isInstanceOf(BlockVerdict.Valid.class);
+    assertThat(verdict(anchoredAt(3))).isInstanceOf(BlockVerdict.Valid.class);
     chains.deltaBlock();
     assertThat(chains.delta.height()).isEqualTo(1);
   }
@@ -101,10 +87,7 @@ class DeltaAnchorTest {
   void aPeerThatClaimsAnAlphaHeightIsWaitedForNotBelieved() {
     chains = new TestChains(C, 3);
     chains.alphaTo(2);
-    Block lie =
-        Headers.edit(
-            anchored(chains.delta, chains.view.at(2).orElseThrow()),
-            h -> h.anchor = Optional.of(new Anchor(3, h.previous)));
+    Block lie = withUnknownAnchor(anchoredAt(2), 3);
     assertThat(verdict(lie)).isEqualTo(new BlockVerdict.Waits(3));
     chains.alphaTo(3);
     assertThat(code(lie)).isEqualTo("anchor-unknown");
@@ -117,11 +100,11 @@ class DeltaAnchorTest {
       chains.alphaBlock();
       chains.deltaBlock();
     }
-    chains.upgrade(terms(30), List.of(1, 2, 3, 5));
+    chains.splitAt(30);
     chains.alphaTo(33);
     assertThat(code(anchoredAt(31))).isEqualTo("anchor-passes-activation");
     assertThat(code(anchoredAt(33))).isEqualTo("anchor-passes-activation");
-    assertThat(verdictAnchoredAt(29)).isInstanceOf(BlockVerdict.Valid.class);
+    assertThat(verdict(anchoredAt(29))).isInstanceOf(BlockVerdict.Valid.class);
     Block closing = chains.deltaBlock().block();
     assertThat(closing.header().anchor().orElseThrow().height()).isEqualTo(30);
     assertThat(closing.header().committee()).isEqualTo(C.hash());
@@ -138,17 +121,13 @@ class DeltaAnchorTest {
    */
   @Test
   void aLeaverRefusesAnAnchorAboveTheActivationWithoutExecutingIt() {
-    chains.upgrade(terms(30), List.of(1, 2, 3, 5));
-    Block beyond =
-        Headers.edit(
-            anchored(chains.delta, chains.view.at(30).orElseThrow()),
-            h -> h.anchor = Optional.of(new Anchor(31, h.previous)));
-    assertThat(code(beyond)).isEqualTo("anchor-passes-activation");
+    chains.splitAt(30);
+    assertThat(code(withUnknownAnchor(anchoredAt(30), 31))).isEqualTo("anchor-passes-activation");
   }
 
   @Test
   void oldAnchorsAfterTheActivationOnlyDelayTheClosingBlock() {
-    chains.upgrade(terms(30), List.of(1, 2, 3, 5));
+    chains.splitAt(30);
     for (long anchor : new long[] {5, 5, 29}) {
       Block block = anchoredAt(anchor);
       chains.acceptDelta(TestChains.certify(chains.delta, block));
@@ -160,7 +139,7 @@ class DeltaAnchorTest {
 
   @Test
   void afterTheClosingBlockAnchorsMayStayAtTheActivation() {
-    chains.upgrade(terms(30), List.of(1, 2, 3, 5));
+    chains.splitAt(30);
     chains.deltaBlock();
     chains.deltaBlock();
     assertThat(chains.delta.split()).hasValue(1);
@@ -169,7 +148,7 @@ class DeltaAnchorTest {
 
   @Test
   void withNobodyLeftTheClosingBlockIsDeltasLast() {
-    chains.upgrade(terms(30), List.of(1, 2, 3, 4, 5));
+    chains.upgrade(chains.terms(30), List.of(1, 2, 3, 4, 5));
     assertThat(chains.alpha.concluded()).isTrue();
     assertThat(chains.delta.concluded()).isFalse();
     chains.deltaBlock();
@@ -179,7 +158,7 @@ class DeltaAnchorTest {
 
   @Test
   void theCommitteeOfEachHeightIsTheNextCommitteeOfTheOneBefore() {
-    chains.upgrade(terms(30), List.of(1, 2, 3, 5));
+    chains.splitAt(30);
     chains.alphaTo(32);
     for (int i = 0; i < 3; i++) {
       chains.deltaBlock();
@@ -196,7 +175,7 @@ class DeltaAnchorTest {
    */
   @Test
   void anyChoiceOfValidAnchorsLeadsThroughExactlyOneClosingBlock() {
-    chains.upgrade(terms(30), List.of(1, 2, 3, 5));
+    chains.splitAt(30);
     chains.alphaTo(40);
     for (long seed = 0; seed < 40; seed++) {
       Random random = new Random(seed);
@@ -204,7 +183,7 @@ class DeltaAnchorTest {
       int closing = 0;
       for (int step = 0; step < 2000 && head.anchor().orElseThrow().height() < 38; step++) {
         Block block = anchored(head, chains.view.at(random.nextInt(41)).orElseThrow());
-        BlockVerdict verdict = BlockRules.check(head, block, chains.view, TestChains.VERIFIER);
+        BlockVerdict verdict = chains.verdict(head, block);
         if (verdict instanceof BlockVerdict.Valid valid) {
           long before = head.anchor().orElseThrow().height();
           head = head.after(block.header(), valid.executed());
@@ -219,10 +198,8 @@ class DeltaAnchorTest {
     }
   }
 
-  private ProposalTerms terms(long activation) {
-    return TermsBuilder.from(chains.alpha.chain(), committee(List.of(1, 2, 3, 5), List.of(6)))
-        .activation(activation)
-        .build();
+  private static Block withUnknownAnchor(Block block, long height) {
+    return edit(block, "anchor", Optional.of(new Anchor(height, OTHER)));
   }
 
   /** Returns the block that a proposer builds if this is the latest Alpha block that it has. */
@@ -250,17 +227,11 @@ class DeltaAnchorTest {
     return anchored(chains.delta, chains.view.at(height).orElseThrow());
   }
 
-  private BlockVerdict verdictAnchoredAt(long height) {
-    return verdict(anchoredAt(height));
-  }
-
   private BlockVerdict verdict(Block block) {
-    return BlockRules.check(chains.delta, block, chains.view, TestChains.VERIFIER);
+    return chains.verdict(chains.delta, block);
   }
 
   private String code(Block block) {
-    BlockVerdict verdict = verdict(block);
-    assertThat(verdict).isInstanceOf(BlockVerdict.Invalid.class);
-    return ((BlockVerdict.Invalid) verdict).rejection().code();
+    return chains.code(chains.delta, block);
   }
 }

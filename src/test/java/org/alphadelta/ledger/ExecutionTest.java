@@ -1,8 +1,10 @@
 package org.alphadelta.ledger;
 
+import static org.alphadelta.core.Hashes.OTHER;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.pair;
 import static org.alphadelta.governance.Actors.v;
+import static org.alphadelta.ledger.TestChains.VERIFIER;
 import static org.alphadelta.ledger.TestChains.pay;
 import static org.alphadelta.ledger.TestChains.sign;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,21 +19,17 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
-import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.governance.TermsBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ExecutionTest {
-  private static final Hash OTHER = Sha256.plain(Bytes.utf8("other"));
 
   private final TestChains chains = new TestChains(committee(4, 1), 0);
   private final ChainHead head = chains.alpha;
@@ -45,7 +43,8 @@ class ExecutionTest {
 
   @Test
   void aTransferMovesTheAmountAndDestroysTheFee() {
-    chains.alphaBlock(sign(head, pair(1), pay(v(9), 10)));
+    SignedTransaction transfer = sign(head, pair(1), pay(v(9), 10));
+    assertThat(chains.alphaBlock(transfer).block().transactions()).containsExactly(transfer);
     assertThat(chains.alpha.state().account(v(1))).isEqualTo(new Account(989, 1));
     assertThat(chains.alpha.state().account(v(9))).isEqualTo(new Account(10, 0));
   }
@@ -97,7 +96,7 @@ class ExecutionTest {
   /** Covers all governance payloads: submitting, voting, attesting readiness and withdrawing. */
   @Test
   void governanceIsFreeAndUsesUpASequenceNumber() {
-    ProposalTerms terms = terms(20);
+    ProposalTerms terms = chains.terms(20);
     SignedTransaction submit = sign(chains.alpha, pair(1), new Payload.SubmitProposal(terms));
     Hash id = terms.id(chains.alpha.chain(), v(1), 0);
     List<Payload> payloads =
@@ -105,7 +104,7 @@ class ExecutionTest {
             new Payload.CastVote(id, Ballot.YES),
             new Payload.AttestReadiness(id, terms.alphaExpectedHash(), terms.deltaExpectedHash()),
             new Payload.WithdrawProposal(id));
-    chains.alphaBlock(submit);
+    assertThat(chains.alphaBlock(submit).block().transactions()).containsExactly(submit);
     for (int used = 1; used <= payloads.size(); used++) {
       assertThat(chains.alpha.state().account(v(1)))
           .isEqualTo(new Account(TestChains.START_BALANCE, used));
@@ -121,7 +120,7 @@ class ExecutionTest {
 
   @Test
   void everyPayloadIsBoundToItsChainAndSequence() {
-    ProposalTerms terms = terms(20);
+    ProposalTerms terms = chains.terms(20);
     List<Payload> payloads =
         List.of(
             pay(v(2), 1),
@@ -138,33 +137,28 @@ class ExecutionTest {
             new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, OTHER));
     for (Payload payload : payloads) {
       for (ChainId other : others) {
-        assertThat(check(head, sign(other, pair(1), 0, payload)).orElseThrow().code())
-            .isEqualTo("wrong-chain");
         SignedTransaction foreign = sign(other, pair(1), 0, payload);
+        assertThat(code(foreign)).isEqualTo("wrong-chain");
         Transaction moved = new Transaction(own, v(1), 0, payload);
-        assertThat(
-                check(head, new SignedTransaction(moved, foreign.signature())).orElseThrow().code())
+        assertThat(code(new SignedTransaction(moved, foreign.signature())))
             .isEqualTo("bad-signature");
       }
-      assertThat(check(head, sign(own, pair(1), 1, payload)).orElseThrow().code())
-          .isEqualTo("wrong-sequence");
+      assertThat(code(sign(own, pair(1), 1, payload))).isEqualTo("wrong-sequence");
     }
   }
 
   @Test
   void aSignatureCountsOnlyForItsContentAndSender() {
     SignedTransaction good = sign(head, pair(1), pay(v(9), 1));
-    SignedTransaction other =
-        new SignedTransaction(
-            new Transaction(head.chain(), v(1), 0, pay(v(9), 2)), good.signature());
-    assertThat(check(head, other).orElseThrow().code()).isEqualTo("bad-signature");
-    SignedTransaction framed =
-        new SignedTransaction(
-            new Transaction(head.chain(), v(2), 0, pay(v(9), 1)), good.signature());
-    assertThat(check(head, framed).orElseThrow().code()).isEqualTo("bad-signature");
-    SignedTransaction zero =
-        new SignedTransaction(good.transaction(), Signature.of(new byte[Signature.LENGTH]));
-    assertThat(check(head, zero).orElseThrow().code()).isEqualTo("bad-signature");
+    for (SignedTransaction forged :
+        List.of(
+            new SignedTransaction(
+                sign(head, pair(1), pay(v(9), 2)).transaction(), good.signature()),
+            new SignedTransaction(
+                sign(head, pair(2), pay(v(9), 1)).transaction(), good.signature()),
+            new SignedTransaction(good.transaction(), Signature.of(new byte[Signature.LENGTH])))) {
+      assertThat(code(forged)).isEqualTo("bad-signature");
+    }
   }
 
   @Test
@@ -175,20 +169,12 @@ class ExecutionTest {
   }
 
   @Test
-  void governanceIsFreeAndCostsASequenceNumber() {
-    SignedTransaction submit = sign(head, pair(1), new Payload.SubmitProposal(terms(20)));
-    CertifiedBlock block = chains.alphaBlock(submit);
-    assertThat(block.block().transactions()).containsExactly(submit);
-    assertThat(chains.alpha.state().account(v(1))).isEqualTo(new Account(1000, 1));
-  }
-
-  @Test
   void deltaTakesTransfersAlone() {
     ChainHead delta = chains.delta;
     BlockContext context = delta.next(chains.view.at(0));
     for (Payload payload :
         List.of(
-            new Payload.SubmitProposal(terms(20)),
+            new Payload.SubmitProposal(chains.terms(20)),
             new Payload.WithdrawProposal(OTHER),
             new Payload.CastVote(OTHER, Ballot.YES),
             new Payload.AttestReadiness(OTHER, OTHER, OTHER))) {
@@ -203,8 +189,7 @@ class ExecutionTest {
     SignedTransaction good = sign(head, pair(1), pay(v(9), 1));
     SignedTransaction bad = sign(head.chain(), pair(2), 7, pay(v(9), 1));
     ExecutionResult result =
-        Execution.execute(
-            head.state(), head.next(Optional.empty()), List.of(good, bad), verifier());
+        Execution.execute(head.state(), head.next(Optional.empty()), List.of(good, bad), VERIFIER);
     assertThat(result)
         .isEqualTo(
             new ExecutionResult.Refused(
@@ -224,13 +209,13 @@ class ExecutionTest {
             head.state(),
             head.next(Optional.empty()),
             List.of(second, first, second, gap, first, spent, fits),
-            verifier());
+            VERIFIER);
     assertThat(selection.transactions()).containsExactly(first, second, fits);
     assertThat(selection.refused().get(gap.id()).code()).isEqualTo("wrong-sequence");
     assertThat(selection.refused().get(spent.id()).code()).isEqualTo("insufficient-balance");
     ExecutionResult executed =
         Execution.execute(
-            head.state(), head.next(Optional.empty()), selection.transactions(), verifier());
+            head.state(), head.next(Optional.empty()), selection.transactions(), VERIFIER);
     assertThat(executed).isEqualTo(new ExecutionResult.Done(selection.executed()));
   }
 
@@ -243,16 +228,6 @@ class ExecutionTest {
         .hasSizeGreaterThan(5_000);
     ExecutionResult tooMany = Execution.execute(richly(), context, transfers, (k, m, s) -> true);
     assertThat(((ExecutionResult.Refused) tooMany).rejection().code()).isEqualTo("block-too-large");
-  }
-
-  @Test
-  void aTransferCostsAmountAndFeeAndPaysTheAmount() {
-    SignedTransaction transfer = sign(head, pair(1), pay(v(9), 10));
-    ExecutionResult result =
-        Execution.execute(head.state(), head.next(Optional.empty()), List.of(transfer), verifier());
-    ChainState after = ((ExecutionResult.Done) result).executed().state();
-    assertThat(after.account(v(9)).balance()).isEqualTo(head.state().account(v(9)).balance() + 10);
-    assertThat(after.account(v(1)).balance()).isEqualTo(head.state().account(v(1)).balance() - 11);
   }
 
   private List<SignedTransaction> transfers(int count) {
@@ -272,10 +247,8 @@ class ExecutionTest {
     return ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, accounts);
   }
 
-  private ProposalTerms terms(long activation) {
-    return TermsBuilder.from(head.chain(), committee(List.of(1, 2, 3, 5), List.of(6)))
-        .activation(activation)
-        .build();
+  private String code(SignedTransaction transaction) {
+    return check(head, transaction).orElseThrow().code();
   }
 
   private static Optional<Rejection> check(ChainHead at, SignedTransaction one) {
@@ -284,10 +257,6 @@ class ExecutionTest {
 
   private static Optional<Rejection> check(
       ChainState state, BlockContext context, SignedTransaction one) {
-    return new WorkingState(state, context, verifier()).apply(one, one.canonical().length());
-  }
-
-  private static SignatureVerifier verifier() {
-    return TestChains.VERIFIER;
+    return new WorkingState(state, context, VERIFIER).apply(one, one.canonical().length());
   }
 }

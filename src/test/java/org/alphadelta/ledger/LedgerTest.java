@@ -1,5 +1,6 @@
 package org.alphadelta.ledger;
 
+import static org.alphadelta.core.Hashes.OTHER;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.pair;
 import static org.alphadelta.governance.Actors.v;
@@ -15,16 +16,12 @@ import java.util.Optional;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.governance.TermsBuilder;
 import org.junit.jupiter.api.Test;
 
 class LedgerTest {
-  private static final Hash OTHER = Sha256.plain(Bytes.utf8("other"));
 
   private final TestChains chains = new TestChains(committee(4, 1), 0);
 
@@ -73,7 +70,7 @@ class LedgerTest {
 
   @Test
   void aCertifiedInvalidBlockIsAContradiction() {
-    Block wrong = Headers.edit(chains.build(chains.alpha), h -> h.stateRoot = OTHER);
+    Block wrong = TestChains.edit(chains.build(chains.alpha), "stateRoot", OTHER);
     LedgerStep step = apply(certify(chains.alpha, wrong));
     assertThat(((LedgerStep.Contradicted) step).rejection().code()).isEqualTo("wrong-state-root");
   }
@@ -93,7 +90,7 @@ class LedgerTest {
 
   @Test
   void departedKeysAreRefusedOnAlphaAboveTheActivationAndKeptAsEvidence() {
-    split();
+    chains.splitAt(20);
     Block block = chains.build(chains.alpha);
     List<PublicKey> old = List.of(v(1), v(2), v(3), v(4), v(5));
     LedgerStep step = apply(certify(chains.alpha.chain(), block, old));
@@ -107,7 +104,7 @@ class LedgerTest {
 
   @Test
   void departedKeysAreRefusedOnDeltaAboveTheClosingBlock() {
-    split();
+    chains.splitAt(20);
     chains.deltaBlock();
     Block block = chains.build(chains.delta);
     CertifiedBlock old =
@@ -118,7 +115,7 @@ class LedgerTest {
 
   @Test
   void forgedSignaturesOfDepartedKeysAreNoEvidence() {
-    split();
+    chains.splitAt(20);
     Vote vote = new Vote(VoteType.PREVOTE, 21, 0, Optional.empty(), v(1));
     SignedVote forged = new SignedVote(vote, pair(4).sign(vote.signingBytes(chains.alpha.chain())));
     SignedVote real = new SignedVote(vote, pair(1).sign(vote.signingBytes(chains.alpha.chain())));
@@ -128,7 +125,7 @@ class LedgerTest {
 
   @Test
   void signaturesOfLeaversUpToTheSplitAndOfStayersAboveAreNoEvidence() {
-    split();
+    chains.splitAt(20);
     for (Vote vote :
         List.of(
             new Vote(VoteType.PREVOTE, 20, 3, Optional.empty(), v(1)),
@@ -142,7 +139,7 @@ class LedgerTest {
 
   @Test
   void aHeadIsRestoredFromItsStore() {
-    split();
+    chains.splitAt(20);
     chains.alphaTo(23);
     MemoryStore store = stored();
     ChainHead restored = ChainHead.restore(chains.alpha.origin(), store);
@@ -172,7 +169,7 @@ class LedgerTest {
 
   @Test
   void theStoredViewAnswersAsTheExecutedChainDid() {
-    split();
+    chains.splitAt(20);
     chains.alphaTo(60);
     MemoryStore store = stored();
     StoredAlphaView view = new StoredAlphaView(chains.alpha.origin(), store);
@@ -188,7 +185,7 @@ class LedgerTest {
   /** Alpha advances on its own thread while a Delta block is validated. */
   @Test
   void aSnapshotOfAlphaSeesNothingThatIsExecutedLater() {
-    split();
+    chains.splitAt(20);
     chains.alphaTo(21);
     MemoryStore store = new MemoryStore();
     store.initialize(chains.alpha.origin());
@@ -216,14 +213,6 @@ class LedgerTest {
     MemoryStore store = new MemoryStore();
     chains.storeAlpha(store);
     return store;
-  }
-
-  private void split() {
-    chains.upgrade(
-        TermsBuilder.from(chains.alpha.chain(), committee(List.of(1, 2, 3, 5), List.of(6)))
-            .activation(20)
-            .build(),
-        List.of(1, 2, 3, 5));
   }
 
   private LedgerStep apply(CertifiedBlock block) {

@@ -1,5 +1,6 @@
 package org.alphadelta.ledger;
 
+import static org.alphadelta.core.Hashes.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -8,15 +9,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.alphadelta.Records;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Anchor;
@@ -33,6 +33,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.tree.StateKey;
+import org.alphadelta.governance.TermsBuilder;
 
 /**
  * In-memory Alpha and Delta chains of one generation. The fixture holds every key, so it builds,
@@ -126,7 +127,7 @@ public final class TestChains {
         0,
         kind,
         Optional.empty(),
-        Sha256.plain(Bytes.utf8("parameters")),
+        hash("parameters"),
         committee.hash(),
         state.root(),
         deltaMin,
@@ -138,12 +139,10 @@ public final class TestChains {
    * proposes it.
    */
   public CertifiedBlock alphaBlock(SignedTransaction... transactions) {
-    CertifiedBlock block = certify(alpha, build(alpha, transactions));
-    acceptAlpha(block);
-    return block;
+    return acceptAlpha(certify(alpha, build(alpha, transactions)));
   }
 
-  public void acceptAlpha(CertifiedBlock block) {
+  public CertifiedBlock acceptAlpha(CertifiedBlock block) {
     LedgerStep step = Ledger.apply(alpha, block, view, VERIFIER);
     assertThat(step).isInstanceOf(LedgerStep.Applied.class);
     LedgerStep.Applied applied = (LedgerStep.Applied) step;
@@ -153,19 +152,19 @@ public final class TestChains {
     view.blocks.add(
         new AlphaBlock(
             alpha.height(), alpha.hash(), alpha.committee(), applied.executed().upgrade()));
-  }
-
-  public CertifiedBlock deltaBlock(SignedTransaction... transactions) {
-    CertifiedBlock block = certify(delta, build(delta, transactions));
-    acceptDelta(block);
     return block;
   }
 
-  public void acceptDelta(CertifiedBlock block) {
+  public CertifiedBlock deltaBlock(SignedTransaction... transactions) {
+    return acceptDelta(certify(delta, build(delta, transactions)));
+  }
+
+  public CertifiedBlock acceptDelta(CertifiedBlock block) {
     LedgerStep step = Ledger.apply(delta, block, view, VERIFIER);
     assertThat(step).isInstanceOf(LedgerStep.Applied.class);
     delta = ((LedgerStep.Applied) step).head();
     deltaBlocks.add(block);
+    return block;
   }
 
   public Block build(ChainHead head, SignedTransaction... transactions) {
@@ -181,6 +180,20 @@ public final class TestChains {
     Selection selection = ((BuiltBlock.Built) built).selection();
     assertThat(selection.refused()).isEmpty();
     return ((BuiltBlock.Built) built).block();
+  }
+
+  /** Returns the block with another value in one field of its header. */
+  static Block edit(Block block, String field, Object value) {
+    return new Block(Records.with(block.header(), field, value), block.transactions());
+  }
+
+  BlockVerdict verdict(ChainHead head, Block block) {
+    return BlockRules.check(head, block, view, VERIFIER);
+  }
+
+  /** Returns the rejection code of a block, which must be invalid after this head. */
+  String code(ChainHead head, Block block) {
+    return ((BlockVerdict.Invalid) verdict(head, block)).rejection().code();
   }
 
   /** Stores Alpha's genesis and all its blocks. */
@@ -237,6 +250,18 @@ public final class TestChains {
 
   public static Payload pay(PublicKey to, long amount) {
     return new Payload.TransferPublic(to, amount);
+  }
+
+  /** Returns valid terms for an upgrade to {@link Actors#TARGET}. */
+  ProposalTerms terms(long activation) {
+    return TermsBuilder.from(alpha.chain(), Actors.TARGET).activation(activation).build();
+  }
+
+  /**
+   * Runs an upgrade that {@code committee(4, 1)} approves, after which only validator 4 remains.
+   */
+  public Hash splitAt(long activation) {
+    return upgrade(terms(activation), List.of(1, 2, 3, 5));
   }
 
   /**

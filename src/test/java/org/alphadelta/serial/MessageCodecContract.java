@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
@@ -17,6 +18,7 @@ import com.typesafe.config.ConfigFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -70,7 +72,7 @@ public abstract class MessageCodecContract {
   }
 
   protected final Samples samples(long seed) {
-    return MessageSamples.of(seed, operator.getRef());
+    return new Samples(seed, Map.of(ActorRef.class, sampler -> operator.getRef()));
   }
 
   protected final TestProbe<CommandResult> operator() {
@@ -167,12 +169,7 @@ public abstract class MessageCodecContract {
   @MethodSource("types")
   void aNumberThatIsNotOfTheEnumIsRefused(Class<?> type) {
     Field unknown = Field.newBuilder().addVarint(UNKNOWN_ENUM_NUMBER).build();
-    refusesAll(
-        type,
-        message ->
-            present(message, FieldDescriptor.JavaType.ENUM).stream()
-                .map(f -> with(message.toBuilder().clearField(f), f.getNumber(), unknown))
-                .toList());
+    refusesField(type, FieldDescriptor.JavaType.ENUM, unknown);
   }
 
   @ParameterizedTest
@@ -180,15 +177,23 @@ public abstract class MessageCodecContract {
   void aTextThatIsNotUtf8IsRefused(Class<?> type) {
     ByteString bytes = ByteString.copyFrom(new byte[] {'a', (byte) 0xff});
     Field text = Field.newBuilder().addLengthDelimited(bytes).build();
+    refusesField(type, FieldDescriptor.JavaType.STRING, text);
+  }
+
+  /** Checks that the message is refused if any one field of this kind holds the raw value. */
+  private void refusesField(Class<?> type, FieldDescriptor.JavaType kind, Field raw) {
     refusesAll(
         type,
         message ->
-            present(message, FieldDescriptor.JavaType.STRING).stream()
-                .map(f -> with(message.toBuilder().clearField(f), f.getNumber(), text))
+            present(message, kind).stream()
+                .map(f -> with(message.toBuilder().clearField(f), f.getNumber(), raw))
                 .toList());
   }
 
-  /** Hashes and keys have another length, canonical forms an unknown field or an end too early. */
+  /**
+   * Lengthens and shortens every bytes field, so that it is no longer a hash, key or canonical
+   * value.
+   */
   @ParameterizedTest
   @MethodSource("types")
   void rejectsBytesThatEncodeNoValidValue(Class<?> type) {
@@ -303,7 +308,9 @@ public abstract class MessageCodecContract {
         .buildPartial();
   }
 
-  /** Copies of a message, each with one change at one place: itself, or a message within it. */
+  /**
+   * Returns copies of a message, each with one change to the message itself or to a nested message.
+   */
   private static List<Message> changed(Message message, Function<Message, List<Message>> change) {
     List<Message> copies = new ArrayList<>(change.apply(message));
     for (FieldDescriptor field : present(message, FieldDescriptor.JavaType.MESSAGE)) {

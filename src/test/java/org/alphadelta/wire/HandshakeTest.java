@@ -1,5 +1,6 @@
 package org.alphadelta.wire;
 
+import static org.alphadelta.core.Hashes.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -8,9 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -29,6 +28,7 @@ class HandshakeTest {
       new GenesisPairId(NetworkId.TESTNET, 1, hash("alpha 1"), hash("delta 1"));
   private static final Wanted WANTED = new Wanted.Pair(PAIR);
   private static final Wanted UNKNOWN = new Wanted.Unknown(NetworkId.TESTNET, 0);
+  private static final Wanted DEVNET = new Wanted.Unknown(NetworkId.DEVNET, 0);
 
   /** One side of a test connection. Tests can override any of its properties. */
   private record Node(
@@ -196,55 +196,37 @@ class HandshakeTest {
 
   @Test
   void anotherNetworkIsRefusedInOneRoundTrip() {
-    Node ofTestnet =
-        bob.admitting(
-            hello ->
-                new Admission.Decision.Refused(
-                    HandshakeMessage.Refusal.wrongNetwork(
-                        hello.wanted(), Set.of(NetworkId.TESTNET))));
-    Ending ending = connect(ann.wants(new Wanted.Unknown(NetworkId.DEVNET, 0)), ofTestnet);
+    HandshakeMessage.Refusal refusal =
+        HandshakeMessage.Refusal.wrongNetwork(DEVNET, Set.of(NetworkId.TESTNET));
+    Ending ending = connect(ann.wants(DEVNET), bob.admitting(refusing(refusal)));
     assertThat(ending.listenerCode()).isEqualTo("wrong-network");
-    assertThat(ending.said()).hasSize(2);
-    assertThat(ending.said().get(1))
-        .isInstanceOfSatisfying(
-            HandshakeMessage.Refusal.class,
-            r -> {
-              assertThat(r.code()).isEqualTo(RefusalCode.WRONG_NETWORK);
-              assertThat(r.found()).isEqualTo("devnet");
-              assertThat(r.expected()).isEqualTo("testnet");
-            });
+    assertThat(ending.said()).hasSize(2).last().isEqualTo(refusal);
+    assertThat(refusal.code()).isEqualTo(RefusalCode.WRONG_NETWORK);
+    assertThat(refusal.found()).isEqualTo("devnet");
+    assertThat(refusal.expected()).isEqualTo("testnet");
   }
 
   @Test
   void aListenerAnswersForWhateverNetworkItAdmits() {
-    Wanted devnet = new Wanted.Unknown(NetworkId.DEVNET, 0);
-    Ending ending = connect(ann.wants(devnet), bob.admitting(granting(Scope.BOOTSTRAP)));
-    assertThat(ending.dialerResult().peer().wanted()).isEqualTo(devnet);
-    assertThat(ending.listenerResult().wanted()).isEqualTo(devnet);
+    Ending ending = connect(ann.wants(DEVNET), bob.admitting(granting(Scope.BOOTSTRAP)));
+    assertThat(ending.dialerResult().peer().wanted()).isEqualTo(DEVNET);
+    assertThat(ending.listenerResult().wanted()).isEqualTo(DEVNET);
   }
 
   @Test
   void aPairThatIsNotHeldIsRefusedInOneRoundTripWithBothHashesAndTheCertificates() {
     UpgradeCertificate certificate = new Samples(1).of(UpgradeCertificate.class);
-    Node holder =
-        bob.wants(new Wanted.Pair(OTHER))
-            .admitting(
-                hello ->
-                    new Admission.Decision.Refused(
-                        HandshakeMessage.Refusal.wrongGenesis(
-                            hello.wanted(), Optional.of(OTHER), List.of(certificate))));
-    Ending ending = connect(ann, holder);
+    HandshakeMessage.Refusal refusal =
+        HandshakeMessage.Refusal.wrongGenesis(WANTED, Optional.of(OTHER), List.of(certificate));
+    Ending ending = connect(ann, bob.wants(new Wanted.Pair(OTHER)).admitting(refusing(refusal)));
     assertThat(ending.said()).hasSize(2);
     assertThat(ending.listenerCode()).isEqualTo("wrong-genesis");
-    assertThat(((HandshakeStep.Failed) ending.dialer()).rejection())
-        .isInstanceOfSatisfying(
-            HandshakeRejection.RefusedByPeer.class,
-            r -> {
-              assertThat(r.refusal().held()).contains(OTHER);
-              assertThat(r.refusal().certificates()).containsExactly(certificate);
-              assertThat(r.sentence())
-                  .contains(PAIR.alpha().hex(), OTHER.alpha().hex(), OTHER.delta().hex());
-            });
+    var refused =
+        (HandshakeRejection.RefusedByPeer) ((HandshakeStep.Failed) ending.dialer()).rejection();
+    assertThat(refused.refusal().held()).contains(OTHER);
+    assertThat(refused.refusal().certificates()).containsExactly(certificate);
+    assertThat(refused.sentence())
+        .contains(PAIR.alpha().hex(), OTHER.alpha().hex(), OTHER.delta().hex());
   }
 
   @Test
@@ -284,11 +266,8 @@ class HandshakeTest {
 
   @Test
   void aListenerOfAnotherNetworkIsRefusedByTheDialer() {
-    HandshakeStep step =
-        ann.side(Side.DIALER, bob.nodeKey().publicKey())
-            .on(
-                new HandshakeState.AwaitsHello(),
-                bob.wants(new Wanted.Unknown(NetworkId.DEVNET, 0)).hello());
+    Handshake dialer = ann.side(Side.DIALER, bob.nodeKey().publicKey());
+    HandshakeStep step = dialer.on(new HandshakeState.AwaitsHello(), bob.wants(DEVNET).hello());
     assertFailed(step, "wrong-network", RefusalCode.WRONG_NETWORK);
   }
 
@@ -297,7 +276,7 @@ class HandshakeTest {
     for (Node dialer : List.of(ann, ann.observing())) {
       HandshakeMessage.Proof old = proofOf(connect(dialer, bob), 1);
       Node later = bob.withNonce("a later connection");
-      assertFailed(listening(later, dialer.hello(), old), "bad-proof", RefusalCode.BAD_PROOF);
+      assertBadProof(listening(later, dialer.hello(), old));
       HandshakeMessage.Proof sameConnection = proofOf(connect(dialer, later), 1);
       assertThat(listening(later, dialer.hello(), sameConnection))
           .isInstanceOf(HandshakeStep.Established.class);
@@ -308,12 +287,8 @@ class HandshakeTest {
   void aListenersOldProofIsRefusedByTheDialer() {
     HandshakeMessage.Proof old = proofOf(connect(ann, bob), 0);
     Node later = ann.withNonce("a later connection");
-    assertFailed(
-        later
-            .side(Side.DIALER, bob.nodeKey().publicKey())
-            .on(new HandshakeState.DialerAwaitsProof(bob.hello()), old),
-        "bad-proof",
-        RefusalCode.BAD_PROOF);
+    Handshake dialer = later.side(Side.DIALER, bob.nodeKey().publicKey());
+    assertBadProof(dialer.on(new HandshakeState.DialerAwaitsProof(bob.hello()), old));
   }
 
   @Test
@@ -326,24 +301,14 @@ class HandshakeTest {
             new Wanted.Pair(
                 new GenesisPairId(NetworkId.TESTNET, 0, PAIR.alpha(), OTHER.delta())))) {
       HandshakeMessage.Proof foreign = proofOf(connect(ann.wants(other), granting(bob, other)), 1);
-      assertFailed(listening(bob, ann.hello(), foreign), "bad-proof", RefusalCode.BAD_PROOF);
+      assertBadProof(listening(bob, ann.hello(), foreign));
     }
   }
 
   @Test
   void aProofCannotBeReflectedToItsSigner() {
-    Node mallory = new Node("mallory", WANTED, true, 1, 1, "m", granting(Scope.FULL));
-    Hello claimsBob =
-        new Hello(
-            1,
-            1,
-            WANTED,
-            hash("m").bytes(),
-            mallory.nodeKey().publicKey(),
-            Optional.of(bob.validatorKey().publicKey()),
-            Optional.empty(),
-            Optional.empty(),
-            "adn 0.1");
+    Node mallory = Node.named("mallory");
+    Hello claimsBob = Records.with(mallory.hello(), "validatorKey", bob.hello().validatorKey());
     Handshake listener = bob.side(Side.LISTENER, mallory.nodeKey().publicKey());
     HandshakeStep.Continue answered =
         (HandshakeStep.Continue) listener.on(new HandshakeState.AwaitsHello(), claimsBob);
@@ -353,44 +318,34 @@ class HandshakeTest {
         new HandshakeMessage.Proof(
             mallory.nodeKey().sign(transcript.signingBytes(Side.DIALER, Transcript.Key.NODE)),
             bobs.validator());
-    assertFailed(listener.on(answered.state(), reflected), "bad-proof", RefusalCode.BAD_PROOF);
+    assertBadProof(listener.on(answered.state(), reflected));
   }
 
   @Test
   void aNodeSignatureIsNoValidatorSignature() {
-    Handshake listener = bob.side(Side.LISTENER, ann.nodeKey().publicKey());
-    HandshakeStep.Continue answered =
-        (HandshakeStep.Continue) listener.on(new HandshakeState.AwaitsHello(), ann.hello());
     Transcript transcript = new Transcript(ann.hello(), bob.hello());
     Bytes forNode = transcript.signingBytes(Side.DIALER, Transcript.Key.NODE);
     HandshakeMessage.Proof proof =
         new HandshakeMessage.Proof(
             ann.nodeKey().sign(forNode), Optional.of(ann.validatorKey().sign(forNode)));
-    assertFailed(listener.on(answered.state(), proof), "bad-proof", RefusalCode.BAD_PROOF);
+    assertBadProof(listening(bob, ann.hello(), proof));
   }
 
   @Test
   void aClaimedValidatorMustSignAndAnUnclaimedOneMustNot() {
     HandshakeMessage.Proof full = proofOf(connect(ann, bob), 1);
-    assertFailed(
-        listening(bob, ann.hello(), new HandshakeMessage.Proof(full.node(), Optional.empty())),
-        "bad-proof",
-        RefusalCode.BAD_PROOF);
+    assertBadProof(listening(bob, ann.hello(), Records.with(full, "validator", Optional.empty())));
     HandshakeMessage.Proof observers = proofOf(connect(ann.observing(), bob), 1);
-    assertFailed(
-        listening(
-            bob,
-            ann.observing().hello(),
-            new HandshakeMessage.Proof(observers.node(), full.validator())),
-        "bad-proof",
-        RefusalCode.BAD_PROOF);
+    HandshakeMessage.Proof unclaimed =
+        new HandshakeMessage.Proof(observers.node(), full.validator());
+    assertBadProof(listening(bob, ann.observing().hello(), unclaimed));
   }
 
   @Test
   void anAlteredHelloBreaksTheProof() {
     Ending honest = connect(ann, bob);
     Hello altered = ann.speaking(1, 7).hello();
-    assertFailed(listening(bob, altered, proofOf(honest, 1)), "bad-proof", RefusalCode.BAD_PROOF);
+    assertBadProof(listening(bob, altered, proofOf(honest, 1)));
   }
 
   @Test
@@ -443,36 +398,24 @@ class HandshakeTest {
     assertThat(SignedEndpoint.sign(endpoint, bob.nodeKey()).verify(Ed25519.verifier())).isFalse();
     for (Endpoint altered :
         List.of(
-            new Endpoint(
-                NetworkId.DEVNET, endpoint.validator(), endpoint.nodeKey(), endpoint.address(), 3),
-            new Endpoint(
-                NetworkId.TESTNET,
-                endpoint.validator(),
-                ann.nodeKey().publicKey(),
-                endpoint.address(),
-                3),
-            new Endpoint(
-                NetworkId.TESTNET,
-                endpoint.validator(),
-                endpoint.nodeKey(),
-                endpoint.address(),
-                4))) {
+            Records.with(endpoint, "network", NetworkId.DEVNET),
+            Records.with(endpoint, "nodeKey", ann.nodeKey().publicKey()),
+            Records.with(endpoint, "serial", 4L))) {
       assertThat(new SignedEndpoint(altered, signed.signature()).verify(Ed25519.verifier()))
           .isFalse();
     }
   }
 
   private static void assertFailed(HandshakeStep step, String code, RefusalCode refusal) {
-    assertThat(step)
-        .isInstanceOfSatisfying(
-            HandshakeStep.Failed.class,
-            failed -> {
-              assertThat(failed.rejection().code()).isEqualTo(code);
-              assertThat(failed.send())
-                  .singleElement()
-                  .isInstanceOfSatisfying(
-                      HandshakeMessage.Refusal.class, r -> assertThat(r.code()).isEqualTo(refusal));
-            });
+    HandshakeStep.Failed failed = (HandshakeStep.Failed) step;
+    assertThat(failed.rejection().code()).isEqualTo(code);
+    assertThat(failed.send())
+        .extracting(sent -> ((HandshakeMessage.Refusal) sent).code())
+        .containsExactly(refusal);
+  }
+
+  private static void assertBadProof(HandshakeStep step) {
+    assertFailed(step, "bad-proof", RefusalCode.BAD_PROOF);
   }
 
   /** Returns the listener's response to a proof that follows this hello. */
@@ -536,11 +479,11 @@ class HandshakeTest {
     return hello -> new Admission.Decision.Granted(scope);
   }
 
-  private static Signer keys(String name) {
-    return KeyPair.ofSeed(hash(name).bytes());
+  private static Admission refusing(HandshakeMessage.Refusal refusal) {
+    return hello -> new Admission.Decision.Refused(refusal);
   }
 
-  private static Hash hash(String text) {
-    return Sha256.plain(Bytes.utf8(text));
+  private static Signer keys(String name) {
+    return KeyPair.ofSeed(hash(name).bytes());
   }
 }

@@ -47,7 +47,8 @@ import org.junit.jupiter.api.Test;
  * peers would halt the chain.
  */
 class LimitsTest {
-  private static final Signature SIGNATURE = Signature.of(filled(Signature.LENGTH));
+  private static final Signature SIGNATURE =
+      new Signature(Bytes.ofHex("a5".repeat(Signature.LENGTH)));
   private static final long HEIGHT = Long.MAX_VALUE;
   private static final int ROUND = Integer.MAX_VALUE;
 
@@ -161,21 +162,17 @@ class LimitsTest {
             ROUND,
             ROUND,
             new Wanted.Pair(new GenesisPairId(NetworkId.DEVNET, ROUND, hash(1), hash(2))),
-            Bytes.of(filled(Hello.NONCE_BYTES)),
+            Bytes.ofHex("a5".repeat(Hello.NONCE_BYTES)),
             key(1),
             Optional.of(key(2)),
             Optional.of(address),
             Optional.of(HEIGHT),
             "s".repeat(Text.MAX_LABEL));
     assertThat(fits(hello)).isTrue();
-    SignedEndpoint endpoint =
-        new SignedEndpoint(
-            new Endpoint(NetworkId.DEVNET, key(1), key(2), address, HEIGHT), SIGNATURE);
-    assertThat(
-            fits(
-                GenesisMessage.Endpoints.fitting(
-                    Collections.nCopies(Limits.MAX_ENDPOINTS, endpoint))))
-        .isTrue();
+    Endpoint endpoint = new Endpoint(NetworkId.DEVNET, key(1), key(2), address, HEIGHT);
+    var endpoints =
+        Collections.nCopies(Limits.MAX_ENDPOINTS, new SignedEndpoint(endpoint, SIGNATURE));
+    assertThat(fits(GenesisMessage.Endpoints.fitting(endpoints))).isTrue();
     String sentence = "x".repeat(Text.MAX_SENTENCE);
     assertThat(fits(new PeerMessage.Goodbye(GoodbyeReason.STOPPING, sentence))).isTrue();
   }
@@ -218,16 +215,11 @@ class LimitsTest {
   }
 
   private static List<VoteSignature> signatures() {
-    return IntStream.range(0, Committee.MAX_MEMBERS)
-        .mapToObj(i -> new VoteSignature(key(i), SIGNATURE))
-        .toList();
+    return keys(Committee.MAX_MEMBERS).map(key -> new VoteSignature(key, SIGNATURE)).toList();
   }
 
   private static Committee committee() {
-    return Committee.of(
-        IntStream.range(0, Committee.MAX_MEMBERS)
-            .mapToObj(i -> new Member(key(i), Role.PUBLIC))
-            .toList());
+    return Committee.of(keys(Committee.MAX_MEMBERS).map(k -> new Member(k, Role.PUBLIC)).toList());
   }
 
   private static ProposalTerms terms() {
@@ -262,13 +254,8 @@ class LimitsTest {
   private static SignedAttestation attestation(int size, PublicKey governor) {
     int chunks = (int) (((long) size + Manifest.CHUNK_BYTES - 1) / Manifest.CHUNK_BYTES);
     Manifest manifest = new Manifest(size, Collections.nCopies(chunks, hash(1)));
-    return new SignedAttestation(
-        new Attestation(
-            new GenesisPairId(NetworkId.DEVNET, ROUND, hash(1), hash(2)),
-            manifest,
-            manifest,
-            governor),
-        SIGNATURE);
+    GenesisPairId pair = new GenesisPairId(NetworkId.DEVNET, ROUND, hash(1), hash(2));
+    return new SignedAttestation(new Attestation(pair, manifest, manifest, governor), SIGNATURE);
   }
 
   /** Returns distinct keys in ascending order. */
@@ -282,12 +269,6 @@ class LimitsTest {
 
   private static Hash hash(int number) {
     return Sha256.plain(Bytes.utf8("hash " + number));
-  }
-
-  private static byte[] filled(int length) {
-    byte[] bytes = new byte[length];
-    java.util.Arrays.fill(bytes, (byte) 0xA5);
-    return bytes;
   }
 
   private static boolean fits(WireMessage message) {

@@ -2,7 +2,6 @@ package org.alphadelta.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +52,6 @@ class MalformedBytesTest {
   private static void mutate(AllCodecs codec, int from, int to) {
     List<List<Canonical>> sets =
         IntStream.range(0, 50).mapToObj(seed -> codec.samples(new Samples(seed))).toList();
-    int accepted = 0;
     int refused = 0;
     for (int seed = from; seed < to; seed++) {
       Random random = new Random(seed);
@@ -65,12 +63,11 @@ class MalformedBytesTest {
         assertThat(((Canonical) decoded.get()).canonical().toArray())
             .as("%s, seed %d", codec, seed)
             .isEqualTo(input);
-        accepted++;
       } else {
         refused++;
       }
     }
-    assertThat(refused).as("accepted %d", accepted).isGreaterThan(0);
+    assertThat(refused).isPositive();
   }
 
   @ParameterizedTest
@@ -134,15 +131,9 @@ class MalformedBytesTest {
   @Test
   void moreElementsThanTheCapAreRefused() {
     Member member = new Samples(1).of(Member.class);
-    List<WireTree.Leaf> one =
-        WireTree.parse(
-            AllCodecs.messages().get("Committee"),
-            Committee.of(List.of(member)).canonical().toArray());
-    List<WireTree.Leaf> many = new ArrayList<>();
-    for (int i = 0; i <= Committee.MAX_MEMBERS; i++) {
-      many.addAll(one);
-    }
-    assertThat(Committee.CODEC.decode(Bytes.of(WireTree.write(many))))
+    String one = Committee.of(List.of(member)).canonical().hex();
+    Bytes many = Bytes.ofHex(one.repeat(Committee.MAX_MEMBERS + 1));
+    assertThat(Committee.CODEC.decode(many))
         .isEqualTo(
             new Decoded.Malformed<>(
                 DecodingRejection.tooMany("committee", "members", Committee.MAX_MEMBERS)));

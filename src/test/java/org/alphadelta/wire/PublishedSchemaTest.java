@@ -62,27 +62,18 @@ class PublishedSchemaTest {
 
   private static String line(Field.Line line) {
     String message = line.message().map(AllCodecs::message).orElse("");
-    return (line.most() > 0 ? "repeated " : "")
-        + line.schema()
-        + " "
-        + message
-        + " "
-        + line.name()
-        + " = "
-        + line.number();
+    return line(line.most() > 0, line.schema(), message, line.name(), line.number());
   }
 
   private static String line(FieldDescriptor field) {
     String message =
         field.getType() == FieldDescriptor.Type.MESSAGE ? field.getMessageType().getName() : "";
-    return (field.isRepeated() ? "repeated " : "")
-        + field.getType()
-        + " "
-        + message
-        + " "
-        + field.getName()
-        + " = "
-        + field.getNumber();
+    return line(field.isRepeated(), field.getType(), message, field.getName(), field.getNumber());
+  }
+
+  private static String line(
+      boolean repeated, Object type, String message, String name, int number) {
+    return "%s%s %s %s = %s".formatted(repeated ? "repeated " : "", type, message, name, number);
   }
 
   @Test
@@ -226,15 +217,9 @@ class PublishedSchemaTest {
         continue;
       }
       for (FieldDescriptor field : type.getFields()) {
-        assertThat(field.getType())
+        assertThat(field.getType().name())
             .as(field.getFullName())
-            .isIn(
-                FieldDescriptor.Type.UINT32,
-                FieldDescriptor.Type.UINT64,
-                FieldDescriptor.Type.BOOL,
-                FieldDescriptor.Type.BYTES,
-                FieldDescriptor.Type.STRING,
-                FieldDescriptor.Type.MESSAGE);
+            .isIn("UINT32", "UINT64", "BOOL", "BYTES", "STRING", "MESSAGE");
         assertThat(field.isMapField()).as(field.getFullName()).isFalse();
       }
     }

@@ -37,16 +37,9 @@ class FloodVerdictTest {
       double joiner,
       long status,
       String problem) {
+    Pace pace = new Pace(8, before, during, after);
     FloodVerdict verdict =
-        new FloodVerdict(
-            KIND,
-            10,
-            HANDLED + more,
-            new Pace(8, before, during, after),
-            resident,
-            joiner,
-            status,
-            List.of());
+        new FloodVerdict(KIND, 10, HANDLED + more, pace, resident, joiner, status, List.of());
 
     assertThat(verdict.ok(false)).isEqualTo(problem.isEmpty());
     assertThat(verdict.problems())

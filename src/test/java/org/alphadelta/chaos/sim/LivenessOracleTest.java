@@ -4,21 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainState;
 import org.junit.jupiter.api.Test;
 
 /** With four members f is 1, so a decision may take four rounds after the faults stop. */
 class LivenessOracleTest {
-  private static final Hash ANYWHERE = Sha256.tagged("anywhere");
   private static final Committee ALL = SimWorld.committee(4);
 
   private final SimWorld world =
@@ -55,30 +46,9 @@ class LivenessOracleTest {
     LivenessOracle recovery =
         new LivenessOracle(
             world, Optional.empty(), List.of(node), c -> sound, new SplitOracle(ALL, 3));
-    Header header =
-        new Header(
-            world.chain,
-            1,
-            1,
-            ANYWHERE,
-            Block.transactionRoot(List.of()),
-            ANYWHERE,
-            ALL.hash(),
-            ALL.hash(),
-            world.key(0),
-            Optional.empty(),
-            Optional.empty());
-    Block block = new Block(header, List.of());
-    VoteSignature any = new VoteSignature(world.key(0), SimWorld.pair(0).sign(Bytes.utf8("any")));
-    CommitCertificate certificate = CommitCertificate.of(1, round, block.hash(), List.of(any));
-    world
-        .oracle
-        .store()
-        .append(
-            new CertifiedBlock(block, certificate),
-            ALL,
-            ChainState.empty(world.chain.network(), world.chain.kind()));
-    recovery.decided(node, certificate);
+    Block block = HandMade.block(world.chain, 1, ALL, world.key(0), Optional.empty());
+    recovery.decided(
+        node, HandMade.append(world.oracle.store(), block, ALL, round, List.of(world.key(0))));
     return recovery.late();
   }
 }

@@ -1,25 +1,19 @@
 package org.alphadelta.chaos.sim;
 
+import static org.alphadelta.chaos.sim.HandMade.key;
+import static org.alphadelta.chaos.sim.HandMade.keys;
+import static org.alphadelta.chaos.sim.HandMade.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.Records;
 import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.SignedProposal;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.core.Signature;
-import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -27,11 +21,9 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -45,8 +37,6 @@ class SplitOracleTest {
   private static final List<PublicKey> EVERYBODY = keys(0, 1, 2, 3);
   private static final List<PublicKey> STAYER = keys(3);
   private static final Committee S = ALL.without(new java.util.TreeSet<>(keys(0, 1, 2)));
-
-  private static final Signature ANY = SimWorld.pair(0).sign(Bytes.utf8("anything"));
 
   private final SimStore alpha = new SimStore();
   private final SimStore delta = new SimStore();
@@ -132,11 +122,11 @@ class SplitOracleTest {
   void noHonestKeyProposesABlockThatPassesTheActivationOrVotesForIt() {
     split();
     Block passing = anchored(H + 1);
-    oracle.onDelta(key(1), false, proposal(passing), Optional.of(passing));
+    oracle.onDelta(key(1), false, proposal(3, passing), Optional.of(passing));
     oracle.onDelta(key(1), false, vote(1, passing), Optional.empty());
     assertThat(oracle.violations()).isEmpty();
     oracle.onDelta(key(3), true, vote(3, passing), Optional.empty());
-    oracle.onDelta(key(3), true, proposal(passing), Optional.of(passing));
+    oracle.onDelta(key(3), true, proposal(3, passing), Optional.of(passing));
     assertThat(oracle.violations())
         .containsExactly(
             key(3).brief()
@@ -152,43 +142,18 @@ class SplitOracleTest {
     split();
     delta(H, EVERYBODY);
     Block next = anchored(H + 1);
-    oracle.onDelta(key(3), true, proposal(next), Optional.of(next));
+    oracle.onDelta(key(3), true, proposal(3, next), Optional.of(next));
     oracle.onDelta(key(3), true, vote(3, next), Optional.empty());
     assertThat(oracle.violations()).isEmpty();
   }
 
   private Block anchored(long anchor) {
-    Header header =
-        new Header(
-            chain(ChainKind.DELTA),
-            delta.height() + 1,
-            1,
-            UPGRADE,
-            Block.transactionRoot(List.of()),
-            UPGRADE,
-            ALL.hash(),
-            ALL.hash(),
-            key(3),
-            Optional.empty(),
-            Optional.of(new Anchor(anchor, UPGRADE)));
-    return new Block(header, List.of());
-  }
-
-  private static ConsensusMessage proposal(Block block) {
-    BlockProposal proposal =
-        new BlockProposal(block.height(), 0, block.hash(), Optional.empty(), key(3));
-    return new ConsensusMessage.ProposalMessage(
-        new SignedProposal(proposal, ANY, Optional.empty()), Optional.of(block.canonical()));
+    return HandMade.block(
+        chain(ChainKind.DELTA), delta.height() + 1, ALL, key(3), HandMade.anchor(anchor));
   }
 
   private static ConsensusMessage vote(int voter, Block block) {
-    Vote vote =
-        new Vote(VoteType.PREVOTE, block.height(), 0, Optional.of(block.hash()), key(voter));
-    return new ConsensusMessage.VoteMessage(new SignedVote(vote, ANY));
-  }
-
-  private static PublicKey key(int index) {
-    return SimWorld.pair(index).publicKey();
+    return HandMade.vote(voter, block.height(), Optional.of(block.hash()));
   }
 
   private void split() {
@@ -198,68 +163,37 @@ class SplitOracleTest {
   }
 
   private void votes(int... voters) {
+    Payload yes = new Payload.CastVote(UPGRADE, Ballot.YES);
     List<SignedTransaction> votes =
         IntStream.of(voters)
-            .mapToObj(
-                i ->
-                    SignedTransaction.sign(
-                        new Transaction(
-                            chain(ChainKind.ALPHA),
-                            SimWorld.pair(i).publicKey(),
-                            0,
-                            new Payload.CastVote(UPGRADE, Ballot.YES)),
-                        SimWorld.pair(i)))
+            .mapToObj(i -> TestChains.sign(chain(ChainKind.ALPHA), SimWorld.pair(i), 0, yes))
             .toList();
-    add(alpha, ChainKind.ALPHA, votes, ALL, Optional.empty(), Optional.empty(), EVERYBODY);
+    Header header =
+        Records.with(nextAlpha(key(0)), "transactionRoot", Block.transactionRoot(votes));
+    add(alpha, new Block(header, votes), ALL, EVERYBODY);
   }
 
   private void alpha(Committee next, Optional<Hash> upgrade, List<PublicKey> signers) {
-    add(alpha, ChainKind.ALPHA, List.of(), next, upgrade, Optional.empty(), signers);
+    Header header = Records.with(nextAlpha(signers.getFirst()), "upgrade", upgrade);
+    add(alpha, new Block(header, List.of()), next, signers);
+  }
+
+  private Header nextAlpha(PublicKey proposer) {
+    return HandMade.block(
+            chain(ChainKind.ALPHA), alpha.height() + 1, ALL, proposer, Optional.empty())
+        .header();
   }
 
   private void delta(long anchor, List<PublicKey> signers) {
-    Optional<Anchor> at = Optional.of(new Anchor(anchor, UPGRADE));
-    add(delta, ChainKind.DELTA, List.of(), ALL, Optional.empty(), at, signers);
+    add(delta, anchored(anchor), ALL, signers);
   }
 
-  private void add(
-      SimStore store,
-      ChainKind kind,
-      List<SignedTransaction> transactions,
-      Committee next,
-      Optional<Hash> upgrade,
-      Optional<Anchor> anchor,
-      List<PublicKey> signers) {
-    long height = store.height() + 1;
-    Header header =
-        new Header(
-            chain(kind),
-            height,
-            height,
-            UPGRADE,
-            Block.transactionRoot(transactions),
-            UPGRADE,
-            ALL.hash(),
-            next.hash(),
-            signers.getFirst(),
-            upgrade,
-            anchor);
-    Block block = new Block(header, transactions);
-    List<VoteSignature> signatures =
-        signers.stream()
-            .map(k -> new VoteSignature(k, SimWorld.pair(0).sign(Bytes.utf8("anything"))))
-            .toList();
-    CommitCertificate certificate = CommitCertificate.of(height, 0, block.hash(), signatures);
-    store.append(
-        new CertifiedBlock(block, certificate), next, ChainState.empty(NetworkId.DEVNET, kind));
+  private void add(SimStore store, Block block, Committee next, List<PublicKey> signers) {
+    HandMade.append(store, block, next, 0, signers);
     oracle.poll(alpha, delta);
   }
 
   private static ChainId chain(ChainKind kind) {
     return new ChainId(NetworkId.DEVNET, 0, kind, UPGRADE);
-  }
-
-  private static List<PublicKey> keys(int... indexes) {
-    return IntStream.of(indexes).mapToObj(i -> SimWorld.pair(i).publicKey()).toList();
   }
 }

@@ -1,33 +1,21 @@
 package org.alphadelta.chaos.sim;
 
+import static org.alphadelta.chaos.sim.HandMade.anchor;
+import static org.alphadelta.chaos.sim.HandMade.key;
+import static org.alphadelta.chaos.sim.HandMade.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.SignedProposal;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
-import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainState;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,8 +24,6 @@ import org.junit.jupiter.api.Test;
  */
 class SuccessorOracleTest {
   private static final long GATE = 2;
-  private static final Hash ANYWHERE = Sha256.tagged("anywhere");
-  private static final Signature ANY = SimWorld.pair(0).sign(Bytes.utf8("anything"));
   private static final Committee NEW = SimWorld.committee(3);
 
   private final SimStore alpha = new SimStore();
@@ -51,8 +37,8 @@ class SuccessorOracleTest {
     oracle.onWire(key(0), vote(0));
     oracle.onWire(key(0), proposal(0));
     add(alpha, ChainKind.ALPHA, NEW, Optional.empty(), 0, 1, 2);
-    add(delta, ChainKind.DELTA, NEW, at(GATE), 0, 1, 2);
-    add(delta, ChainKind.DELTA, NEW, at(GATE), 0, 1, 2);
+    add(delta, ChainKind.DELTA, NEW, anchor(GATE), 0, 1, 2);
+    add(delta, ChainKind.DELTA, NEW, anchor(GATE), 0, 1, 2);
     assertThat(oracle.violations()).isEmpty();
   }
 
@@ -103,8 +89,8 @@ class SuccessorOracleTest {
 
   @Test
   void theNewDeltaBeginsAboveItsGateAndAnchorsNeverFall() {
-    add(delta, ChainKind.DELTA, NEW, at(GATE - 1), 0, 1, 2);
-    add(delta, ChainKind.DELTA, NEW, at(GATE - 2), 0, 1, 2);
+    add(delta, ChainKind.DELTA, NEW, anchor(GATE - 1), 0, 1, 2);
+    add(delta, ChainKind.DELTA, NEW, anchor(GATE - 2), 0, 1, 2);
     assertThat(oracle.violations())
         .containsExactly(
             "new delta begins at anchor 1, expected at least 2",
@@ -123,49 +109,21 @@ class SuccessorOracleTest {
 
   private void add(
       SimStore store, ChainKind kind, Committee next, Optional<Anchor> anchor, int... signers) {
-    long height = store.height() + 1;
-    Header header =
-        new Header(
-            new ChainId(NetworkId.DEVNET, 1, kind, ANYWHERE),
-            height,
-            height,
-            ANYWHERE,
-            Block.transactionRoot(List.of()),
-            ANYWHERE,
-            NEW.hash(),
-            next.hash(),
-            key(signers[0]),
-            Optional.empty(),
-            anchor);
-    Block block = new Block(header, List.of());
-    List<VoteSignature> signatures =
-        keys(signers).stream().map(k -> new VoteSignature(k, ANY)).toList();
-    CommitCertificate certificate = CommitCertificate.of(height, 0, block.hash(), signatures);
-    store.append(
-        new CertifiedBlock(block, certificate), next, ChainState.empty(NetworkId.DEVNET, kind));
+    Block block = block(kind, store.height() + 1, anchor);
+    HandMade.append(store, block, next, 0, keys(signers));
     oracle.poll(alpha, delta);
   }
 
-  private static Optional<Anchor> at(long height) {
-    return Optional.of(new Anchor(height, ANYWHERE));
+  private static Block block(ChainKind kind, long height, Optional<Anchor> anchor) {
+    ChainId chain = new ChainId(NetworkId.DEVNET, 1, kind, HandMade.ANYWHERE);
+    return HandMade.block(chain, height, NEW, key(0), anchor);
   }
 
   private static ConsensusMessage vote(int voter) {
-    Vote vote = new Vote(VoteType.PREVOTE, 1, 0, Optional.empty(), key(voter));
-    return new ConsensusMessage.VoteMessage(new SignedVote(vote, ANY));
+    return HandMade.vote(voter, 1, Optional.empty());
   }
 
   private static ConsensusMessage proposal(int proposer) {
-    BlockProposal proposal = new BlockProposal(1, 0, ANYWHERE, Optional.empty(), key(proposer));
-    return new ConsensusMessage.ProposalMessage(
-        new SignedProposal(proposal, ANY, Optional.empty()), Optional.empty());
-  }
-
-  private static PublicKey key(int index) {
-    return SimWorld.pair(index).publicKey();
-  }
-
-  private static List<PublicKey> keys(int... indexes) {
-    return IntStream.of(indexes).mapToObj(SuccessorOracleTest::key).toList();
+    return HandMade.proposal(proposer, block(ChainKind.ALPHA, 1, Optional.empty()));
   }
 }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.TestChains;
@@ -214,11 +213,7 @@ class BlockSyncTest {
 
   @Test
   void aLeaverAsksForNothingAboveTheSplitAndAStayerDoes() {
-    chains.upgrade(
-        TermsBuilder.from(chains.alpha.chain(), committee(List.of(1, 2, 3, 5), List.of(6)))
-            .activation(20)
-            .build(),
-        List.of(1, 2, 3, 5));
+    chains.splitAt(20);
     ChainHead before = chains.alphaHeads.get(19);
     assertThat(asks(v(1), before)).isTrue();
     assertThat(asks(v(1), chains.alpha)).isFalse();

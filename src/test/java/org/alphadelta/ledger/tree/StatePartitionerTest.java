@@ -1,5 +1,6 @@
 package org.alphadelta.ledger.tree;
 
+import static org.alphadelta.core.Hashes.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class StatePartitionerTest {
 
   /** The keys have the same length as real state keys. */
   private static Bytes key(int i) {
-    return Bytes.utf8(Sha256.plain(Bytes.utf8("key " + i)).hex());
+    return Bytes.utf8(hash("key " + i).hex());
   }
 
   private static Hash root(List<Leaf> leaves) {

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -36,24 +38,18 @@ class StateTreeTest {
     if (leaves.size() < 2) {
       return leaves.isEmpty() ? Hash.of(new byte[Hash.LENGTH]) : leaves.get(0).hash();
     }
-    Map<Boolean, List<StateNode.Leaf>> split = new HashMap<>();
-    leaves.forEach(
-        leaf ->
-            split
-                .computeIfAbsent(StateTree.bit(leaf.path(), depth), bit -> new ArrayList<>())
-                .add(leaf));
+    Map<Boolean, List<StateNode.Leaf>> split =
+        leaves.stream()
+            .collect(Collectors.partitioningBy(leaf -> StateTree.bit(leaf.path(), depth)));
     return Sha256.plain(
         Bytes.of((byte) 1),
-        root(split.getOrDefault(false, List.of()), depth + 1).bytes(),
-        root(split.getOrDefault(true, List.of()), depth + 1).bytes());
+        root(split.get(false), depth + 1).bytes(),
+        root(split.get(true), depth + 1).bytes());
   }
 
   @Test
   void theRootDependsOnTheEntriesAlone() {
-    List<Integer> order = new ArrayList<>();
-    for (int i = 0; i < 300; i++) {
-      order.add(i);
-    }
+    List<Integer> order = new ArrayList<>(IntStream.range(0, 300).boxed().toList());
     SortedMap<Bytes, Bytes> all = entries(0, 300);
     Hash expected =
         root(
