@@ -334,7 +334,10 @@ class SnapshotJoinTest {
   void withoutASnapshotAJoinerBeginsWithTheGenesis() throws IOException {
     GenesisPeer.Conduct genesis = GenesisPeer.honest(PAIR, Pairs.attestations(PAIR, 1, 4));
     peers.add(new GenesisPeer(InetAddress.getLoopbackAddress(), PAIR.id(), genesis));
-    assertJoinsAt(chains.alpha);
+    join();
+    try (LevelBlockStore store = store(ChainKind.ALPHA)) {
+      assertThat(begin(store, ChainKind.ALPHA).height()).isZero();
+    }
   }
 
   @Test

@@ -32,8 +32,8 @@ import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.governance.TermsBuilder;
+import org.alphadelta.ledger.tree.StateKey;
 
 /**
  * In-memory Alpha and Delta chains of one generation. The fixture holds every key, so it builds,

@@ -13,7 +13,6 @@ import java.util.Optional;
 import org.alphadelta.consensus.engine.Effect;
 import org.alphadelta.consensus.engine.EngineInput;
 import org.alphadelta.consensus.engine.EngineStage;
-import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.consensus.engine.PeerIdentity;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
@@ -63,10 +62,9 @@ public class CrashStories {
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2).elapses(TimeoutKind.PRECOMMIT, 0);
     assertThat(proposals(stage)).hasSize(1);
     assertThat(stage.effects())
-        .anyMatch(
-            e ->
-                e instanceof Effect.Schedule s
-                    && s.timeout().equals(new Timeout(1, 1, TimeoutKind.PROPOSE)));
+        .filteredOn(Effect.Schedule.class::isInstance)
+        .extracting(effect -> ((Effect.Schedule) effect).timeout())
+        .contains(new Timeout(1, 1, TimeoutKind.PROPOSE));
   }
 
   private static List<SignedProposal> proposals(EngineStage stage) {
@@ -79,22 +77,13 @@ public class CrashStories {
   @Test
   void rule19_thePolkaComesBackFromTheLog() {
     EngineStage stage = new EngineStage(4, 1).ready().hearsProposal(0, BODY_A);
-    stage
-        .hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2, 3)
-        .powerLoss()
-        .ready()
-        .elapses(TimeoutKind.PRECOMMIT, 0);
+    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2, 3);
+    stage.powerLoss().ready().elapses(TimeoutKind.PRECOMMIT, 0);
+    SignedProposal again = proposals(stage).getFirst();
+    assertThat(again.proposal().validRound()).contains(0);
+    assertThat(again.polka()).isPresent();
     assertThat(stage.broadcasts())
-        .anySatisfy(
-            m ->
-                assertThat(m)
-                    .isInstanceOfSatisfying(
-                        ConsensusMessage.ProposalMessage.class,
-                        p -> {
-                          assertThat(p.proposal().proposal().validRound()).contains(0);
-                          assertThat(p.proposal().polka()).isPresent();
-                          assertThat(p.body()).contains(BODY_A);
-                        }));
+        .contains(new ConsensusMessage.ProposalMessage(again, Optional.of(BODY_A)));
   }
 
   @Test
@@ -147,15 +136,8 @@ public class CrashStories {
   void rule22_votesDueFromTheReplayAreSentAfterTheExchange() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2);
-    SignRecord prevoted =
-        SignRecord.fresh(EngineStage.CHAIN, stage.keys.get(3))
-            .signed(
-                ((LogEntry.Own)
-                        stage.durable.stream()
-                            .filter(e -> e instanceof LogEntry.Own)
-                            .findFirst()
-                            .orElseThrow())
-                    .message());
+    OwnMessage prevote = new OwnMessage.OfVote(stage.vote(VoteType.PREVOTE, 1, 0, VALUE_A, 3));
+    SignRecord prevoted = SignRecord.fresh(EngineStage.CHAIN, stage.keys.get(3)).signed(prevote);
     stage.withRecord(Optional.of(prevoted)).powerLoss().start(1);
     assertThat(stage.votesSaid()).isEmpty();
     stage.answers(1, 0, List.of()).answers(1, 1, List.of());

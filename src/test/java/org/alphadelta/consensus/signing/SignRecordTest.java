@@ -46,104 +46,60 @@ class SignRecordTest {
   private static final SignRecord PREVOTED = FRESH.signed(vote(PREVOTE, 5, 2, VALUE_A));
 
   static Stream<Arguments> table() {
+    OwnMessage prevote = vote(PREVOTE, 5, 2, VALUE_A);
+    SignRecord proposed = FRESH.signed(proposal(5, 2, A));
+    SignRecord markedAt5 = PREVOTED.stoppedAfter(5);
+    SignRecord markedAt6 = PREVOTED.stoppedAfter(6);
+    String below = "sign-below-watermark";
+    String differs = "sign-other-content";
+    String past = "sign-past-mark";
+    String foreign = "sign-other-identity";
     return Stream.of(
         row("a first proposal", FRESH, proposal(1, 0, A), "fresh"),
         row("a first precommit anywhere", FRESH, vote(PRECOMMIT, 9, 4, NIL), "fresh"),
 
         // Positions are ordered by height, then round, then step.
-        row("a lower height", PREVOTED, vote(PRECOMMIT, 4, 9, VALUE_A), "sign-below-watermark"),
-        row("a lower round", PREVOTED, vote(PRECOMMIT, 5, 1, VALUE_A), "sign-below-watermark"),
-        row("an earlier step", PREVOTED, proposal(5, 2, A), "sign-below-watermark"),
+        row("a lower height", PREVOTED, vote(PRECOMMIT, 4, 9, VALUE_A), below),
+        row("a lower round", PREVOTED, vote(PRECOMMIT, 5, 1, VALUE_A), below),
+        row("an earlier step", PREVOTED, proposal(5, 2, A), below),
         row("the next step", PREVOTED, vote(PRECOMMIT, 5, 2, VALUE_A), "fresh"),
         row("the next round", PREVOTED, proposal(5, 3, A), "fresh"),
         row("the next height", PREVOTED, proposal(6, 0, A), "fresh"),
 
         // At the same step, only the same message may be signed again.
-        row("the same vote", PREVOTED, vote(PREVOTE, 5, 2, VALUE_A), "repeat"),
-        row(
-            "the vote for another value",
-            PREVOTED,
-            vote(PREVOTE, 5, 2, VALUE_B),
-            "sign-other-content"),
-        row("the vote for nil", PREVOTED, vote(PREVOTE, 5, 2, NIL), "sign-other-content"),
-        row("the same proposal", FRESH.signed(proposal(5, 2, A)), proposal(5, 2, A), "repeat"),
-        row(
-            "the proposal of another value",
-            FRESH.signed(proposal(5, 2, A)),
-            proposal(5, 2, B),
-            "sign-other-content"),
-        row(
-            "the proposal with another valid round",
-            FRESH.signed(proposal(5, 2, A)),
-            again(5, 2, A, 1),
-            "sign-other-content"),
+        row("the same vote", PREVOTED, prevote, "repeat"),
+        row("the vote for another value", PREVOTED, vote(PREVOTE, 5, 2, VALUE_B), differs),
+        row("the vote for nil", PREVOTED, vote(PREVOTE, 5, 2, NIL), differs),
+        row("the same proposal", proposed, proposal(5, 2, A), "repeat"),
+        row("the proposal of another value", proposed, proposal(5, 2, B), differs),
+        row("the proposal with another valid round", proposed, again(5, 2, A, 1), differs),
 
         // A raised watermark has no message to repeat.
-        row(
-            "at a raised watermark, an earlier step",
-            raised(),
-            vote(PREVOTE, 7, 0, VALUE_A),
-            "sign-below-watermark"),
-        row(
-            "at a raised watermark, its step",
-            raised(),
-            vote(PRECOMMIT, 7, 0, VALUE_A),
-            "sign-below-watermark"),
+        row("below a raised watermark", raised(), vote(PREVOTE, 7, 0, VALUE_A), below),
+        row("at a raised watermark", raised(), vote(PRECOMMIT, 7, 0, VALUE_A), below),
         row("above a raised watermark", raised(), proposal(7, 1, A), "fresh"),
 
         // The terminal mark is the last height that may still be signed.
-        row("at the mark", PREVOTED.stoppedAfter(6), vote(PRECOMMIT, 6, 8, VALUE_A), "fresh"),
-        row(
-            "one height above the mark",
-            PREVOTED.stoppedAfter(6),
-            proposal(7, 0, A),
-            "sign-past-mark"),
-        row(
-            "at the mark, in the height worked on",
-            PREVOTED.stoppedAfter(5),
-            vote(PRECOMMIT, 5, 2, VALUE_A),
-            "fresh"),
-        row("at the mark, again", PREVOTED.stoppedAfter(5), vote(PREVOTE, 5, 2, VALUE_A), "repeat"),
-        row(
-            "one height above the mark worked on",
-            PREVOTED.stoppedAfter(5),
-            proposal(6, 0, A),
-            "sign-past-mark"),
-        row(
-            "a mark below the watermark",
-            PREVOTED.stoppedAfter(4),
-            vote(PREVOTE, 5, 2, VALUE_A),
-            "sign-past-mark"),
-        row(
-            "a mark before the first height",
-            FRESH.stoppedAfter(0),
-            proposal(1, 0, A),
-            "sign-past-mark"),
-        row(
-            "far above the mark",
-            PREVOTED.stoppedAfter(6),
-            vote(PREVOTE, Long.MAX_VALUE, 0, NIL),
-            "sign-past-mark"),
+        row("at the mark", markedAt6, vote(PRECOMMIT, 6, 8, VALUE_A), "fresh"),
+        row("one height above the mark", markedAt6, proposal(7, 0, A), past),
+        row("at a mark on the current height", markedAt5, vote(PRECOMMIT, 5, 2, VALUE_A), "fresh"),
+        row("at the mark, again", markedAt5, prevote, "repeat"),
+        row("above a mark on the current height", markedAt5, proposal(6, 0, A), past),
+        row("a mark below the watermark", PREVOTED.stoppedAfter(4), prevote, past),
+        row("a mark before the first height", FRESH.stoppedAfter(0), proposal(1, 0, A), past),
+        row("far above the mark", markedAt6, vote(PREVOTE, Long.MAX_VALUE, 0, NIL), past),
 
         // A terminal mark can only be lowered.
+        row("a higher second mark", markedAt6.stoppedAfter(8), proposal(7, 0, A), past),
         row(
-            "a second mark that is higher",
-            PREVOTED.stoppedAfter(6).stoppedAfter(8),
-            proposal(7, 0, A),
-            "sign-past-mark"),
-        row(
-            "a second mark that is lower",
+            "a lower second mark",
             PREVOTED.stoppedAfter(8).stoppedAfter(6),
             proposal(7, 0, A),
-            "sign-past-mark"),
+            past),
 
         // A message from another key is refused.
-        row("another key", FRESH, vote(PREVOTE, 5, 2, VALUE_A, OTHER), "sign-other-identity"),
-        row(
-            "another key above the mark",
-            PREVOTED.stoppedAfter(1),
-            vote(PREVOTE, 9, 2, NIL, OTHER),
-            "sign-other-identity"));
+        row("another key", FRESH, vote(PREVOTE, 5, 2, VALUE_A, OTHER), foreign),
+        row("another key above the mark", markedAt5, vote(PREVOTE, 9, 2, NIL, OTHER), foreign));
   }
 
   @ParameterizedTest(name = "{0}: {3}")
@@ -155,12 +111,6 @@ class SignRecordTest {
     if (verdict instanceof SigningVerdict.Repeat(Signature again)) {
       assertThat(again).isEqualTo(record.last().orElseThrow().signature());
     }
-  }
-
-  @ParameterizedTest(name = "{0}: {3}")
-  @MethodSource("table")
-  void signsWhatIsFreshAndNothingElse(
-      String what, SignRecord record, OwnMessage wanted, String expected) {
     if (expected.equals("fresh")) {
       SignRecord after = record.signed(wanted);
       assertThat(after.watermark()).isEqualTo(wanted.position());

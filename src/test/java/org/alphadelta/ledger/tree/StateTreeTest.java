@@ -43,8 +43,8 @@ class StateTreeTest {
             .collect(Collectors.partitioningBy(leaf -> StateTree.bit(leaf.path(), depth)));
     return Sha256.plain(
         Bytes.of((byte) 1),
-        root(split.get(false), depth + 1).bytes(),
-        root(split.get(true), depth + 1).bytes());
+        root(split.getOrDefault(false, List.of()), depth + 1).bytes(),
+        root(split.getOrDefault(true, List.of()), depth + 1).bytes());
   }
 
   @Test
