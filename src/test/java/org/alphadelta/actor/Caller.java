@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerClassification;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -16,6 +18,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -34,18 +38,49 @@ public final class Caller {
   }
 
   public Caller(Life life, String name, PeerClass peerClass, Consumer<PeerConnection.Event> to) {
+    this(life, peer -> connection(peer, name, peerClass), to);
+  }
+
+  public Caller(
+      Life life,
+      Function<ActorRef<Peer.Command>, PeerConnection> connect,
+      Consumer<PeerConnection.Event> to) {
     this.heard = life.probe();
     this.to = to;
-    this.connection =
-        new PeerConnection(
-            heard.getRef(),
-            KeyPair.ofSeed(Sha256.plain(Bytes.utf8(name)).bytes()).publicKey(),
-            Optional.empty(),
-            new Wanted.Unknown(NetworkId.TESTNET, 0),
-            Scope.BOOTSTRAP,
-            false,
-            name + ":1",
-            new PeerClassification(peerClass, Optional.empty()));
+    this.connection = connect.apply(heard.getRef());
+  }
+
+  /** Returns an outbound connection to a peer that has no genesis yet. */
+  public static PeerConnection connection(
+      ActorRef<Peer.Command> peer, String name, PeerClass peerClass) {
+    return new PeerConnection(
+        peer,
+        KeyPair.ofSeed(Sha256.plain(Bytes.utf8(name)).bytes()).publicKey(),
+        Optional.empty(),
+        new Wanted.Unknown(NetworkId.TESTNET, 0),
+        Scope.BOOTSTRAP,
+        false,
+        name + ":1",
+        new PeerClassification(peerClass, Optional.empty()));
+  }
+
+  /** Returns an inbound connection from a numbered validator of this pair. */
+  public static PeerConnection ofMember(
+      ActorRef<Peer.Command> peer, int validator, GenesisPair pair) {
+    return new PeerConnection(
+        peer,
+        Actors.v(validator),
+        Optional.of(Actors.v(validator)),
+        new Wanted.Pair(pair.id()),
+        Scope.FULL,
+        true,
+        "member " + validator,
+        new PeerClassification(PeerClass.MEMBER, Optional.empty()));
+  }
+
+  /** Returns the next command for this peer's connection, of any kind. */
+  public Peer.Command next() {
+    return heard.receiveMessage();
   }
 
   public Caller connects() {
@@ -65,7 +100,7 @@ public final class Caller {
   /** Like {@link #hears}, and also reports the message as written to the socket. */
   public <T extends PeerMessage> T reads(Class<T> type) {
     while (true) {
-      Peer.Command command = heard.receiveMessage(Life.PATIENCE);
+      Peer.Command command = next();
       if (command instanceof Peer.Send send) {
         send.written().ifPresent(Runnable::run);
         if (type.isInstance(send.frame().message())) {
@@ -78,7 +113,7 @@ public final class Caller {
   /** Asserts that the node closes the connection. */
   public void isClosed(GoodbyeReason reason) {
     while (true) {
-      if (heard.receiveMessage(Life.PATIENCE) instanceof Peer.Close close) {
+      if (next() instanceof Peer.Close close) {
         assertThat(close.reason()).isEqualTo(reason);
         return;
       }
@@ -91,7 +126,7 @@ public final class Caller {
    */
   public <T extends PeerMessage> T hears(Class<T> type) {
     while (true) {
-      Peer.Command command = heard.receiveMessage(Life.PATIENCE);
+      Peer.Command command = next();
       assertThat(command).isNotInstanceOf(Peer.Close.class);
       if (command instanceof Peer.Send send && type.isInstance(send.frame().message())) {
         return type.cast(send.frame().message());
@@ -102,7 +137,7 @@ public final class Caller {
   /** Receives the next message of this type. Running the result reports it as written. */
   public Runnable takesLater(Class<? extends PeerMessage> type) {
     while (true) {
-      Peer.Command command = heard.receiveMessage(Life.PATIENCE);
+      Peer.Command command = next();
       handled += command instanceof Peer.Handled ? 1 : 0;
       if (command instanceof Peer.Send send && type.isInstance(send.frame().message())) {
         return send.written().orElseThrow();
@@ -116,7 +151,7 @@ public final class Caller {
    */
   public void isHandled(int messages) {
     for (; handled < messages; handled++) {
-      assertThat(heard.receiveMessage(Life.PATIENCE)).isInstanceOf(Peer.Handled.class);
+      assertThat(next()).isInstanceOf(Peer.Handled.class);
     }
     hearsNothing();
     assertThat(handled).isEqualTo(messages);

@@ -2,7 +2,9 @@ package org.alphadelta.actor;
 
 import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
+import akka.actor.testkit.typed.FishingOutcome;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.javadsl.Adapter;
@@ -19,6 +21,8 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
@@ -62,6 +66,8 @@ public final class Life implements AutoCloseable {
                         home.resolve("journal").toString(),
                         "akka.persistence.snapshot-store.local.dir",
                         home.resolve("snapshots").toString(),
+                        "akka.actor.testkit.typed.single-expect-default",
+                        PATIENCE,
                         "akka.loglevel",
                         "ERROR")))
             .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
@@ -77,6 +83,14 @@ public final class Life implements AutoCloseable {
 
   public <T> TestProbe<T> probe() {
     return kit.createTestProbe();
+  }
+
+  /** Returns the first message that matches, skipping all others. */
+  public static <T> T awaitMessage(TestProbe<T> probe, Predicate<T> wanted) {
+    Function<T, FishingOutcome> outcome =
+        message ->
+            wanted.test(message) ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore();
+    return probe.fishForMessage(PATIENCE, outcome).getLast();
   }
 
   /** Returns the journaled events of a stream. */

@@ -17,6 +17,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -46,6 +47,7 @@ import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.FileSignState;
 
 /** Test fixtures for genesis pairs, attestations, homes and governance snapshots. */
 public final class Pairs {
@@ -67,38 +69,32 @@ public final class Pairs {
 
   /** Returns the generation 0 pair of a network. */
   public static GenesisPair first(NetworkId network, Committee committee) {
-    return GenesisGenerator.pair(
-        parameters(network, 0, ChainKind.ALPHA, committee, 1000, List.of()),
-        parameters(network, 0, ChainKind.DELTA, committee, 1000, List.of()),
-        Optional.empty());
+    return pair(network, 0, committee, 1000, List.of(), Optional.empty());
   }
 
   /** Returns a pair with two chunks per genesis, for tests that send or store a genesis. */
   public static GenesisPair ofChunks(Committee committee, long balance) {
-    return GenesisGenerator.pair(
-        parameters(NetworkId.TESTNET, 0, ChainKind.ALPHA, committee, balance, OTHERS),
-        parameters(NetworkId.TESTNET, 0, ChainKind.DELTA, committee, balance, OTHERS),
-        Optional.empty());
+    return pair(NetworkId.TESTNET, 0, committee, balance, OTHERS, Optional.empty());
   }
 
   public static GenesisPair pair(
       int generation, Committee committee, long balance, Optional<Hash> predecessor) {
-    return GenesisGenerator.pair(
-        parameters(NetworkId.TESTNET, generation, ChainKind.ALPHA, committee, balance, List.of()),
-        parameters(NetworkId.TESTNET, generation, ChainKind.DELTA, committee, balance, List.of()),
-        predecessor);
+    return pair(NetworkId.TESTNET, generation, committee, balance, List.of(), predecessor);
   }
 
-  private static GenesisParameters parameters(
+  private static GenesisPair pair(
       NetworkId network,
       int generation,
-      ChainKind kind,
       Committee committee,
       long balance,
-      List<GenesisAccount> others) {
+      List<GenesisAccount> others,
+      Optional<Hash> predecessor) {
     List<GenesisAccount> accounts = new ArrayList<>(others);
     committee.keys().forEach(k -> accounts.add(new GenesisAccount(k, balance)));
-    return GenesisParameters.of(network, generation, kind, NUMBERS, 3, committee, accounts);
+    return GenesisGenerator.pair(
+        GenesisParameters.of(network, generation, ChainKind.ALPHA, NUMBERS, 3, committee, accounts),
+        GenesisParameters.of(network, generation, ChainKind.DELTA, NUMBERS, 3, committee, accounts),
+        predecessor);
   }
 
   public static Pins pins(GenesisPair pair) {
@@ -117,11 +113,7 @@ public final class Pairs {
 
   /** Returns the attestations of validators {@code first} to {@code last}. */
   public static List<SignedAttestation> attestations(GenesisPair pair, int first, int last) {
-    List<SignedAttestation> attestations = new ArrayList<>();
-    for (int i = first; i <= last; i++) {
-      attestations.add(attestation(pair, i));
-    }
-    return attestations;
+    return IntStream.rangeClosed(first, last).mapToObj(i -> attestation(pair, i)).toList();
   }
 
   public static NodeEnvironment machine(Path home, Pins pins, Optional<Signer> validator) {
@@ -131,13 +123,18 @@ public final class Pairs {
 
   /** Returns chain settings that use the system clocks. */
   public static ChainSettings settings(PublicKey nodeKey) {
+    return settings(nodeKey, 1_000, InstantSource.system(), MonotonicClock.system());
+  }
+
+  public static ChainSettings settings(
+      PublicKey nodeKey, int poolSize, InstantSource wallClock, MonotonicClock clock) {
     return new ChainSettings(
         Timeouts.STANDARD,
-        1_000,
+        poolSize,
         Retention.STANDARD,
         nodeKey,
-        InstantSource.system(),
-        MonotonicClock.system(),
+        wallClock,
+        clock,
         new MemberHeights(MonotonicClock.system()),
         SharedBlocks.NONE);
   }
@@ -209,5 +206,46 @@ public final class Pairs {
     SimStore store = new SimStore();
     chains.storeAlpha(store);
     return GovernanceSnapshots.of(pair.id(), chains.alpha, store);
+  }
+
+  /** Returns the first testnet pair of this many governors, who have 1000 credits each. */
+  public static GenesisPair testnet(int governors) {
+    return testnet(Actors.committee(governors, 0), 1000);
+  }
+
+  /** Returns the next testnet generation, in which each governor has this balance. */
+  public static GenesisPair successor(GenesisPair source, int governors, long balance) {
+    return pair(
+        source.id().generation() + 1,
+        Actors.committee(governors, 0),
+        balance,
+        Optional.of(source.alpha().hash()));
+  }
+
+  /** Returns the environment of a node that pins this pair and has no validator key. */
+  public static NodeEnvironment observer(Path home, GenesisPair pinned) {
+    return machine(home, pins(pinned), Optional.empty());
+  }
+
+  /** Returns the signing state of validator 1 on a real disk. */
+  public static FileSignState signState(Path home, ChainId chain) {
+    return new FileSignState(new FileDisk(), new HomeLayout(home), chain, Actors.v(1));
+  }
+
+  /** Returns an attestation of this governor with the signature of another attestation. */
+  public static SignedAttestation forged(GenesisPair pair, int governor) {
+    return new SignedAttestation(
+        attestation(pair, governor).attestation(), attestation(pair, governor + 1).signature());
+  }
+
+  /** Adds an Alpha block with one transaction of a numbered validator. */
+  public static void include(TestChains chains, int sender, Payload payload) {
+    chains.alphaBlock(TestChains.sign(chains.alpha, Actors.pair(sender), payload));
+  }
+
+  /** Adds an Alpha block with this proposal and returns the proposal's id. */
+  public static Hash propose(TestChains chains, int proposer, ProposalTerms terms) {
+    include(chains, proposer, new Payload.SubmitProposal(terms));
+    return chains.alpha.state().governance().openOf(Actors.v(proposer)).orElseThrow().id();
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.api;
 
+import static org.alphadelta.api.LoopbackServers.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AdminServerTest {
   @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
+  private static final SmallWorld world = servers.node.world;
 
   @ParameterizedTest
   @ValueSource(
@@ -48,43 +50,36 @@ class AdminServerTest {
 
   @Test
   void votes() {
-    HttpResponse<String> answer = servers.postAdmin("/v1/admin/votes", vote("abstain"));
-    assertThat(answer.statusCode()).isEqualTo(202);
-    assertThat(servers.node.commands)
-        .containsExactly("vote abstain on " + servers.node.world.proposal.id());
+    isAccepted("/v1/admin/votes", vote("abstain"));
+    assertThat(servers.node.commands).containsExactly("vote abstain on " + world.proposal.id());
   }
 
   @Test
   void submitsTheTermsItWasGiven() {
-    String terms = servers.node.world.proposal.terms().canonical().hex();
-    assertThat(
-            servers.postAdmin("/v1/admin/proposals", "{\"terms\":\"" + terms + "\"}").statusCode())
-        .isEqualTo(202);
+    String terms = world.proposal.terms().canonical().hex();
+    isAccepted("/v1/admin/proposals", "{\"terms\":\"" + terms + "\"}");
     assertThat(servers.node.commands).containsExactly("submit to testnet g1");
   }
 
   @Test
   void retriesABlockedUpgrade() {
-    assertThat(servers.postAdmin("/v1/admin/upgrades/retry", "").statusCode()).isEqualTo(202);
+    isAccepted("/v1/admin/upgrades/retry", "");
     assertThat(servers.node.commands).containsExactly("retry");
   }
 
   @Test
   void withdraws() {
-    String id = servers.node.world.proposal.id().hex();
-    assertThat(servers.postAdmin("/v1/admin/proposals/" + id + "/withdraw", "").statusCode())
-        .isEqualTo(202);
+    String id = world.proposal.id().hex();
+    isAccepted("/v1/admin/proposals/" + id + "/withdraw", "");
     assertThat(servers.node.commands).containsExactly("withdraw " + id);
   }
 
   @Test
   void transfersToAnAddressOrAKey() {
-    var recipient = servers.node.world.key(6).publicKey();
+    var recipient = world.key(6).publicKey();
     String address = new Address(SmallWorld.NETWORK, recipient).toString();
     for (String to : new String[] {address, recipient.hex()}) {
-      assertThat(
-              servers.postAdmin("/v1/admin/transfers", transfer("delta", to, "\"7\"")).statusCode())
-          .isEqualTo(202);
+      isAccepted("/v1/admin/transfers", transfer("delta", to, "\"7\""));
     }
     assertThat(servers.node.commands)
         .hasSize(2)
@@ -95,8 +90,8 @@ class AdminServerTest {
   void acceptsAParameterFile() {
     HttpResponse<String> answer =
         servers.send(
-            HttpRequest.newBuilder(servers.admin.resolve("/v1/admin/parameters"))
-                .header("Authorization", "Bearer " + LoopbackServers.TOKEN)
+            servers
+                .authorized("/v1/admin/parameters")
                 .header("Content-Type", "application/octet-stream")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[300_000])));
     assertThat(answer.statusCode()).isEqualTo(202);
@@ -122,9 +117,8 @@ class AdminServerTest {
       })
   void rejectsAMalformedRequest(String target, String json, String code) {
     HttpResponse<String> answer =
-        servers.postAdmin(target, json.replace("PROPOSAL", servers.node.world.proposal.id().hex()));
-    assertThat(answer.statusCode()).isEqualTo(400);
-    assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo(code);
+        servers.postAdmin(target, json.replace("PROPOSAL", world.proposal.id().hex()));
+    problem(answer, 400, code);
     assertThat(servers.node.commands).isEmpty();
   }
 
@@ -134,9 +128,8 @@ class AdminServerTest {
     servers.node.refusal =
         Optional.of(new CommandResult.Refused(code, "what is", "what should be"));
     HttpResponse<String> answer = servers.postAdmin("/v1/admin/votes", vote("yes"));
-    JsonNode problem = LoopbackServers.json(answer);
-    assertThat(answer.statusCode()).isEqualTo(status);
-    assertThat(problem.path("code").asText()).isEqualTo(code);
+    JsonNode problem = problem(answer, status, code);
+
     assertThat(problem.path("actual").asText()).isEqualTo("what is");
     assertThat(problem.path("expected").asText()).isEqualTo("what should be");
   }
@@ -144,10 +137,7 @@ class AdminServerTest {
   @Test
   void returnsRecordsThatAVerifierCanParse() {
     HttpResponse<String> answer =
-        servers.send(
-            HttpRequest.newBuilder(
-                    servers.admin.resolve("/v1/admin/journal/streams/governor/records"))
-                .header("Authorization", "Bearer " + LoopbackServers.TOKEN));
+        servers.send(servers.authorized("/v1/admin/journal/streams/governor/records"));
     JsonNode records = LoopbackServers.json(answer).path("records");
     assertThat(records.size()).isEqualTo(2);
     assertThat(records)
@@ -173,14 +163,14 @@ class AdminServerTest {
   }
 
   private static String vote(String ballot) {
-    return "{\"proposal\":\""
-        + servers.node.world.proposal.id().hex()
-        + "\",\"ballot\":\""
-        + ballot
-        + "\"}";
+    return "{\"proposal\":\"%s\",\"ballot\":\"%s\"}".formatted(world.proposal.id().hex(), ballot);
   }
 
   private static String transfer(String chain, String to, String amount) {
     return "{\"chain\":\"" + chain + "\",\"to\":\"" + to + "\",\"amount\":" + amount + "}";
+  }
+
+  private static void isAccepted(String target, String json) {
+    assertThat(servers.postAdmin(target, json).statusCode()).isEqualTo(202);
   }
 }

@@ -36,9 +36,9 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
+import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
@@ -199,14 +199,9 @@ public final class FakeNode implements NodePort {
         Collections.nCopies(
             stream.equals(Streams.GOVERNOR) ? votes : 1,
             new GovernorEvent.VoteCast(chain, world.proposal.id(), Ballot.YES)));
-    List<JournalRecord> records = new ArrayList<>();
-    LinkChain links = LinkChain.start(stream);
-    for (GovernorEvent event : events) {
-      Linked<GovernorEvent> linked = links.next(event, NodeEvents.codecs(), 1_790_000_000_000L);
-      links = links.after(linked);
-      records.add(linked.record());
-    }
-    return records;
+    return Histories.linked(stream, events, 1_790_000_000_000L).stream()
+        .map(Linked::record)
+        .toList();
   }
 
   private CompletionStage<CommandResult> verdict(String wish, Hash id) {
@@ -218,12 +213,8 @@ public final class FakeNode implements NodePort {
   }
 
   LedgerView view(ChainKind kind) {
-    return switch (kind) {
-      case ALPHA ->
-          new View(world.pair.alpha(), FakeState.alpha(world), world.alpha, world.committee);
-      case DELTA ->
-          new View(world.pair.delta(), FakeState.delta(world), world.delta, world.committee);
-    };
+    List<CertifiedBlock> blocks = kind == ChainKind.ALPHA ? world.alpha : world.delta;
+    return new View(world.pair.of(kind), world.state(kind), blocks, world.committee);
   }
 
   private record View(

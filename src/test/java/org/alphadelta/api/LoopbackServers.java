@@ -60,10 +60,24 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
 
   HttpResponse<String> postAdmin(String target, String json) {
     return send(
-        HttpRequest.newBuilder(admin.resolve(target))
-            .header("Authorization", "Bearer " + TOKEN)
+        authorized(target)
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString(json)));
+  }
+
+  HttpRequest.Builder authorized(String target) {
+    return HttpRequest.newBuilder(admin.resolve(target)).header("Authorization", "Bearer " + TOKEN);
+  }
+
+  JsonNode getJson(String target) {
+    return json(get(target));
+  }
+
+  /** Asserts the status and the code of a problem, and returns its details. */
+  static JsonNode problem(HttpResponse<String> answer, int status, String code) {
+    assertThat(answer.statusCode()).isEqualTo(status);
+    assertThat(json(answer).path("code").asText()).isEqualTo(code);
+    return json(answer);
   }
 
   HttpResponse<byte[]> bytes(String target) {

@@ -9,63 +9,45 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.api.http.Operation;
-import org.alphadelta.api.routes.AdminRoutes;
-import org.alphadelta.journal.NodeEvents;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class RestDocTest {
   private static final RestDocExamples EXAMPLES = RestDocExamples.read(Path.of("docs/rest.md"));
+  @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
 
   @Test
   void examplesMatchTheResponsesOfBothPorts() {
-    try (LoopbackServers servers = new LoopbackServers()) {
-      Map<String, String> places = servers.node.world.places();
-      assertThat(EXAMPLES.publicPort().differences(servers.open, Optional.empty(), places))
-          .isEmpty();
-      assertThat(
-              EXAMPLES
-                  .adminPort()
-                  .differences(servers.admin, Optional.of(LoopbackServers.TOKEN), places))
-          .isEmpty();
-    }
+    Map<String, String> places = servers.node.world.places();
+    assertThat(EXAMPLES.publicPort().differences(servers.open, Optional.empty(), places)).isEmpty();
+    Optional<String> token = Optional.of(LoopbackServers.TOKEN);
+    assertThat(EXAMPLES.adminPort().differences(servers.admin, token, places)).isEmpty();
   }
 
   @Test
   void everyRouteHasAnExampleAndEveryExampleARoute() {
-    FakeNode node = new FakeNode();
-    List<Operation> operations = new ArrayList<>(RestServer.endpoints(node, NodeEvents.codecs()));
-    operations.addAll(new AdminRoutes(node, node).endpoints());
-    assertThat(operations)
-        .allSatisfy(
-            operation ->
-                assertThat(EXAMPLES.examples())
-                    .as(operation.method() + " " + operation.template())
-                    .anyMatch(example -> fits(operation, example)));
-    assertThat(EXAMPLES.examples())
-        .allSatisfy(
-            example ->
-                assertThat(operations)
-                    .as(example.toString())
-                    .anyMatch(operation -> fits(operation, example)));
+    List<Operation> operations = new ArrayList<>(ApiSchemas.PUBLIC.operations);
+    operations.addAll(ApiSchemas.ADMIN.operations);
+    for (Operation operation : operations) {
+      assertThat(EXAMPLES.examples())
+          .as(operation.method() + " " + operation.template())
+          .anyMatch(example -> fits(operation, example));
+    }
+    for (RestDocExamples.Example example : EXAMPLES.examples()) {
+      assertThat(operations).as(example.toString()).anyMatch(operation -> fits(operation, example));
+    }
   }
 
   @Test
   void reportsAPlaceholderWithoutAValue() {
-    try (LoopbackServers servers = new LoopbackServers()) {
-      Map<String, String> places = new TreeMap<>(servers.node.world.places());
-      places.remove("transaction");
-      assertThat(EXAMPLES.publicPort().differences(servers.open, Optional.empty(), places))
-          .singleElement()
-          .asString()
-          .contains("[transaction]");
-      assertThat(
-              EXAMPLES
-                  .publicPort()
-                  .readOnly()
-                  .fillable(places.keySet())
-                  .differences(servers.open, Optional.empty(), places))
-          .isEmpty();
-    }
+    Map<String, String> places = new TreeMap<>(servers.node.world.places());
+    places.remove("transaction");
+    assertThat(EXAMPLES.publicPort().differences(servers.open, Optional.empty(), places))
+        .singleElement()
+        .asString()
+        .contains("[transaction]");
+    RestDocExamples fillable = EXAMPLES.publicPort().readOnly().fillable(places.keySet());
+    assertThat(fillable.differences(servers.open, Optional.empty(), places)).isEmpty();
   }
 
   private static boolean fits(Operation operation, RestDocExamples.Example example) {

@@ -1,5 +1,6 @@
 package org.alphadelta.api;
 
+import static org.alphadelta.api.LoopbackServers.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,6 +24,7 @@ import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -36,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RestServerTest {
   @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
+  private static final SmallWorld world = servers.node.world;
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
@@ -52,38 +55,32 @@ class RestServerTest {
     "/network/alpha/block/-1, 400, malformed-height",
     "/network/alpha/block/9223372036854775808, 400, malformed-height",
     "/network/alpha/block/x, 400, malformed-height",
-    "/network/alpha/block/zz00000000000000000000000000000000000000000000000000000000000000, 400,"
-        + " malformed-block",
-    "/network/alpha/block/0000000000000000000000000000000000000000000000000000000000000000, 404,"
-        + " unknown-block",
+    "/network/alpha/block/NO_HEX, 400, malformed-block",
+    "/network/alpha/block/ZERO, 404, unknown-block",
     "/network/alpha/committee/5, 404, unknown-height",
     "/network/alpha/transaction/12, 400, malformed-id",
-    "/network/alpha/transaction/0000000000000000000000000000000000000000000000000000000000000000,"
-        + " 404, unknown-transaction",
+    "/network/alpha/transaction/ZERO, 404, unknown-transaction",
     "/network/program/credits.gamma/mapping/account/x, 404, unknown-program",
     "/network/program/credits.alpha/mapping/accounts/x, 404, unknown-mapping",
     "/network/program/credits.alpha/mapping/account/x, 400, malformed-key",
     "/network/program/credits.alpha/mapping/upgrade_votes/00, 400, malformed-key",
-    "/network/program/credits.alpha/mapping/account/0000000000000000000000000000000000000000000000000000000000000000,"
-        + " 404, unknown-key",
+    "/network/program/credits.alpha/mapping/account/ZERO, 404, unknown-key",
     "/network/genesis?chain=gamma, 400, unknown-chain",
     "/network/genesis?color=red, 400, unknown-query",
     "/v1/proposals/12, 400, malformed-proposal",
-    "/v1/proposals/0000000000000000000000000000000000000000000000000000000000000000/tally, 404,"
-        + " unknown-proposal",
-    "/v1/upgrades/0000000000000000000000000000000000000000000000000000000000000000, 404,"
-        + " unknown-upgrade",
+    "/v1/proposals/ZERO/tally, 404, unknown-proposal",
+    "/v1/upgrades/ZERO, 404, unknown-upgrade",
     "/v1/journal/streams/nope/events, 404, unknown-stream",
     "/v1/journal/streams/governor/events?from=0, 400, malformed-from",
     "/v1/journal/streams/governor/events?limit=1001, 400, malformed-limit",
     "/readyz?verbose=maybe, 400, malformed-verbose"
   })
   void reportsErrorsAsProblemDetails(String target, int status, String code) {
-    HttpResponse<String> answer = servers.get(target);
-    JsonNode problem = LoopbackServers.json(answer);
-    assertThat(answer.statusCode()).isEqualTo(status);
+    HttpResponse<String> answer =
+        servers.get(
+            target.replace("ZERO", "0".repeat(64)).replace("NO_HEX", "zz" + "0".repeat(62)));
+    JsonNode problem = problem(answer, status, code);
     assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
-    assertThat(problem.path("code").asText()).isEqualTo(code);
     assertThat(problem.path("status").asInt()).isEqualTo(status);
     assertThat(problem.path("actual").isTextual()).isTrue();
     assertThat(problem.path("expected").isTextual()).isTrue();
@@ -106,9 +103,7 @@ class RestServerTest {
 
   @Test
   void rejectsAnUnknownMethodWithProblemDetails() {
-    HttpResponse<String> answer = servers.method("BREW", "/livez");
-    assertThat(answer.statusCode()).isEqualTo(501);
-    assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo("malformed-request");
+    problem(servers.method("BREW", "/livez"), 501, "malformed-request");
   }
 
   @Test
@@ -142,14 +137,14 @@ class RestServerTest {
 
   @Test
   void findsABlockByItsHash() {
-    String hash = servers.node.world.alpha.get(1).block().hash().hex();
-    JsonNode block = LoopbackServers.json(servers.get("/network/alpha/block/" + hash));
+    String hash = world.alpha.get(1).block().hash().hex();
+    JsonNode block = servers.getJson("/network/alpha/block/" + hash);
     assertThat(block.path("header").path("height").asText()).isEqualTo("2");
   }
 
   @Test
   void givesTheCanonicalBytesOfABlock() {
-    CertifiedBlock block = servers.node.world.alpha.get(1);
+    CertifiedBlock block = world.alpha.get(1);
     for (String name : List.of("2", block.block().hash().hex())) {
       HttpResponse<byte[]> answer =
           servers.bytes("/network/alpha/block/" + name + "?canonical=true");
@@ -160,17 +155,15 @@ class RestServerTest {
 
   @Test
   void provesAValueAgainstTheStateRoot() {
-    String address =
-        new Address(SmallWorld.NETWORK, servers.node.world.key(2).publicKey()).toString();
+    String address = new Address(SmallWorld.NETWORK, world.key(2).publicKey()).toString();
     JsonNode answer =
-        LoopbackServers.json(
-            servers.get(
-                "/network/program/credits.alpha/mapping/account/" + address + "?proof=true"));
+        servers.getJson(
+            "/network/program/credits.alpha/mapping/account/" + address + "?proof=true");
     JsonNode proof = answer.path("proof");
     StateProof proven =
         StateProof.CODEC.decode(Bytes.ofHex(proof.path("canonical").asText())).orThrow();
     Hash root = Hash.ofHex(proof.path("state_root").asText());
-    assertThat(root).isEqualTo(FakeState.alpha(servers.node.world).root());
+    assertThat(root).isEqualTo(world.state(ChainKind.ALPHA).root());
     assertThat(proven.verify(root)).isTrue();
     assertThat(proven.at().key()).isEqualTo(address);
     assertThat(answer.path("value").path("balance").asText()).isEqualTo("999740");
@@ -181,7 +174,7 @@ class RestServerTest {
     String unused = new Address(SmallWorld.NETWORK, Actors.v(20)).toString();
     String target = "/network/program/credits.alpha/mapping/account/" + unused;
     assertThat(servers.get(target).statusCode()).isEqualTo(404);
-    JsonNode answer = LoopbackServers.json(servers.get(target + "?proof=true"));
+    JsonNode answer = servers.getJson(target + "?proof=true");
     StateProof proof =
         StateProof.CODEC
             .decode(Bytes.ofHex(answer.path("proof").path("canonical").asText()))
@@ -189,20 +182,19 @@ class RestServerTest {
     assertThat(answer.path("value").isNull()).isTrue();
     assertThat(proof.at().key()).isEqualTo(unused);
     assertThat(proof.value()).isEmpty();
-    assertThat(proof.verify(FakeState.alpha(servers.node.world).root())).isTrue();
+    assertThat(proof.verify(world.state(ChainKind.ALPHA).root())).isTrue();
   }
 
   @Test
   void showsEveryFieldOfTheOriginalProposal() {
-    String id = servers.node.world.proposal.id().hex();
+    String id = world.proposal.id().hex();
     JsonNode value =
-        LoopbackServers.json(
-                servers.get(
-                    "/network/program/credits.alpha/mapping/network_upgrade_proposals/" + id))
+        servers
+            .getJson("/network/program/credits.alpha/mapping/network_upgrade_proposals/" + id)
             .path("value");
     List<String> fields = new ArrayList<>();
     value.fieldNames().forEachRemaining(fields::add);
-    assertThat((Object) value).isEqualTo(LoopbackServers.json(servers.get("/v1/proposals/" + id)));
+    assertThat((Object) value).isEqualTo(servers.getJson("/v1/proposals/" + id));
     assertThat(fields)
         .contains(
             "proposal_id",
@@ -227,8 +219,8 @@ class RestServerTest {
 
   @Test
   void reportsNoneWhenNoFaultIsTolerated() {
-    String id = servers.node.world.proposal.id().hex();
-    JsonNode tally = LoopbackServers.json(servers.get("/v1/proposals/" + id + "/tally"));
+    String id = world.proposal.id().hex();
+    JsonNode tally = servers.getJson("/v1/proposals/" + id + "/tally");
     assertThat(tally.path("needed").asInt()).isEqualTo(3);
     assertThat(tally.path("missing").asInt()).isEqualTo(1);
     assertThat(tally.path("tolerates").path("staying").asText()).isEqualTo("none");
@@ -254,14 +246,12 @@ class RestServerTest {
   @Test
   void respondsWith503WhenTheNodeTimesOut() {
     servers.node.silent = true;
-    HttpResponse<String> answer = servers.get("/v1/node/status");
-    assertThat(answer.statusCode()).isEqualTo(503);
-    assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo("node-silent");
+    problem(servers.get("/v1/node/status"), 503, "node-silent");
   }
 
   @Test
   void acceptsATransactionAsBytesOrJson() {
-    SignedTransaction transfer = servers.node.world.transfer;
+    SignedTransaction transfer = world.transfer;
     byte[] bytes = transfer.canonical().toArray();
     String json = "{\"transaction\":\"" + transfer.canonical().hex() + "\"}";
     String target = "/network/transaction/broadcast";
@@ -269,18 +259,16 @@ class RestServerTest {
         List.of(
             servers.post(target, "application/octet-stream", bytes),
             servers.post(target, "application/json", json.getBytes(StandardCharsets.UTF_8)));
-    assertThat(answers).allSatisfy(answer -> assertThat(answer.statusCode()).isEqualTo(202));
-    assertThat(answers)
-        .allSatisfy(
-            answer ->
-                assertThat(LoopbackServers.json(answer).path("id").asText())
-                    .isEqualTo(transfer.id().hex()));
+    for (HttpResponse<String> answer : answers) {
+      assertThat(answer.statusCode()).isEqualTo(202);
+      assertThat(LoopbackServers.json(answer).path("id").asText()).isEqualTo(transfer.id().hex());
+    }
     assertThat(servers.node.commands).hasSize(2).containsOnly("broadcast " + transfer.id());
   }
 
   @Test
   void rejectsAMalformedTransactionBeforeItReachesTheNode() {
-    byte[] bytes = servers.node.world.transfer.canonical().toArray();
+    byte[] bytes = world.transfer.canonical().toArray();
     byte[] more = Arrays.copyOf(bytes, bytes.length + 1);
     String target = "/network/transaction/broadcast";
     assertThat(servers.post(target, "application/octet-stream", more).statusCode()).isEqualTo(400);
@@ -296,15 +284,15 @@ class RestServerTest {
 
   @Test
   void limitsABodyWithoutContentLength() {
-    HttpResponse<String> answer =
+    problem(
         servers.send(
             HttpRequest.newBuilder(servers.open.resolve("/network/transaction/broadcast"))
                 .header("Content-Type", "application/octet-stream")
                 .POST(
                     HttpRequest.BodyPublishers.ofInputStream(
-                        () -> new ByteArrayInputStream(new byte[80_000]))));
-    assertThat(answer.statusCode()).isEqualTo(413);
-    assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo("body-too-large");
+                        () -> new ByteArrayInputStream(new byte[80_000])))),
+        413,
+        "body-too-large");
   }
 
   @ParameterizedTest
@@ -315,9 +303,8 @@ class RestServerTest {
         servers.post(
             "/network/transaction/broadcast",
             "application/octet-stream",
-            servers.node.world.transfer.canonical().toArray());
-    assertThat(answer.statusCode()).isEqualTo(status);
-    assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo(code);
+            world.transfer.canonical().toArray());
+    problem(answer, status, code);
     assertThat(LoopbackServers.json(answer).path("expected").asText()).isEqualTo("sequence 5");
   }
 
@@ -332,13 +319,12 @@ class RestServerTest {
   @Test
   void pagesThroughAStream() {
     String target = "/v1/journal/streams/governor/events";
-    JsonNode first = LoopbackServers.json(servers.get(target + "?limit=1"));
+    JsonNode first = servers.getJson(target + "?limit=1");
     assertThat(first.path("events").size()).isEqualTo(1);
     assertThat(first.path("next").asText()).isEqualTo("2");
-    JsonNode rest = LoopbackServers.json(servers.get(target + "?from=2"));
+    JsonNode rest = servers.getJson(target + "?from=2");
     assertThat(rest.path("events").path(0).path("reading").asText()).isEqualTo("known");
-    assertThat(LoopbackServers.json(servers.get(target + "?from=3")).path("next").asText())
-        .isEqualTo("3");
+    assertThat(servers.getJson(target + "?from=3").path("next").asText()).isEqualTo("3");
   }
 
   @Test

@@ -7,10 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -21,19 +19,16 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisAccount;
+import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.BallotCount;
 import org.alphadelta.governance.CastBallot;
@@ -46,8 +41,10 @@ import org.alphadelta.governance.VoteKey;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.Transaction;
 
 /**
@@ -61,7 +58,6 @@ final class SmallWorld {
   static final NetworkId NETWORK = NetworkId.TESTNET;
   static final ChainParameters PARAMETERS = new ChainParameters(400, 25, 12, 5, 1000, 0, 10);
 
-  final List<KeyPair> keys = new ArrayList<>();
   final Committee committee;
   final GenesisPair pair;
   final GenesisPair successor;
@@ -74,48 +70,36 @@ final class SmallWorld {
   final List<CertifiedBlock> delta = new ArrayList<>();
 
   SmallWorld() {
-    for (int i = 1; i <= 6; i++) {
-      byte[] seed = new byte[KeyPair.SEED_LENGTH];
-      seed[0] = (byte) i;
-      keys.add(KeyPair.ofSeed(Bytes.of(seed)));
-    }
-    keys.sort(Comparator.comparing(KeyPair::publicKey));
-    committee =
-        Committee.of(
-            List.of(governor(1), governor(2), governor(3), governor(4), member(5, Role.PUBLIC)));
+    committee = Actors.committee(4, 1);
     pair = pair(0, Optional.empty(), committee);
     successor =
         pair(
-            1,
-            Optional.of(pair.alpha().hash()),
-            Committee.of(
-                List.of(
-                    governor(1), governor(2), governor(3), governor(5), member(6, Role.PUBLIC))));
+            1, Optional.of(pair.alpha().hash()), Actors.committee(List.of(1, 2, 3, 5), List.of(6)));
     ProposalTerms terms = terms();
-    Hash id = terms.id(chain(ChainKind.ALPHA), key(1).publicKey(), 0);
+    Hash id = terms.id(chain(ChainKind.ALPHA), Actors.v(1), 0);
     proposal =
         new Proposal(
             id,
             terms,
-            key(1).publicKey(),
+            Actors.v(1),
             0,
             1,
             26,
             new BallotCount(2, 1, 0),
             BallotCount.NONE,
             ProposalStatus.OPEN);
-    transfer = signed(ChainKind.ALPHA, 2, 0, new Payload.TransferPublic(key(6).publicKey(), 250));
+    transfer = signed(ChainKind.ALPHA, 2, 0, new Payload.TransferPublic(Actors.v(6), 250));
     vote = signed(ChainKind.ALPHA, 4, 0, new Payload.CastVote(id, Ballot.NO));
     governance = governance(id);
-    accounts.put(key(1).publicKey(), new Account(1_000_000, 1));
-    accounts.put(key(2).publicKey(), new Account(999_740, 2));
-    accounts.put(key(6).publicKey(), new Account(250, 0));
+    accounts.put(Actors.v(1), new Account(1_000_000, 1));
+    accounts.put(Actors.v(2), new Account(999_740, 2));
+    accounts.put(Actors.v(6), new Account(250, 0));
     makeBlocks(terms, id);
   }
 
   /** Returns the key of validator {@code v1} to {@code v6}. */
   KeyPair key(int validator) {
-    return keys.get(validator - 1);
+    return Actors.pair(validator);
   }
 
   ChainId chain(ChainKind kind) {
@@ -123,13 +107,14 @@ final class SmallWorld {
   }
 
   List<SignedAttestation> attestations() {
-    return List.of(1, 2, 3).stream()
-        .map(
-            v -> {
-              Attestation attestation = Attestation.of(pair, key(v).publicKey());
-              return new SignedAttestation(attestation, key(v).sign(attestation.signingBytes()));
-            })
+    return Pairs.attestations(pair, 1, 3).stream()
+        .sorted(Comparator.comparing(signed -> signed.attestation().governor()))
         .toList();
+  }
+
+  ChainState state(ChainKind kind) {
+    return ChainState.empty(NETWORK, kind)
+        .with(accounts, kind == ChainKind.ALPHA ? governance : GovernanceState.EMPTY);
   }
 
   /** Returns a well-formed upgrade certificate, although its proposal was never approved. */
@@ -151,72 +136,21 @@ final class SmallWorld {
 
   SignedTransaction signed(ChainKind kind, int sender, long sequence, Payload payload) {
     return SignedTransaction.sign(
-        new Transaction(chain(kind), key(sender).publicKey(), sequence, payload), key(sender));
-  }
-
-  private Member governor(int validator) {
-    return member(validator, Role.GOVERNOR);
-  }
-
-  private Member member(int validator, Role role) {
-    return new Member(key(validator).publicKey(), role);
+        new Transaction(chain(kind), Actors.v(sender), sequence, payload), key(sender));
   }
 
   private GenesisPair pair(int generation, Optional<Hash> predecessor, Committee members) {
-    Genesis alpha = genesis(generation, ChainKind.ALPHA, predecessor, members, Optional.empty());
-    Genesis delta =
-        genesis(
-            generation,
-            ChainKind.DELTA,
-            predecessor,
-            members,
-            Optional.of(new Anchor(0, alpha.hash())));
-    return new GenesisPair(alpha, delta);
-  }
-
-  private Genesis genesis(
-      int generation,
-      ChainKind kind,
-      Optional<Hash> predecessor,
-      Committee members,
-      Optional<Anchor> anchor) {
     List<GenesisAccount> owners =
         List.of(
-            new GenesisAccount(key(1).publicKey(), 1_000_000),
-            new GenesisAccount(key(2).publicKey(), 1_000_000));
-    GenesisParameters parameters =
-        GenesisParameters.of(NETWORK, generation, kind, PARAMETERS, 3, members, owners);
-    GenesisHeader header =
-        new GenesisHeader(
-            NETWORK,
-            generation,
-            kind,
-            predecessor,
-            parameters.cid().digest(),
-            members.hash(),
-            Sha256.plain(Bytes.utf8("state of " + kind)),
-            3,
-            anchor);
-    return new Genesis(header, parameters);
+            new GenesisAccount(Actors.v(1), 1_000_000), new GenesisAccount(Actors.v(2), 1_000_000));
+    return GenesisGenerator.pair(
+        GenesisParameters.of(NETWORK, generation, ChainKind.ALPHA, PARAMETERS, 3, members, owners),
+        GenesisParameters.of(NETWORK, generation, ChainKind.DELTA, PARAMETERS, 3, members, owners),
+        predecessor);
   }
 
   private ProposalTerms terms() {
-    return new ProposalTerms(
-        NETWORK,
-        NETWORK,
-        1,
-        40,
-        successor.alpha().hash(),
-        successor.alpha().parameters().cid(),
-        successor.delta().hash(),
-        successor.delta().parameters().cid(),
-        3,
-        3,
-        0,
-        true,
-        successor.alpha().header(),
-        successor.delta().header(),
-        successor.committee());
+    return Records.with(Pairs.terms(pair, successor, 40), "minGovernorValidators", 3);
   }
 
   private GovernanceState governance(Hash id) {
@@ -225,11 +159,11 @@ final class SmallWorld {
     Hash elsewhere = Sha256.plain(Bytes.utf8("a transaction of another block"));
     return GovernanceState.EMPTY
         .with(proposal)
-        .with(new VoteKey(id, key(1).publicKey()), new CastBallot(Ballot.YES, 2, elsewhere))
-        .with(new VoteKey(id, key(2).publicKey()), new CastBallot(Ballot.YES, 2, elsewhere))
-        .with(new VoteKey(id, key(4).publicKey()), new CastBallot(Ballot.NO, 2, vote.id()))
-        .with(new VoteKey(id, key(1).publicKey()), ready)
-        .with(new VoteKey(id, key(2).publicKey()), other);
+        .with(new VoteKey(id, Actors.v(1)), new CastBallot(Ballot.YES, 2, elsewhere))
+        .with(new VoteKey(id, Actors.v(2)), new CastBallot(Ballot.YES, 2, elsewhere))
+        .with(new VoteKey(id, Actors.v(4)), new CastBallot(Ballot.NO, 2, vote.id()))
+        .with(new VoteKey(id, Actors.v(1)), ready)
+        .with(new VoteKey(id, Actors.v(2)), other);
   }
 
   private void makeBlocks(ProposalTerms terms, Hash id) {
@@ -267,20 +201,11 @@ final class SmallWorld {
             Sha256.plain(Bytes.utf8("state after " + height)),
             committee.hash(),
             committee.hash(),
-            key(1).publicKey(),
+            Actors.v(1),
             Optional.empty(),
             anchor);
-    List<VoteSignature> signatures = signers.stream().map(v -> precommit(header, key(v))).toList();
-    return new CertifiedBlock(
-        new Block(header, transactions),
-        CommitCertificate.of(height, 0, header.hash(), signatures));
-  }
-
-  private static VoteSignature precommit(Header header, KeyPair key) {
-    Vote vote =
-        new Vote(
-            VoteType.PRECOMMIT, header.height(), 0, Optional.of(header.hash()), key.publicKey());
-    return new VoteSignature(key.publicKey(), key.sign(vote.signingBytes(header.chain())));
+    List<PublicKey> keys = signers.stream().map(Actors::v).toList();
+    return TestChains.certify(chain(kind), new Block(header, transactions), keys);
   }
 
   /** Returns the values for the placeholders in the examples of {@code docs/rest.md}. */
@@ -288,8 +213,8 @@ final class SmallWorld {
     return Map.of(
         "proposal", proposal.id().hex(),
         "transaction", transfer.id().hex(),
-        "address", new Address(NETWORK, key(2).publicKey()).toString(),
-        "voter", new Address(NETWORK, key(1).publicKey()).toString(),
+        "address", new Address(NETWORK, Actors.v(2)).toString(),
+        "voter", new Address(NETWORK, Actors.v(1)).toString(),
         "signed_transaction", transfer.canonical().hex(),
         "terms", proposal.terms().canonical().hex(),
         "parameters", successor.alpha().parameters().canonical().hex(),

@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.app.Adn.Outcome;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.DatabaseRecords;
@@ -45,18 +45,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterCommandsTest extends OnPostgres {
 
   @TempDir private Path directory;
+  private Path home;
 
   @BeforeEach
   void empty() throws IOException {
     server().renew();
-  }
-
-  private record Outcome(int exitCode, String out, String err) {}
-
-  private static Outcome type(String... arguments) {
-    Typed typed = new Typed();
-    int exitCode = Main.run(typed.shell(), arguments);
-    return new Outcome(exitCode, typed.out(), typed.err());
+    home = SoleValidator.found(Files.createDirectories(directory.resolve("one"))).home();
   }
 
   private static Outcome init(Path home, String machine, String... more) {
@@ -65,12 +59,11 @@ class ClusterCommandsTest extends OnPostgres {
             List.of("cluster", "init", "--home", home.toString(), "--machine", machine));
     all.addAll(List.of("--database", "127.0.0.1:" + server().port(), "--no-tls"));
     all.addAll(List.of(more));
-    return type(all.toArray(String[]::new));
+    return Adn.run(all.toArray(String[]::new));
   }
 
   @Test
   void oneCommandAMachineIsEnoughAndWhatWasSignedIsReadFromTheDatabase() throws IOException {
-    Path home = found("one").home();
     Outcome first = init(home, "m1");
     assertThat(first.exitCode()).as(first.err()).isEqualTo(ExitCode.DONE);
     assertThat(init(home, "m1").exitCode()).as("once more").isEqualTo(ExitCode.DONE);
@@ -84,30 +77,26 @@ class ClusterCommandsTest extends OnPostgres {
     }
     JsonNode signed = SoleValidator.command("signer", "status", "--home", home.toString());
     assertThat(signed.path("sign_states")).hasSize(2);
-    assertThat(type("journal", "checkpoint", "--home", home.toString()).exitCode()).isZero();
-    assertThat(type("journal", "streams", "--home", home.toString()).exitCode())
-        .isEqualTo(ExitCode.DONE);
-    assertThat(type("cluster", "status", "--home", home.toString()).exitCode())
-        .isEqualTo(ExitCode.NO);
-    assertThat(type("cluster", "recover", "--home", home.toString()).out())
-        .startsWith("the database has every signature");
+    assertThat(at(home, "journal checkpoint").exitCode()).isZero();
+    assertThat(at(home, "journal streams").exitCode()).isEqualTo(ExitCode.DONE);
+    assertThat(at(home, "cluster status").exitCode()).isEqualTo(ExitCode.NO);
+    assertThat(at(home, "cluster recover").out()).startsWith("the database has every signature");
   }
 
   @Test
   void aDatabaseThatDoesNotAnswerIsOneLineAndExitCode5() throws Exception {
-    String home = found("one").home().toString();
-    init(Path.of(home), "m1");
-    assertThat(type("cluster", "seat", "show", "--home", home).out()).startsWith("epoch");
+    init(home, "m1");
+    assertThat(at(home, "cluster seat show").out()).startsWith("epoch");
     RecordSource open =
         DatabaseRecords.journal(
-            HomeFiles.config(HomeFiles.existing(Path.of(home)), Main.context(new Typed().shell())));
+            HomeFiles.config(HomeFiles.existing(home), Main.context(new Typed().shell())));
     server().kill();
     try {
       assertThatThrownBy(open::streams)
           .isInstanceOfSatisfying(
               OperatorError.class,
               failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.UNREACHABLE));
-      Outcome status = type("cluster", "status", "--home", home);
+      Outcome status = at(home, "cluster status");
 
       assertThat(status.exitCode()).as(status.err()).isEqualTo(ExitCode.UNREACHABLE);
       assertThat(status.err()).hasLineCount(1);
@@ -118,9 +107,8 @@ class ClusterCommandsTest extends OnPostgres {
 
   @Test
   void theOnlyMachineGetsEverythingBackAndNoOtherOneSignsAgain() throws IOException {
-    Path home = found("one").home();
     init(home, "m1");
-    Outcome back = type("cluster", "migrate", "--back", "--home", home.toString());
+    Outcome back = at(home, "cluster migrate --back");
     assertThat(back.exitCode()).as(back.err()).isEqualTo(ExitCode.DONE);
     assertThat(home.resolve("follower")).doesNotExist();
     assertThat(Files.readString(home.resolve("config").resolve("adn.conf")))
@@ -132,45 +120,39 @@ class ClusterCommandsTest extends OnPostgres {
 
   @Test
   void aSeatThatNobodyMayTakeIsNeitherFreedNorCalledWhole() throws IOException {
-    Path home = found("one").home();
     init(home, "m1");
-    server().sql("adn", "-c", "UPDATE adn.seat SET epoch = 98, doubt = 'restored'");
+    query("UPDATE adn.seat SET epoch = 98, doubt = 'restored'");
     assertThat(at(home, "cluster seat release").exitCode()).isEqualTo(ExitCode.NO);
-    server().sql("adn", "-c", "UPDATE adn.seat SET epoch = 99, doubt = '', halted = 'gone'");
+    query("UPDATE adn.seat SET epoch = 99, doubt = '', halted = 'gone'");
 
     for (String command : List.of("seat release", "seat move m1", "recover")) {
       assertThat(at(home, "cluster " + command))
           .as(command)
           .isEqualTo(new Outcome(ExitCode.SAFETY_STOP, "", "adn: the seat is halted: gone\n"));
     }
-    assertThat(server().sql("adn", "-c", "SELECT epoch FROM adn.seat")).isEqualTo("99");
+    assertThat(query("SELECT epoch FROM adn.seat")).isEqualTo("99");
   }
 
   @Test
   void aMachineWithTheNodeKeyOfAnotherOneDoesNotStart() throws IOException {
-    Path home = found("one").home();
     init(home, "m1");
     String key = KeyFile.publicKey(home.resolve("keys/node.key")).orElseThrow().hex();
-    server()
-        .sql(
-            "adn",
-            "-c",
-            "INSERT INTO adn.machine (name, process, node_key, seen_at) VALUES ('m2', 'p', '"
-                + key
-                + "', now() + '1 hour')");
+    query(
+        "INSERT INTO adn.machine (name, process, node_key, seen_at) VALUES ('m2', 'p', '"
+            + key
+            + "', now() + '1 hour')");
 
-    refusesToStart(home, "key of machine m2");
+    isUsageError(at(home, "start"), "key of machine m2");
   }
 
   @Test
   void aHomeWhoseValidatorIsInTheDatabaseDoesNotStartAlone() throws IOException {
-    Path home = found("one").home();
     init(home, "m1");
     Path config = home.resolve("config").resolve("adn.conf");
     Files.writeString(
         config,
         Files.readString(config).replace("\nadn.cluster.machine", "\n#adn.cluster.machine"));
-    Outcome start = type("start", "--home", home.toString());
+    Outcome start = at(home, "start");
     assertThat(start.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(start.err()).hasLineCount(1).contains("adn.cluster.machine");
   }
@@ -179,32 +161,17 @@ class ClusterCommandsTest extends OnPostgres {
   @ValueSource(strings = {"", "options,extra_float_digits,search_path"})
   void aConnectionPoolerIsRefusedWhateverItIgnores(String ignored) throws IOException {
     assumeTrue(Files.isExecutable(PgBouncer.PROGRAM), "PgBouncer is installed");
-    Path home = found("one").home();
+
     try (PgBouncer pooler = PgBouncer.before(server().port(), ignored)) {
       await()
           .atMost(Duration.ofSeconds(30))
           .ignoreExceptions()
           .untilAsserted(() -> new Socket("127.0.0.1", pooler.port()).close());
 
-      Outcome refused =
-          type(
-              "cluster",
-              "init",
-              "--home",
-              home.toString(),
-              "--machine",
-              "m1",
-              "--database",
-              "127.0.0.1:" + pooler.port(),
-              "--no-tls");
-
-      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.USAGE);
-      assertThat(refused.err()).hasLineCount(1).contains("connection pooler");
+      isUsageError(
+          at(home, "cluster init --machine m1 --no-tls --database 127.0.0.1:" + pooler.port()),
+          "connection pooler");
     }
-  }
-
-  private SoleValidator found(String name) throws IOException {
-    return SoleValidator.found(Files.createDirectories(directory.resolve(name)));
   }
 
   /** What is wrong, and what the operator is told. */
@@ -223,7 +190,7 @@ class ClusterCommandsTest extends OnPostgres {
   private static Change sql(String... commands) {
     return (test, home) -> {
       for (String command : commands) {
-        server().sql("adn", "-c", command);
+        query(command);
       }
       return List.of();
     };
@@ -233,22 +200,12 @@ class ClusterCommandsTest extends OnPostgres {
     return List.of(
         new Mistake(
             "a wrong password",
-            (test, home) -> {
-              Path wrong = Files.writeString(test.directory.resolve("wrong"), "guessed\n");
-              return List.of("--database-user", "locked", "--password-file", wrong.toString());
-            },
+            password("guessed"),
             ExitCode.USAGE,
             "password authentication failed"),
-        new Mistake(
-            "no password",
-            (test, home) -> List.of("--database-user", "locked"),
-            ExitCode.USAGE,
-            "cannot use database"),
-        new Mistake(
-            "no such database",
-            (test, home) -> List.of("--database-name", "other"),
-            ExitCode.USAGE,
-            "database \"other\" does not exist"),
+        options("no password", "cannot use database", "--database-user", "locked"),
+        options(
+            "no such database", "database \"other\" does not exist", "--database-name", "other"),
         new Mistake(
             "no schema",
             sql("SET client_min_messages = error", "DROP SCHEMA adn CASCADE"),
@@ -259,31 +216,11 @@ class ClusterCommandsTest extends OnPostgres {
             sql("UPDATE adn.flyway_schema_history SET version = 9 WHERE version = '2'"),
             ExitCode.USAGE,
             "found version 9, expected version 2"),
+        options("the role of the owner", "may change the schema", "--database-user", "adn_owner"),
+        options("an address without a port", "'10.0.0.1'", "--listen", "10.0.0.1"),
+        options("an unknown host", "typo.invalid", "--listen", "typo.invalid:4133"),
         new Mistake(
-            "the role of the owner",
-            (test, home) -> List.of("--database-user", "adn_owner"),
-            ExitCode.USAGE,
-            "may change the schema"),
-        new Mistake(
-            "an address without a port",
-            (test, home) -> List.of("--listen", "10.0.0.1"),
-            ExitCode.USAGE,
-            "'10.0.0.1'"),
-        new Mistake(
-            "an unknown host",
-            (test, home) -> List.of("--listen", "typo.invalid:4133"),
-            ExitCode.USAGE,
-            "typo.invalid"),
-        new Mistake(
-            "a role without rights",
-            (test, home) ->
-                List.of(
-                    "--database-user",
-                    "locked",
-                    "--password-file",
-                    Files.writeString(test.directory.resolve("right"), "known\n").toString()),
-            ExitCode.USAGE,
-            "permission denied"),
+            "a role without rights", password("known"), ExitCode.USAGE, "permission denied"),
         new Mistake(
             "a damaged home",
             (test, home) -> {
@@ -310,16 +247,8 @@ class ClusterCommandsTest extends OnPostgres {
             (test, home) -> List.of("--database", "127.0.0.1:1"),
             ExitCode.DONE,
             ""),
-        new Mistake(
-            "no certificate of the server",
-            (test, home) -> List.of("--authority", "missing.pem"),
-            ExitCode.USAGE,
-            "missing.pem"),
-        new Mistake(
-            "a machine without a name",
-            (test, home) -> List.of("--database-name", ""),
-            ExitCode.USAGE,
-            "adn.cluster.database.name"),
+        options("no certificate of the server", "missing.pem", "--authority", "missing.pem"),
+        options("a machine without a name", "adn.cluster.database.name", "--database-name", ""),
         new Mistake(
             "a home without signatures",
             (test, home) -> {
@@ -333,7 +262,6 @@ class ClusterCommandsTest extends OnPostgres {
   @ParameterizedTest
   @MethodSource("mistakes")
   void everyMistakeIsOneLineAndLosesNothing(Mistake mistake) throws IOException {
-    Path home = found("one").home();
     List<String> more = mistake.change().make(this, home);
     Path config = home.resolve("config").resolve("adn.conf");
     String before = Files.readString(config);
@@ -349,37 +277,22 @@ class ClusterCommandsTest extends OnPostgres {
   @ParameterizedTest
   @ValueSource(strings = {"fsync", "synchronous_commit"})
   void aServerThatForgetsAtAPowerLossIsRefused(String setting) throws IOException {
-    Path home = found("one").home();
     set(setting, "off");
     try {
-      Outcome outcome = init(home, "m1");
-      assertThat(outcome.exitCode()).isEqualTo(ExitCode.USAGE);
-      assertThat(outcome.err()).hasLineCount(1).contains(setting + ": found off, expected on");
+      isUsageError(init(home, "m1"), setting + ": found off, expected on");
     } finally {
       set(setting, "on");
     }
   }
 
   private static void set(String setting, String value) {
-    server()
-        .sql(
-            "adn",
-            "-c",
-            "ALTER SYSTEM SET " + setting + " = " + value,
-            "-c",
-            "SELECT pg_reload_conf()");
-    await().until(() -> server().sql("adn", "-c", "SHOW " + setting).equals(value));
-  }
-
-  private static Outcome at(Path home, String command) {
-    return type(
-        Stream.concat(Stream.of(command.split(" ", -1)), Stream.of("--home", home.toString()))
-            .toArray(String[]::new));
+    query("ALTER SYSTEM SET " + setting + " = " + value);
+    query("SELECT pg_reload_conf()");
+    await().until(() -> query("SHOW " + setting).equals(value));
   }
 
   @Test
   void onlyTheServerThatTheAuthorityNamesIsSpokenTo() throws IOException {
-    Path home = found("one").home();
     Path other = certify("other");
     Path authority = certify("server");
     set("ssl", "on");
@@ -388,33 +301,27 @@ class ClusterCommandsTest extends OnPostgres {
 
     assertThat(at(home, init + "127.0.0.1" + port + authority).exitCode()).isZero();
     for (String wrong : List.of("127.0.0.1" + port + other, "localhost" + port + authority)) {
-      Outcome refused = at(home, init + wrong);
-      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.USAGE);
-      assertThat(refused.err()).hasLineCount(1).contains("a certificate for this host");
+      isUsageError(at(home, init + wrong), "a certificate for this host");
       assertThat(at(home, "cluster status").out()).contains("ssl = 'on'");
     }
   }
 
   /** The server makes it, because it reads no key that another user owns. */
   private static Path certify(String name) {
-    server()
-        .sql(
-            "adn",
-            "-c",
-            "COPY (SELECT WHERE false) TO PROGRAM 'openssl req -x509 -newkey rsa:2048 -nodes -subj"
-                + " /CN=database -addext subjectAltName=IP:127.0.0.1 -keyout "
-                + name
-                + ".key -out "
-                + name
-                + ".crt'");
-    return Path.of(server().sql("adn", "-c", "SHOW data_directory"), name + ".crt");
+    query(
+        "COPY (SELECT WHERE false) TO PROGRAM 'openssl req -x509 -newkey rsa:2048 -nodes -subj"
+            + " /CN=database -addext subjectAltName=IP:127.0.0.1 -keyout "
+            + name
+            + ".key -out "
+            + name
+            + ".crt'");
+    return Path.of(query("SHOW data_directory"), name + ".crt");
   }
 
   @Test
   void noCommandReadsOrChangesTheDatabaseOfAnotherValidator() throws IOException {
-    Path home = found("one").home();
     init(home, "m1");
-    server().sql("adn", "-c", "UPDATE adn.seat SET epoch = 99, validator = 'another'");
+    query("UPDATE adn.seat SET epoch = 99, validator = 'another'");
 
     for (String command :
         List.of(
@@ -426,16 +333,13 @@ class ClusterCommandsTest extends OnPostgres {
             "journal streams",
             "signer status",
             "start")) {
-      Outcome refused = at(home, command);
-      assertThat(refused.exitCode()).as(command).isEqualTo(ExitCode.USAGE);
-      assertThat(refused.err()).as(command).hasLineCount(1).contains("found validator another");
+      isUsageError(at(home, command), "found validator another");
     }
-    assertThat(server().sql("adn", "-c", "SELECT epoch FROM adn.seat")).isEqualTo("99");
+    assertThat(query("SELECT epoch FROM adn.seat")).isEqualTo("99");
   }
 
   @Test
   void aLaterMachineIsOneOfSeveralBeforeItHasRun() throws IOException {
-    Path home = found("one").home();
     Path later = directory.resolve("later");
     VictimHome.copy(home, later);
     init(home, "m1");
@@ -452,7 +356,6 @@ class ClusterCommandsTest extends OnPostgres {
 
   @Test
   void neitherStatusNorAMoveReportsWhatHasNotHappened() throws Exception {
-    Path home = found("one").home();
     init(home, "m1");
     String runs =
         "INSERT INTO adn.machine (name, process, joined, seen_at) SELECT 'm' || n, 'p', true, now()"
@@ -460,54 +363,43 @@ class ClusterCommandsTest extends OnPostgres {
     String take = "UPDATE adn.seat SET epoch = epoch + 1, holder = 'm1'";
     server().sql("adn", "-c", runs + "generate_series(1, 2) n", "-c", take);
     assertThat(at(home, "cluster status").exitCode()).as("two of three").isEqualTo(ExitCode.NO);
-    server().sql("adn", "-c", runs + "generate_series(3, 3) n");
+    query(runs + "generate_series(3, 3) n");
     assertThat(at(home, "cluster status").exitCode()).isZero();
-    server()
-        .sql(
-            "adn",
-            "-c",
-            "UPDATE adn.machine SET heights = jsonb_build_object('a', CASE name WHEN 'm3' THEN 1 ELSE 102 END)");
+    query(
+        "UPDATE adn.machine SET heights = jsonb_build_object('a', CASE name WHEN 'm3' THEN 1 ELSE 102 END)");
     assertThat(at(home, "cluster status").exitCode()).as("far behind").isEqualTo(ExitCode.NO);
 
     CompletableFuture<Outcome> move =
         CompletableFuture.supplyAsync(() -> at(home, "cluster seat move m2"));
     await()
         .atMost(SoleValidator.PATIENCE)
-        .until(
-            () -> server().sql("adn", "-c", "SELECT count(follows) FROM adn.machine").equals("1"));
-    server().sql("adn", "-c", take);
+        .until(() -> query("SELECT count(follows) FROM adn.machine").equals("1"));
+    query(take);
 
     assertThat(move.get().exitCode()).isEqualTo(ExitCode.NO);
     assertThat(move.get().err()).contains("current holder: m1");
-  }
-
-  private static void refusesToStart(Path home, String line) {
-    Outcome start = type("start", "--home", home.toString());
-    assertThat(start.exitCode()).as(start.err()).isEqualTo(ExitCode.USAGE);
-    assertThat(start.err()).hasLineCount(1).contains(line);
   }
 
   @Test
   @Timeout(120)
   void aMachineWithoutTheClusterKeyOrWithAnAddressThatNobodyCanDialDoesNotStart()
       throws IOException {
-    Path home = found("one").home();
     init(home, "m1");
     Path key = home.resolve("keys").resolve("cluster.key");
     Files.delete(key);
-    refusesToStart(home, "cluster.key is missing");
+    isUsageError(at(home, "start"), "cluster.key is missing");
     assertThat(init(home, "m2").exitCode()).as("makes no second key").isEqualTo(ExitCode.USAGE);
     Files.copy(key.resolveSibling("node.key"), key);
-    refusesToStart(home, "the other machines use");
+    isUsageError(at(home, "start"), "the other machines use");
     Path config = new HomeLayout(home).config();
     Files.writeString(
         config, "adn.cluster.bootstrap.dns-name = machines.test\n", StandardOpenOption.APPEND);
-    refusesToStart(home, "management-port is 0");
+    isUsageError(at(home, "start"), "management-port is 0");
     Files.writeString(
         config,
         "adn.cluster.management-port = 8558\nadn.cluster.host = 192.0.2.1\n",
         StandardOpenOption.APPEND);
-    refusesToStart(home, "expected a loopback or private address");
+    isUsageError(at(home, "start"), "expected a loopback or private address");
   }
 
   @Test
@@ -516,34 +408,48 @@ class ClusterCommandsTest extends OnPostgres {
       "cluster", "schema", "--database", "127.0.0.1:" + server().port(), "--no-tls"
     };
     server().dropSchema();
-    server()
-        .sql(
-            "adn",
-            "-c",
-            "SET ROLE adn_owner; CREATE SCHEMA adn; SET search_path = adn;"
-                + Files.readString(
-                        Path.of("src/main/resources/adn-schema/V1__seat_files_journal.sql"))
-                    .replace("${node}", "adn"));
-    assertThat(type(command).out()).contains("applied now: 1");
-    assertThat(type(command).out()).contains("applied now: 0");
-    server()
-        .sql(
-            "adn",
-            "-c",
-            "INSERT INTO adn.flyway_schema_history VALUES (9, '9', 'later', 'SQL', 'V9__later.sql',"
-                + " 0, '', now(), 0, true)");
-    Outcome newer = type(command);
-    assertThat(newer.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(newer.err()).hasLineCount(1).contains("version 2 or earlier");
+    query(
+        "SET ROLE adn_owner; CREATE SCHEMA adn; SET search_path = adn;"
+            + Files.readString(Path.of("src/main/resources/adn-schema/V1__seat_files_journal.sql"))
+                .replace("${node}", "adn"));
+    assertThat(Adn.run(command).out()).contains("applied now: 1");
+    assertThat(Adn.run(command).out()).contains("applied now: 0");
+    query(
+        "INSERT INTO adn.flyway_schema_history VALUES (9, '9', 'later', 'SQL', 'V9__later.sql',"
+            + " 0, '', now(), 0, true)");
+    isUsageError(Adn.run(command), "version 2 or earlier");
   }
 
   @Test
   void aDatabaseInDoubtGivesNoValidatorBack() throws IOException {
-    Path home = found("one").home();
     init(home, "m1");
-    server().sql("adn", "-c", "UPDATE adn.seat SET epoch = epoch + 1, doubt = 'restored'");
-    assertThat(type("cluster", "migrate", "--back", "--home", home.toString()).exitCode())
-        .isEqualTo(ExitCode.SAFETY_STOP);
+    query("UPDATE adn.seat SET epoch = epoch + 1, doubt = 'restored'");
+    assertThat(at(home, "cluster migrate --back").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(home.resolve("follower")).exists();
+  }
+
+  /** Returns a usage error that is caused by options of {@code init}. */
+  private static Mistake options(String what, String line, String... options) {
+    return new Mistake(what, (test, home) -> List.of(options), ExitCode.USAGE, line);
+  }
+
+  private static Change password(String password) {
+    return (test, home) -> {
+      Path file = Files.writeString(test.directory.resolve("password"), password + "\n");
+      return List.of("--database-user", "locked", "--password-file", file.toString());
+    };
+  }
+
+  private static Outcome at(Path home, String command) {
+    return Adn.run(Typed.words(command + " --home %s", home));
+  }
+
+  private static String query(String sql) {
+    return server().sql("adn", "-c", sql);
+  }
+
+  private static void isUsageError(Outcome outcome, String text) {
+    assertThat(outcome.exitCode()).as(outcome.toString()).isEqualTo(ExitCode.USAGE);
+    assertThat(outcome.err()).hasLineCount(1).contains(text);
   }
 }

@@ -3,73 +3,22 @@ package org.alphadelta.app;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Random;
 
 /** The ways in which a disk, a crash or a restore from backup can damage one file. */
 enum Damage {
-  DELETED("deleted") {
-    @Override
-    void to(Path file, int at, Path older) throws IOException {
-      Files.delete(file);
-    }
-  },
-  EMPTIED("emptied") {
-    @Override
-    byte[] of(byte[] whole, int at) {
-      return new byte[0];
-    }
-  },
-  ONE_BIT("one bit") {
-    @Override
-    byte[] of(byte[] whole, int at) {
-      return flipped(whole, at);
-    }
-  },
-  TWO_BITS("two bits") {
-    @Override
-    byte[] of(byte[] whole, int at) {
-      return flipped(flipped(whole, at), (at + 9) % whole.length);
-    }
-  },
-  ZEROED("a sector of zeros") {
-    @Override
-    byte[] of(byte[] whole, int at) {
-      return filled(whole, at, false);
-    }
-  },
-  RANDOM("a random sector") {
-    @Override
-    byte[] of(byte[] whole, int at) {
-      return filled(whole, at, true);
-    }
-  },
-  CUT_AT_BOUNDARY("cut at a sector") {
-    @Override
-    byte[] of(byte[] whole, int at) {
-      return Arrays.copyOf(whole, at / SECTOR * SECTOR);
-    }
-  },
-  CUT("cut inside") {
-    @Override
-    byte[] of(byte[] whole, int at) {
-      return Arrays.copyOf(whole, at + 1);
-    }
-  },
-  BYTE_REMOVED("a byte removed") {
-    @Override
-    byte[] of(byte[] whole, int at) {
-      byte[] shorter = Arrays.copyOf(whole, whole.length - 1);
-      System.arraycopy(whole, at + 1, shorter, at, shorter.length - at);
-      return shorter;
-    }
-  },
-  OLDER("an older copy") {
-    @Override
-    void to(Path file, int at, Path older) throws IOException {
-      Files.copy(older, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-    }
-  };
+  DELETED("deleted"),
+  EMPTIED("emptied"),
+  ONE_BIT("one bit"),
+  TWO_BITS("two bits"),
+  ZEROED("a sector of zeros"),
+  RANDOM("a random sector"),
+  CUT_AT_BOUNDARY("cut at a sector"),
+  CUT("cut inside"),
+  BYTE_REMOVED("a byte removed"),
+  OLDER("an older copy");
 
   private static final int SECTOR = 512;
 
@@ -84,11 +33,29 @@ enum Damage {
    * the home.
    */
   void to(Path file, int at, Path older) throws IOException {
-    Files.write(file, of(Files.readAllBytes(file), at));
+    switch (this) {
+      case DELETED -> Files.delete(file);
+      case OLDER -> Files.copy(older, file, StandardCopyOption.REPLACE_EXISTING);
+      default -> Files.write(file, of(Files.readAllBytes(file), at));
+    }
   }
 
   byte[] of(byte[] whole, int at) {
-    throw new IllegalStateException(this + " changes no content");
+    return switch (this) {
+      case EMPTIED -> new byte[0];
+      case ONE_BIT -> flipped(whole, at);
+      case TWO_BITS -> flipped(flipped(whole, at), (at + 9) % whole.length);
+      case ZEROED -> filled(whole, at, false);
+      case RANDOM -> filled(whole, at, true);
+      case CUT_AT_BOUNDARY -> Arrays.copyOf(whole, at / SECTOR * SECTOR);
+      case CUT -> Arrays.copyOf(whole, at + 1);
+      case BYTE_REMOVED -> {
+        byte[] shorter = Arrays.copyOf(whole, whole.length - 1);
+        System.arraycopy(whole, at + 1, shorter, at, shorter.length - at);
+        yield shorter;
+      }
+      case DELETED, OLDER -> throw new IllegalStateException(this + " changes no content");
+    };
   }
 
   @Override

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.alphadelta.TestJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,16 +16,7 @@ import org.junit.jupiter.api.Test;
 class HeapWatchdogTest {
   @Test
   void aProcessThatOnlyCollectsGarbageEnds() throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(
-                List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx48m",
-                    "-XX:+UseSerialGC",
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    Full.class.getName()))
-            .start();
+    Process process = TestJvm.of(Full.class, "-Xmx48m", "-XX:+UseSerialGC").start();
     try {
       assertThat(process.waitFor(120, TimeUnit.SECONDS)).as("it lives on half dead").isTrue();
       String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);

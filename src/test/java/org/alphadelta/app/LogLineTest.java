@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
+import org.alphadelta.TestJvm;
 import org.alphadelta.core.Printable;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
@@ -19,17 +19,9 @@ class LogLineTest {
 
   @Test
   void escapesLineBreaksInTextFromAPeer() throws IOException {
-    Process process =
-        new ProcessBuilder(
-                List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:TieredStopAtLevel=1",
-                    "-Dlogback.configurationFile="
-                        + System.getProperty("logback.configurationFile"),
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    Logging.class.getName()))
-            .start();
+    String logging =
+        "-Dlogback.configurationFile=" + System.getProperty("logback.configurationFile");
+    Process process = TestJvm.of(Logging.class, "-XX:TieredStopAtLevel=1", logging).start();
     String log = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
 
     List<String> lines = List.of(log.split("\n"));

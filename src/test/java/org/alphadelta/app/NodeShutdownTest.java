@@ -29,6 +29,7 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Isolated("lists the threads of the JVM")
 class NodeShutdownTest {
-  @TempDir private Path directory;
+  private Home home;
+
+  @BeforeEach
+  void found(@TempDir Path directory) {
+    home = new Home(SoleValidator.found(directory).home());
+  }
 
   static Stream<Arguments> ends() {
     Consumer<ActorSystem<?>> byItself = ActorSystem::terminate;
@@ -59,12 +65,10 @@ class NodeShutdownTest {
   @MethodSource("ends")
   void exitsWithTheActorSystemAndJournalsTheReason(
       Consumer<ActorSystem<?>> end, int exitCode, String why) throws Exception {
-    Home home = new Home(SoleValidator.found(directory).home());
 
     assertThat(exitCodeAfter(home, end)).isEqualTo(exitCode);
 
-    Typed journal = new Typed();
-    Main.run(journal.shell(), "journal", "show", "--home", home.toString());
+    Adn.Outcome journal = Adn.run("journal", "show", "--home", home.toString());
     assertThat(journal.out()).contains("Stopped with exit code " + exitCode + ": " + why);
   }
 
@@ -83,7 +87,6 @@ class NodeShutdownTest {
   /** When the guardian stops, the coordinated shutdown phases do not run. */
   @Test
   void theProcessEndsWithItsGuardianToo() throws Exception {
-    Home home = new Home(SoleValidator.found(directory).home());
 
     assertThat(
             exitCodeAfter(
@@ -98,7 +101,7 @@ class NodeShutdownTest {
   /** Exit code 2 would keep a service manager from starting it again. */
   @Test
   void aNodeThatFailsBeforeItsPortsAreOpenIsNotMisconfigured() throws Exception {
-    Home home = new Home(SoleValidator.found(directory).home());
+
     UpgradeProtocol.Upgrades failing =
         (node, environment) -> {
           throw new UnsupportedOperationException("no upgrades");

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.cli.JournalHome;
-import org.alphadelta.cli.Typed;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.home.JournalPruning;
@@ -47,10 +46,9 @@ class PrunedJournalTest {
     JournalPruning pruning = new JournalPruning(new FileDisk(), home, Histories.CODECS);
     pruning.run((JournalPruning.Plan) pruning.plan(checkpoint), 1);
     assertThat(SecondVerifier.second(home.home()).verdict()).isEqualTo("ok");
-    Typed typed = new Typed();
-    assertThat(Main.run(typed.shell(), "journal", "export", "--home", home.home().toString()))
-        .isZero();
-    List<String> lines = typed.out().lines().toList();
+    Adn.Outcome exported = Adn.run("journal", "export", "--home", home.home().toString());
+    assertThat(exported.exitCode()).isZero();
+    List<String> lines = exported.out().lines().toList();
     Path export = Files.write(directory.resolve("export.jsonl"), lines);
     String[] kept = {"--checkpoint", note.toString(), "--node-key", key.publicKey().hex()};
     assertThat(SecondVerifier.first(export, kept).verdict()).isEqualTo("ok");

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Bytes;
@@ -159,11 +160,7 @@ final class SoleValidator implements AutoCloseable {
     Adn.Outcome imported =
         OtherBuild.run(
             BuildInfo.Kind.NETWORK_UPGRADES,
-            "genesis",
-            "import",
-            sole.pair().toString(),
-            "--home",
-            sole.home.toString());
+            Typed.words("genesis import %s --home %s", sole.pair(), sole.home));
     assertThat(imported.exitCode()).as(imported.err()).isZero();
     return sole;
   }
@@ -374,16 +371,9 @@ final class SoleValidator implements AutoCloseable {
   Path draft(String name, long activationHeight) {
     Path terms = directory.resolve(name);
     command(
-        "proposal",
-        "draft",
-        terms.toString(),
-        "--params",
-        genesis(1).toString(),
-        "--source",
-        pair().toString(),
-        "--activation-height",
-        String.valueOf(activationHeight),
-        "--readiness-required");
+        Typed.words(
+            "proposal draft %s --params %s --source %s --activation-height %s --readiness-required",
+            terms, genesis(1), pair(), String.valueOf(activationHeight)));
     return terms;
   }
 
@@ -391,14 +381,7 @@ final class SoleValidator implements AutoCloseable {
   JsonNode propose(Path terms) {
     startDelta();
     int before = get("/v1/proposals").body().path("proposals").size();
-    command(
-        "proposal",
-        "submit",
-        terms.toString(),
-        "--home",
-        home.toString(),
-        "--params",
-        genesis(1).toString());
+    command(Typed.words("proposal submit %s --home %s --params %s", terms, home, genesis(1)));
     return newestProposal(before);
   }
 

@@ -1,15 +1,16 @@
 package org.alphadelta.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.node.JournaledActors;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.crypto.QuickKeys;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.NodeEvents;
 import picocli.CommandLine;
@@ -32,6 +34,24 @@ public final class Cli {
   public record Outcome(int exitCode, String out, String err) {
     public List<String> errLines() {
       return err.lines().toList();
+    }
+
+    /** Asserts the exit code. */
+    public Outcome exitsWith(int expected) {
+      assertThat(exitCode).as(toString()).isEqualTo(expected);
+      return this;
+    }
+
+    /** Asserts that the command printed only one error line, which contains this text. */
+    public void isRefused(int expected, String text) {
+      exitsWith(expected);
+      assertThat(err).hasLineCount(1).startsWith("adn: ").contains(text);
+      assertThat(out).isEmpty();
+    }
+
+    /** Returns the JSON output of a command that must have succeeded. */
+    public JsonNode json() throws IOException {
+      return new JsonMapper().readTree(exitsWith(0).out());
     }
   }
 
@@ -73,32 +93,26 @@ public final class Cli {
   public Outcome run(Object... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    String[] texts = new String[arguments.length];
-    for (int i = 0; i < texts.length; i++) {
-      texts[i] = arguments[i].toString();
-    }
+    String[] texts = Stream.of(arguments).map(Object::toString).toArray(String[]::new);
     int exitCode = root(new PrintWriter(out, true), new PrintWriter(err, true)).execute(texts);
     return new Outcome(exitCode, out.toString(), err.toString());
   }
 
-  /** Drafts a proposal for height 100000 and prints it as JSON. */
-  Outcome draft(Path terms, Path parameters, Path source) {
-    List<Object> words = new ArrayList<>(List.of("proposal", "draft", terms));
-    words.addAll(List.of("--params", parameters, "--source", source));
-    words.addAll(List.of("--activation-height", 100_000, "-o", "json"));
-    return run(words.toArray());
+  /** Runs a command line, as {@link Typed#words} splits it. */
+  public Outcome type(String line, Object... values) {
+    return run((Object[]) Typed.words(line, values));
   }
 
-  /**
-   * Copies a directory with its permissions. Copying a home is much faster than generating new
-   * keys.
-   */
-  public static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.filter(f -> !f.equals(from)).toList()) {
-        Files.copy(
-            file, to.resolve(from.relativize(file).toString()), StandardCopyOption.COPY_ATTRIBUTES);
-      }
-    }
+  /** Drafts a proposal for height 100000 and prints it as JSON. */
+  Outcome draft(Path terms, Path parameters, Path source) {
+    String line = "proposal draft %s --params %s --source %s --activation-height 100000 -o json";
+    return type(line, terms, parameters, source);
+  }
+
+  /** Creates a home with keys that are quick to read, and returns its validator's address. */
+  public static String init(Path home, String network) throws IOException {
+    JsonNode made = new Cli().type("init -o json --home %s --network %s", home, network).json();
+    QuickKeys.in(home);
+    return made.path("validator").path("address").asText();
   }
 }

@@ -7,18 +7,17 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.QuickKeys;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -54,24 +53,24 @@ class GenesisCommandsTest {
   private Path pins = Path.of("");
 
   @BeforeAll
-  static void makesHomes() {
-    governor = init(template.resolve("home"), "testnet");
-    other = init(template.resolve("other"), "testnet");
+  static void makesHomes() throws IOException {
+    governor = Cli.init(template.resolve("home"), "testnet");
+    other = Cli.init(template.resolve("other"), "testnet");
   }
 
   @BeforeEach
   void makesAHomeAndAGenesisOfItsGovernor() throws IOException {
-    Cli.copy(template, directory);
+    VictimHome.copy(template, directory);
     home = directory.resolve("home");
     create("genesis", "testnet", governor);
     pair = directory.resolve("genesis/genesis.pair");
     pins = directory.resolve("genesis/pins.json");
-    pin(home, pins);
+    Files.copy(pins, home.resolve("config/pins.json"));
   }
 
   @Test
   void createWritesParametersUnderTheirContentIdsThePairAndItsPins() throws Exception {
-    JsonNode made = json(create("again", "testnet", governor));
+    JsonNode made = create("again", "testnet", governor).json();
 
     assertThat(Files.readAllBytes(directory.resolve("again/genesis.pair")))
         .isEqualTo(Files.readAllBytes(pair));
@@ -81,31 +80,18 @@ class GenesisCommandsTest {
           .isEqualTo(Files.readAllBytes(directory.resolve("again/" + chain + ".params")));
     }
     Cli.Outcome hash = cli.run("genesis", "hash", pair, "-o", "json");
-    assertThat(json(hash).path("alpha_hash")).isEqualTo(made.path("alpha_hash"));
-    assertThat(cli.run("genesis", "verify", pair, "--pins", pins).exitCode()).isZero();
+    assertThat(hash.json().path("alpha_hash")).isEqualTo(made.path("alpha_hash"));
+    cli.run("genesis", "verify", pair, "--pins", pins).exitsWith(0);
     assertThat(cli.run("genesis", "show", pair).out())
         .contains("alpha.account." + governor, "1000", "delta.anchor");
   }
 
   @Test
   void aLaterGenerationHasNoPairBeforeItsPredecessorIsKnown() throws Exception {
-    Cli.Outcome made =
-        run(
-            "genesis create --network testnet --generation 1 --out "
-                + directory.resolve("next")
-                + " --governor "
-                + governor);
-
-    assertThat(made.exitCode()).describedAs(made.err()).isZero();
+    createWith("next", "--generation 1").exitsWith(0);
     assertThat(directory.resolve("next/alpha.params")).exists();
     assertThat(directory.resolve("next/genesis.pair")).doesNotExist();
-    run(
-        "genesis create --network testnet --generation 1 --predecessor "
-            + "ab".repeat(32)
-            + " --out "
-            + directory.resolve("third")
-            + " --governor "
-            + governor);
+    createWith("third", "--generation 1 --predecessor " + "ab".repeat(32));
     assertThat(directory.resolve("third/genesis.pair")).exists();
   }
 
@@ -127,27 +113,21 @@ class GenesisCommandsTest {
           """)
   void createRefusesInvalidParameters(String options, String says) {
     String othernet = new Address(NetworkId.DEVNET, key(governor)).toString();
+    String typed = options.replace("OTHERNET", othernet).replace("GOVERNOR", governor);
     String generation = options.contains("--generation") ? "" : " --generation 0";
 
-    Cli.Outcome made =
-        run(
-            "genesis create --network testnet --out "
-                + directory.resolve("bad")
-                + generation
-                + " "
-                + options.replace("OTHERNET", othernet).replace("GOVERNOR", governor));
-
-    refused(made, 2, says);
+    cli.type(
+            "genesis create --network testnet --out %s " + typed + generation,
+            directory.resolve("bad"))
+        .isRefused(2, says);
     assertThat(directory.resolve("bad")).doesNotExist();
   }
 
   @Test
   void importCreatesSigningStatesAttestsAndCaches() throws Exception {
-    Cli.Outcome imported = cli.run("genesis", "import", pair, "--home", home, "-o", "json");
-
-    assertThat(imported.exitCode()).describedAs(imported.err()).isZero();
-    assertThat(json(imported).path("role").asText()).isEqualTo("governor");
-    assertThat(json(imported).path("attested").asBoolean()).isTrue();
+    Cli.Outcome imported = cli.type("genesis import %s --home %s -o json", pair, home).exitsWith(0);
+    assertThat(imported.json().path("role").asText()).isEqualTo("governor");
+    assertThat(imported.json().path("attested").asBoolean()).isTrue();
     HomeLayout layout = new HomeLayout(home);
     GenesisPair read = InputFile.read(pair, GenesisPair.CODEC);
     for (ChainKind kind : ChainKind.values()) {
@@ -170,24 +150,23 @@ class GenesisCommandsTest {
 
   @Test
   void importCanBeRepeated() throws Exception {
-    assertThat(cli.run("genesis", "import", pair, "--home", home).exitCode()).isZero();
-    Map<String, String> before = content(home);
+    imports(pair).exitsWith(0);
+    Map<String, Hash> before = content(home);
 
-    assertThat(cli.run("genesis", "import", pair, "--home", home).exitCode()).isZero();
+    imports(pair).exitsWith(0);
 
     assertThat(content(home)).isEqualTo(before);
-    assertThat(
-            cli.run("genesis", "export", directory.resolve("exported"), "--home", home).exitCode())
-        .isZero();
-    assertThat(cli.run("genesis", "diff", directory.resolve("exported"), pair).exitCode()).isZero();
+
+    cli.type("genesis export %s --home %s", directory.resolve("exported"), home).exitsWith(0);
+    cli.type("genesis diff %s %s", directory.resolve("exported"), pair).exitsWith(0);
   }
 
   @Test
   void onlyGovernorsAttest() throws Exception {
     Path guest = directory.resolve("other");
-    pin(guest, pins);
+    Files.copy(pins, guest.resolve("config/pins.json"));
 
-    JsonNode imported = json(cli.run("genesis", "import", pair, "--home", guest, "-o", "json"));
+    JsonNode imported = cli.type("genesis import %s --home %s -o json", pair, guest).json();
 
     assertThat(imported.path("attested").asBoolean()).isFalse();
     assertThat(imported.path("role").asText()).isEqualTo("observer");
@@ -200,57 +179,39 @@ class GenesisCommandsTest {
 
   @Test
   void aSecondGenesisIsRefusedAndTheFirstKept() throws Exception {
-    assertThat(cli.run("genesis", "import", pair, "--home", home).exitCode()).isZero();
-    Map<String, String> before = content(home);
-    run(
-        "genesis create --network testnet --generation 0 --transfer-fee 7 --out "
-            + directory.resolve("second")
-            + " --governor "
-            + governor);
+    imports(pair).exitsWith(0);
+    Map<String, Hash> before = content(home);
+    createWith("second", "--generation 0 --transfer-fee 7");
 
-    refused(
-        cli.run("genesis", "import", directory.resolve("second/genesis.pair"), "--home", home),
-        3,
-        InputFile.read(pair, GenesisPair.CODEC).id().toString());
+    imports(directory.resolve("second/genesis.pair"))
+        .isRefused(3, InputFile.read(pair, GenesisPair.CODEC).id().toString());
     assertThat(content(home)).isEqualTo(before);
     Files.delete(home.resolve("genesis.cache"));
-    refused(
-        cli.run("genesis", "import", directory.resolve("second/genesis.pair"), "--home", home),
-        10,
-        "attest");
+
+    imports(directory.resolve("second/genesis.pair")).isRefused(10, "attest");
   }
 
   @Test
   void aGenesisOfAnotherNetworkIsRefused() throws Exception {
     Path devnet = directory.resolve("devnet");
-    String address = init(devnet, "devnet");
+    String address = Cli.init(devnet, "devnet");
     create("dev", "devnet", address);
 
-    untouched(
-        home,
-        () ->
-            refused(
-                cli.run("genesis", "import", directory.resolve("dev/genesis.pair"), "--home", home),
-                3,
-                "devnet"));
+    Map<String, Hash> before = content(home);
+    imports(directory.resolve("dev/genesis.pair")).isRefused(3, "devnet");
+    assertThat(content(home)).isEqualTo(before);
   }
 
   @Test
   void aGenesisThatContradictsThePinsIsRefused() throws Exception {
     create("theirs", "testnet", other);
 
-    untouched(
-        home,
-        () ->
-            refused(
-                cli.run(
-                    "genesis", "import", directory.resolve("theirs/genesis.pair"), "--home", home),
-                3,
-                "genesis-governors-differ"));
-    refused(
-        cli.run("genesis", "verify", pair, "--pins", directory.resolve("theirs/pins.json")),
-        3,
-        "genesis-governors-differ");
+    Map<String, Hash> before = content(home);
+    imports(directory.resolve("theirs/genesis.pair")).isRefused(3, "genesis-governors-differ");
+    assertThat(content(home)).isEqualTo(before);
+
+    cli.type("genesis verify %s --pins %s", pair, directory.resolve("theirs/pins.json"))
+        .isRefused(3, "genesis-governors-differ");
   }
 
   @Test
@@ -259,10 +220,10 @@ class GenesisCommandsTest {
     for (int length : new int[] {0, 1, whole.length / 2, whole.length - 1}) {
       Path torn = directory.resolve("torn" + length);
       Files.write(torn, java.util.Arrays.copyOf(whole, length));
-      untouched(
-          home,
-          () -> refused(cli.run("genesis", "import", torn, "--home", home), 3, torn.toString()));
-      refused(cli.run("genesis", "verify", torn, "--pins", pins), 3, torn.toString());
+      Map<String, Hash> before = content(home);
+      imports(torn).isRefused(3, torn.toString());
+      assertThat(content(home)).isEqualTo(before);
+      cli.run("genesis", "verify", torn, "--pins", pins).isRefused(3, torn.toString());
     }
   }
 
@@ -288,43 +249,40 @@ class GenesisCommandsTest {
         home.resolve("config/pins.json"),
         "{\"network\":\"testnet\",\"generation\":0,\"governors\":[]}");
 
-    refused(cli.run("genesis", "import", pair, "--home", home), 2, "governors");
+    imports(pair).isRefused(2, "governors");
   }
 
   @Test
   void aWrongPassphraseIsAUsageError() throws Exception {
     Files.writeString(home.resolve("keys/passphrase"), "wrong\n");
 
-    untouched(
-        home, () -> refused(cli.run("genesis", "import", pair, "--home", home), 2, "passphrase"));
+    Map<String, Hash> before = content(home);
+    imports(pair).isRefused(2, "passphrase");
+    assertThat(content(home)).isEqualTo(before);
   }
 
   @Test
   void aHomeInUseIsASafetyStop() {
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
       assertThat(lock).isNotNull();
-      refused(cli.run("genesis", "import", pair, "--home", home), 10, "home-in-use");
+      imports(pair).isRefused(10, "home-in-use");
     }
   }
 
   @Test
   void aBuildRefusesNetworksThatItDoesNotRun() {
-    refused(
-        new Cli().build(BuildInfo.Kind.DEV).run("genesis", "import", pair, "--home", home),
-        11,
-        "testnet");
+    new Cli()
+        .build(BuildInfo.Kind.DEV)
+        .run("genesis", "import", pair, "--home", home)
+        .isRefused(11, "testnet");
   }
 
   @Test
   void importQuarantinesADamagedCacheAndContinues() throws Exception {
-    assertThat(cli.run("genesis", "import", pair, "--home", home).exitCode()).isZero();
-    byte[] cache = Files.readAllBytes(home.resolve("genesis.cache"));
-    cache[cache.length / 2] ^= 1;
-    Files.write(home.resolve("genesis.cache"), cache);
+    imports(pair).exitsWith(0);
+    TestFiles.flipBit(home.resolve("genesis.cache"), Files.size(home.resolve("genesis.cache")) / 2);
 
-    Cli.Outcome again = cli.run("genesis", "import", pair, "--home", home);
-
-    assertThat(again.exitCode()).describedAs(again.err()).isZero();
+    Cli.Outcome again = imports(pair).exitsWith(0);
     assertThat(again.err()).contains("genesis.cache");
     assertThat(home.resolve("quarantine")).isNotEmptyDirectory();
   }
@@ -333,142 +291,67 @@ class GenesisCommandsTest {
   void diffNamesEveryFieldThatDiffers() {
     create("theirs", "testnet", other);
 
-    Cli.Outcome diff = cli.run("genesis", "diff", pair, directory.resolve("theirs/genesis.pair"));
-
-    assertThat(diff.exitCode()).isEqualTo(3);
+    Cli.Outcome diff =
+        cli.type("genesis diff %s %s", pair, directory.resolve("theirs/genesis.pair")).exitsWith(3);
     assertThat(diff.out()).contains("alpha.hash", "alpha.committee." + governor, "b absent");
   }
 
   @Test
   void draftWritesTermsAndCheckRejectsInvalidTerms() throws Exception {
-    run(
-        "genesis create --network testnet --generation 1 --out "
-            + directory.resolve("next")
-            + " --governor "
-            + governor);
+    createWith("next", "--generation 1");
     Path terms = directory.resolve("upgrade.terms");
 
-    Cli.Outcome drafted = cli.draft(terms, directory.resolve("next"), pair);
-
-    assertThat(drafted.exitCode()).describedAs(drafted.err()).isZero();
-    assertThat(json(drafted).path("target_generation").asInt()).isEqualTo(1);
+    Cli.Outcome drafted = cli.draft(terms, directory.resolve("next"), pair).exitsWith(0);
+    assertThat(drafted.json().path("target_generation").asInt()).isEqualTo(1);
     assertThat(new JsonMapper().readTree(Files.readString(directory.resolve("upgrade.terms.json"))))
-        .isEqualTo(json(drafted));
-    assertThat(run("proposal check " + terms + " --source " + pair).exitCode()).isZero();
+        .isEqualTo(drafted.json());
+    cli.run("proposal", "check", terms, "--source", pair).exitsWith(0);
     create("theirs", "testnet", other);
-    refused(
-        run("proposal check " + terms + " --source " + directory.resolve("theirs/genesis.pair")),
-        3,
-        "header-differs");
+
+    cli.type("proposal check %s --source %s", terms, directory.resolve("theirs/genesis.pair"))
+        .isRefused(3, "header-differs");
     byte[] damaged = Files.readAllBytes(terms);
     damaged[damaged.length - 5] ^= 4;
     Files.write(terms, damaged);
-    assertThat(run("proposal check " + terms + " --source " + pair).exitCode()).isEqualTo(3);
+    cli.run("proposal", "check", terms, "--source", pair).exitsWith(3);
   }
 
   @Test
   void draftRefusesAForbiddenTarget() {
-    run(
-        "genesis create --network testnet --generation 2 --out "
-            + directory.resolve("next")
-            + " --governor "
-            + governor);
+    createWith("next", "--generation 2");
 
-    refused(
-        run(
-            "proposal draft "
-                + directory.resolve("t")
-                + " --params "
-                + directory.resolve("next")
-                + " --source "
-                + pair
-                + " --activation-height 100000"),
-        3,
-        "forbidden-target");
+    cli.draft(directory.resolve("t"), directory.resolve("next"), pair)
+        .isRefused(3, "forbidden-target");
     assertThat(directory.resolve("t")).doesNotExist();
   }
 
   private Cli.Outcome create(String name, String network, String address) {
-    Cli.Outcome made =
-        cli.run(
-            "genesis",
-            "create",
-            "--network",
-            network,
-            "--generation",
-            0,
-            "--governor",
-            address,
-            "--account",
-            address + "=1000",
-            "--out",
-            directory.resolve(name),
-            "-o",
-            "json");
-    assertThat(made.exitCode()).describedAs(made.err()).isZero();
-    return made;
-  }
-
-  /** Creates a home and returns its validator's address. */
-  private static String init(Path home, String network) {
-    Cli.Outcome outcome = new Cli().run("init", "--home", home, "--network", network, "-o", "json");
-    assertThat(outcome.exitCode()).describedAs(outcome.err()).isZero();
-    QuickKeys.in(home);
-    return json(outcome).path("validator").path("address").asText();
-  }
-
-  private static void pin(Path home, Path file) {
-    try {
-      Files.copy(file, home.resolve("config/pins.json"));
-    } catch (java.io.IOException e) {
-      throw new java.io.UncheckedIOException(e);
-    }
-  }
-
-  private Cli.Outcome run(String line) {
-    List<Object> words = new ArrayList<>(List.of(line.trim().split(" +")));
-    return cli.run(words.toArray());
+    String line =
+        "genesis create --network %s --generation 0 --governor %s --account %s --out %s -o json";
+    return cli.type(line, network, address, address + "=1000", directory.resolve(name))
+        .exitsWith(0);
   }
 
   private static PublicKey key(String address) {
     return Address.parse(NetworkId.TESTNET, address).key();
   }
 
-  private static JsonNode json(Cli.Outcome outcome) {
-    assertThat(outcome.exitCode()).describedAs(outcome.err()).isZero();
-    try {
-      return new JsonMapper().readTree(outcome.out());
-    } catch (com.fasterxml.jackson.core.JsonProcessingException e) {
-      throw new AssertionError(outcome.toString(), e);
-    }
+  /** Returns the hashes of all files except the lock file. */
+  private static Map<String, Hash> content(Path home) {
+    Map<String, Hash> files = TestFiles.contents(home);
+    files.remove("lock");
+    return files;
   }
 
-  private interface Action {
-    void run() throws Exception;
+  private Cli.Outcome imports(Path genesis) {
+    return cli.run("genesis", "import", genesis, "--home", home);
   }
 
-  /** Asserts that the step changes and creates no file, except the lock file. */
-  private static void untouched(Path root, Action step) throws Exception {
-    Map<String, String> before = content(root);
-    step.run();
-    assertThat(content(root)).isEqualTo(before);
-  }
-
-  private static Map<String, String> content(Path root) throws Exception {
-    Map<String, String> content = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(root)) {
-      for (Path file :
-          files.filter(Files::isRegularFile).filter(f -> !f.endsWith("lock")).toList()) {
-        content.put(file.toString(), java.util.HexFormat.of().formatHex(Files.readAllBytes(file)));
-      }
-    }
-    return content;
-  }
-
-  private static void refused(Cli.Outcome outcome, int exitCode, String says) {
-    assertThat(outcome.exitCode()).describedAs(outcome.toString()).isEqualTo(exitCode);
-    assertThat(outcome.errLines()).describedAs(outcome.err()).hasSize(1);
-    assertThat(outcome.err()).startsWith("adn: ").contains(says);
-    assertThat(outcome.out()).isEmpty();
+  /** Creates a testnet genesis of this home's governor, with further options. */
+  private Cli.Outcome createWith(String name, String options) {
+    return cli.type(
+        "genesis create --network testnet --governor %s --out %s " + options,
+        governor,
+        directory.resolve(name));
   }
 }

@@ -34,61 +34,17 @@ class HostileTextTest {
 
   private static final List<String> TEXTS =
       List.of(
-          "network",
-          "build",
-          "version",
-          "node_key",
-          "phase",
-          "step",
-          "sentence",
-          "blocked",
-          "source",
-          "chain",
-          "height",
-          "activity",
-          "role",
-          "genesis_hash",
-          "proposal_id",
-          "status",
-          "target_network",
-          "voting_ends_height",
-          "governor_yes",
-          "voter",
-          "ballot",
-          "name",
-          "have",
-          "need",
-          "needed",
-          "missing",
-          "new",
-          "staying",
-          "yes",
-          "no",
-          "total",
-          "address",
-          "id",
-          "code",
-          "detail",
-          "hint",
-          "title",
-          "stream",
-          "manifest",
-          "payload",
-          "link",
-          "previous");
+          Typed.words(
+              "network build version node_key phase step sentence blocked source chain height "
+                  + "activity role genesis_hash proposal_id status target_network "
+                  + "voting_ends_height governor_yes voter ballot name have need needed missing new "
+                  + "staying yes no total address id code detail hint title stream manifest payload "
+                  + "link previous"));
   private static final List<String> OBJECTS =
       List.of("genesis", "validator", "upgrade", "governors", "public", "tolerates", "successor");
   private static final List<String> LISTS =
       List.of(
-          "chains",
-          "proposals",
-          "votes",
-          "rules",
-          "members",
-          "upgrades",
-          "events",
-          "records",
-          "attestations");
+          Typed.words("chains proposals votes rules members upgrades events records attestations"));
 
   @TempDir private Path directory;
 
@@ -187,7 +143,7 @@ class HostileTextTest {
     assertThat(made.out().lines()).hasSize(5);
     for (String command :
         List.of("status", "config show --origin", "keys list", "journal verify")) {
-      requireVisible(new Cli().run(words(command + " --home", home)));
+      requireVisible(new Cli().type(command + " --home %s", home));
     }
     requireVisible(new Cli().run("genesis", "show", home.resolve("none")));
     requireVisible(new Cli().run("genesis", "show", home));
@@ -249,15 +205,7 @@ class HostileTextTest {
   }
 
   private static Cli.Outcome run(FakeNode node, String command, String format) {
-    return new Cli().run(words(command + " -o " + format + " --node", node.url()));
-  }
-
-  private static Object[] words(String command, Object last) {
-    String[] words = command.replace("ID", ID).split(" ");
-    Object[] all = new Object[words.length + 1];
-    System.arraycopy(words, 0, all, 0, words.length);
-    all[words.length] = last;
-    return all;
+    return new Cli().type(command.replace("ID", ID) + " -o %s --node %s", format, node.url());
   }
 
   /** Returns a JSON document with {@code text} in every field that a command prints. */

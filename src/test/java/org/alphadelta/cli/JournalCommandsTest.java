@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
@@ -23,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the journal commands on an intact journal, a damaged journal and an export. */
 class JournalCommandsTest {
   private static final int OK = 0;
-  private static final int USAGE = 2;
   private static final int NO = 3;
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -37,12 +37,9 @@ class JournalCommandsTest {
   }
 
   private Cli.Outcome journal(int exitCode, Object... arguments) {
-    Object[] all = new Object[arguments.length + 1];
-    all[0] = "journal";
-    System.arraycopy(arguments, 0, all, 1, arguments.length);
-    Cli.Outcome outcome = new Cli().run(all);
-    assertThat(outcome.exitCode()).as(outcome.toString()).isEqualTo(exitCode);
-    return outcome;
+    return new Cli()
+        .run(Stream.concat(Stream.of("journal"), Stream.of(arguments)).toArray())
+        .exitsWith(exitCode);
   }
 
   @Test
@@ -185,14 +182,8 @@ class JournalCommandsTest {
     }
     assertThat(typed(OK, "replay --to governor:7 --home " + home).out())
         .contains("governor 7, state");
-    assertThat(
-            typed(
-                    NO,
-                    "event --at-byte "
-                        + Path.of("").toAbsolutePath().relativize(JournalHome.damage(home, 4_000))
-                        + ":4000 --home "
-                        + home)
-                .out())
+    Path log = Path.of("").toAbsolutePath().relativize(JournalHome.damage(home, 4_000));
+    assertThat(journal(NO, "event", "--at-byte", log + ":4000", "--home", home).out())
         .contains("damaged from byte");
   }
 

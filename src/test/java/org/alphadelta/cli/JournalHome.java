@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
@@ -29,13 +29,8 @@ public final class JournalHome {
 
   /** Changes a bit of a journal's log; returns the log. */
   public static Path damage(Path home, long offset) throws IOException {
-    Path log;
-    try (Stream<Path> files = Files.list(home.resolve("journal"))) {
-      log = files.filter(file -> file.toString().endsWith(".log")).findFirst().orElseThrow();
-    }
-    byte[] content = Files.readAllBytes(log);
-    content[(int) offset] ^= 1;
-    Files.write(log, content);
+    Path log = TestFiles.first(home.resolve("journal"), ".log");
+    TestFiles.flipBit(log, offset);
     return log;
   }
 }

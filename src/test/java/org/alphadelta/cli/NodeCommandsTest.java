@@ -3,12 +3,12 @@ package org.alphadelta.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
@@ -21,21 +21,18 @@ import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
-import org.alphadelta.crypto.QuickKeys;
-import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.harness.VictimHome;
+import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
-import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -71,33 +68,22 @@ class NodeCommandsTest {
   private Path home;
 
   @BeforeAll
-  static void makesAHome() throws Exception {
-    Cli.Outcome made =
-        new Cli().run("init", "--home", template, "--network", "testnet", "-o", "json");
-    assertThat(made.exitCode()).describedAs(made.err()).isZero();
-    QuickKeys.in(template);
-    address = JSON.readTree(made.out()).path("validator").path("address").asText();
+  static void makesAHome() throws IOException {
+    address = Cli.init(template, "testnet");
   }
 
   @BeforeEach
   void startsANodeInAHome() throws Exception {
     node = new FakeNode();
     home = directory.resolve("home");
-    Files.createDirectory(home);
-    Cli.copy(template, home);
+
+    VictimHome.copy(template, home);
     Files.writeString(
         home.resolve("config/adn.conf"),
         "adn.rest.port = " + node.port() + "\n",
         StandardOpenOption.APPEND);
     Files.createDirectories(home.resolve("run"));
-    Files.writeString(
-        home.resolve("run/admin.json"),
-        String.format(
-            Locale.ROOT,
-            "{\"port\":%d,\"token\":\"%s\",\"pid\":%d}",
-            node.port(),
-            TOKEN,
-            ProcessHandle.current().pid()));
+    AdminFile.write(home.resolve("run/admin.json"), node.port(), TOKEN, URI.create(node.url()));
   }
 
   @AfterEach
@@ -122,35 +108,27 @@ class NodeCommandsTest {
   void aVoteIsSentToTheNodeThatSigns() {
     node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
 
-    Cli.Outcome voted = cli.run("proposal", "vote", ID, "no", "--home", home);
-
-    assertThat(voted.exitCode()).describedAs(voted.err()).isZero();
+    Cli.Outcome voted = cli.run("proposal", "vote", ID, "no", "--home", home).exitsWith(0);
     assertThat(voted.out().strip()).isEqualTo("transaction " + ID);
     assertThat(node.asked())
         .containsExactly(
-            "POST /v1/admin/votes Bearer "
-                + TOKEN
-                + " {\"proposal\":\""
-                + ID
-                + "\",\"ballot\":\"no\"}");
+            "POST /v1/admin/votes Bearer %s {\"proposal\":\"%s\",\"ballot\":\"no\"}"
+                .formatted(TOKEN, ID));
   }
 
   @Test
   void aYesVoteNeedsConfirmation() {
     node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
 
-    Cli.Outcome alone = cli.run("proposal", "vote", ID, "yes", "--home", home);
-    assertThat(alone.exitCode()).isEqualTo(6);
+    Cli.Outcome alone = cli.run("proposal", "vote", ID, "yes", "--home", home).exitsWith(6);
     assertThat(alone.err()).contains("cannot be changed").contains("--yes");
-    assertThat(
-            new Cli().answering("n").run("proposal", "vote", ID, "yes", "--home", home).exitCode())
-        .isEqualTo(6);
-    assertThat(cli.run("proposal", "withdraw", ID, "--home", home).exitCode()).isEqualTo(6);
+
+    new Cli().answering("n").run("proposal", "vote", ID, "yes", "--home", home).exitsWith(6);
+    cli.run("proposal", "withdraw", ID, "--home", home).exitsWith(6);
     assertThat(node.asked()).isEmpty();
-    assertThat(
-            new Cli().answering("y").run("proposal", "vote", ID, "yes", "--home", home).exitCode())
-        .isZero();
-    assertThat(cli.run("proposal", "vote", ID, "yes", "--home", home, "--yes").exitCode()).isZero();
+
+    new Cli().answering("y").run("proposal", "vote", ID, "yes", "--home", home).exitsWith(0);
+    cli.type("proposal vote %s yes --home %s --yes", ID, home).exitsWith(0);
   }
 
   @ParameterizedTest
@@ -200,7 +178,7 @@ class NodeCommandsTest {
 
   @Test
   void aTransferWaitsForItsBlock() {
-    TestChains chains = Pairs.chains(Pairs.testnet(Actors.committee(4, 0), 1_000));
+    TestChains chains = Pairs.chains(Pairs.testnet(4));
     TransactionJson transfer =
         TransactionJson.of(
             TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
@@ -208,9 +186,7 @@ class NodeCommandsTest {
         .on("GET /network/delta/transaction/" + ID, new IncludedJson(9, Responses.ID, 0, transfer));
 
     Cli.Outcome sent =
-        run("tx transfer --home " + home + " --chain delta --to ADDRESS --amount 12 --wait");
-
-    assertThat(sent.exitCode()).describedAs(sent.err()).isZero();
+        run("tx transfer --home HOME --chain delta --to ADDRESS --amount 12 --wait").exitsWith(0);
     assertThat(sent.out()).contains("in block 9");
     assertThat(node.asked().get(0))
         .endsWith("{\"chain\":\"delta\",\"to\":\"" + address + "\",\"amount\":\"12\"}");
@@ -221,10 +197,7 @@ class NodeCommandsTest {
     node.on("POST /v1/admin/transfers", 202, "{\"id\":\"" + ID + "\"}");
 
     refused(
-        run(
-            "tx transfer --home "
-                + home
-                + " --chain alpha --to ADDRESS --amount 12 --wait --timeout 0"),
+        run("tx transfer --home HOME --chain alpha --to ADDRESS --amount 12 --wait --timeout 0"),
         4,
         ID);
   }
@@ -262,7 +235,7 @@ class NodeCommandsTest {
                 + "members)",
             "stays " + Responses.address(1) + " governor, last signed height 7",
             "stays " + Responses.address(2) + " public, has not signed");
-    assertThat(cli.run("proposal", "tally", ID, "--node", node.url(), "-o", "json").out())
+    assertThat(cli.type("proposal tally %s --node %s -o json", ID, node.url()).out())
         .contains("\"can_still_pass\" : true");
   }
 
@@ -273,16 +246,14 @@ class NodeCommandsTest {
 
   @Test
   void submitPinsBothParameterFilesBeforeItProposes() throws Exception {
-    GenesisPair source = genesis();
+    genesis();
     Path terms = draft();
     node.on("POST /v1/admin/parameters", 202, "{\"id\":\"" + ID + "\"}")
         .on("POST /v1/admin/proposals", 202, "{\"id\":\"" + ID + "\"}");
 
-    Cli.Outcome submitted =
-        cli.run("proposal", "submit", terms, "--home", home, "--params", directory.resolve("next"));
+    cli.type("proposal submit %s --home %s --params %s", terms, home, directory.resolve("next"))
+        .exitsWith(0);
 
-    assertThat(submitted.exitCode()).describedAs(submitted.err()).isZero();
-    assertThat(source).isNotNull();
     assertThat(node.asked()).hasSize(3);
     assertThat(node.asked().get(2))
         .contains(InputFile.read(terms, ProposalTerms.CODEC).canonical().hex());
@@ -309,26 +280,21 @@ class NodeCommandsTest {
         new GenesisCertificateJson(PairJson.of(source.id()), List.of(), List.of()));
 
     refused(
-        cli.run(
-            "genesis", "fetch", directory.resolve("none"), "--node", node.url(), "--pins", pins),
+        cli.type(
+            "genesis fetch %s --node %s --pins %s", directory.resolve("none"), node.url(), pins),
         3,
         "0 of 1");
     assertThat(directory.resolve("none")).doesNotExist();
     KeyPair governor =
         KeyFile.read(
             home.resolve("keys/validator.key"), Passphrase.read(home.resolve("keys/passphrase")));
-    Attestation attestation = Attestation.of(source, governor.publicKey());
-    AttestationJson signed =
-        AttestationJson.of(
-            new SignedAttestation(attestation, governor.sign(attestation.signingBytes())));
+    AttestationJson signed = AttestationJson.of(Pairs.attestation(source, governor));
     node.on(
         "GET /network/genesis/certificate",
         new GenesisCertificateJson(PairJson.of(source.id()), List.of(signed), List.of()));
 
-    Cli.Outcome fetched =
-        cli.run("genesis", "fetch", directory.resolve("got"), "--node", node.url(), "--pins", pins);
-
-    assertThat(fetched.exitCode()).describedAs(fetched.err()).isZero();
+    cli.type("genesis fetch %s --node %s --pins %s", directory.resolve("got"), node.url(), pins)
+        .exitsWith(0);
     assertThat(InputFile.read(directory.resolve("got"), GenesisPair.CODEC)).isEqualTo(source);
   }
 
@@ -338,8 +304,7 @@ class NodeCommandsTest {
 
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
       assertThat(lock).isNotNull();
-      Cli.Outcome verified = cli.run("journal", "verify", "--home", home);
-      assertThat(verified.exitCode()).describedAs(verified.toString()).isZero();
+      Cli.Outcome verified = cli.run("journal", "verify", "--home", home).exitsWith(0);
       assertThat(verified.out()).contains("ok: 2 events in 1 streams");
       assertThat(cli.run("journal", "streams", "--home", home).out())
           .contains("genesis", "2 events");
@@ -355,15 +320,14 @@ class NodeCommandsTest {
 
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
       assertThat(lock).isNotNull();
-      Cli.Outcome wrong = cli.run("journal", "verify", "--home", home, "-o", "json");
-      assertThat(wrong.exitCode()).describedAs(wrong.toString()).isEqualTo(3);
+      Cli.Outcome wrong = cli.run("journal", "verify", "--home", home, "-o", "json").exitsWith(3);
       assertThat(JSON.readTree(wrong.out()).path("verdict").asText()).isEqualTo("wrong");
       serveRecords(1, records);
-      Cli.Outcome unknown =
-          new Cli()
-              .codecs(org.alphadelta.journal.EventCodecs.of(List.of()))
-              .run("journal", "verify", "--home", home);
-      assertThat(unknown.exitCode()).describedAs(unknown.toString()).isEqualTo(4);
+
+      new Cli()
+          .codecs(org.alphadelta.journal.EventCodecs.of(List.of()))
+          .run("journal", "verify", "--home", home)
+          .exitsWith(4);
     }
   }
 
@@ -390,25 +354,18 @@ class NodeCommandsTest {
   }
 
   private static List<String> journal(GenesisPair pair) {
-    LinkChain chain = LinkChain.start("genesis");
-    List<String> hex = new ArrayList<>();
-    for (GenesisEvent event :
+    List<GenesisEvent> events =
         List.of(
             new GenesisEvent.CacheQuarantined(pair.id(), "a missing end"),
-            new GenesisEvent.CacheQuarantined(pair.id(), "a flipped bit"))) {
-      Linked<GenesisEvent> linked = chain.next(event, NodeEvents.codecs(), 1_000);
-      hex.add(linked.record().canonical().hex());
-      chain = chain.after(linked);
-    }
-    return hex;
+            new GenesisEvent.CacheQuarantined(pair.id(), "a flipped bit"));
+    return Histories.stream("genesis", events).stream().map(r -> r.canonical().hex()).toList();
   }
 
   private GenesisPair genesis() throws Exception {
-    Cli.Outcome made =
-        run(
-            "genesis create --network testnet --generation 0 --governor ADDRESS --out "
-                + directory.resolve("genesis"));
-    assertThat(made.exitCode()).describedAs(made.err()).isZero();
+
+    run("genesis create --network testnet --generation 0 --governor ADDRESS --out "
+            + directory.resolve("genesis"))
+        .exitsWith(0);
     return InputFile.read(directory.resolve("genesis/genesis.pair"), GenesisPair.CODEC);
   }
 
@@ -417,9 +374,9 @@ class NodeCommandsTest {
         "genesis create --network testnet --generation 1 --governor ADDRESS --out "
             + directory.resolve("next"));
     Path terms = directory.resolve("upgrade.terms");
-    Cli.Outcome drafted =
-        cli.draft(terms, directory.resolve("next"), directory.resolve("genesis/genesis.pair"));
-    assertThat(drafted.exitCode()).describedAs(drafted.err()).isZero();
+
+    cli.draft(terms, directory.resolve("next"), directory.resolve("genesis/genesis.pair"))
+        .exitsWith(0);
     return terms;
   }
 
@@ -439,7 +396,7 @@ class NodeCommandsTest {
   }
 
   private static void refused(Cli.Outcome outcome, int exitCode, String says) {
-    assertThat(outcome.exitCode()).describedAs(outcome.toString()).isEqualTo(exitCode);
+    outcome.exitsWith(exitCode);
     assertThat(outcome.err()).contains(says);
     assertThat(outcome.errLines().get(outcome.errLines().size() - 1)).startsWith("adn: ");
     assertThat(outcome.out()).isEmpty();

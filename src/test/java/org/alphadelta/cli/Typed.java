@@ -3,8 +3,11 @@ package org.alphadelta.cli;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.security.SecureRandom;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Captures the output of a command that runs without a terminal. */
 public final class Typed {
@@ -26,5 +29,13 @@ public final class Typed {
 
   public String err() {
     return err.toString();
+  }
+
+  /** Splits a command line at spaces, and replaces each {@code %s} in it by the next value. */
+  public static String[] words(String line, Object... values) {
+    Iterator<Object> next = List.of(values).iterator();
+    return Stream.of(line.strip().split(" +"))
+        .map(word -> word.equals("%s") ? next.next().toString() : word)
+        .toArray(String[]::new);
   }
 }

@@ -134,4 +134,16 @@ final class Machine {
   SharedHome beside(HeldSeat seat) {
     return new SharedHome(new FileDisk(), home, new PostgresStore(seat));
   }
+
+  /** Creates the validator's signing state in the database. */
+  FileSignState firstSigns(HeldSeat seat) throws IOException {
+    FileSignState signer = signs(seat);
+    signer.create();
+    return signer;
+  }
+
+  /** Takes the seat and returns the watermark that the database holds. */
+  Position watermark() throws IOException, SQLException {
+    return signs(take()).load().orElseThrow().watermark();
+  }
 }

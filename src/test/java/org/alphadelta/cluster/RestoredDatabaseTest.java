@@ -33,6 +33,9 @@ class RestoredDatabaseTest extends OnPostgres {
 
   @TempDir private Path directory;
 
+  private Machine one;
+  private Machine two;
+
   private Machine machine(String name) {
     return new Machine(directory, name, server().port());
   }
@@ -41,13 +44,13 @@ class RestoredDatabaseTest extends OnPostgres {
   void empty() throws Exception {
     server().renew();
     machine("m0").fill();
+    one = machine("m1");
+    two = machine("m2");
   }
 
   @Test
   void noMachineTakesTheSeatAfterTheDatabaseLostASignature() throws Exception {
-    Machine one = machine("m1");
-    FileSignState signer = one.signs(one.take());
-    signer.create();
+    FileSignState signer = one.firstSigns(one.take());
     sign(signer, 1);
     server().save();
     sign(one.signs(one.take()), 2);
@@ -55,15 +58,13 @@ class RestoredDatabaseTest extends OnPostgres {
     assertThatThrownBy(() -> one.signs(one.take()))
         .isInstanceOf(SeatLost.class)
         .hasMessageContaining("restored from an older copy");
-    try (MachinePoller two = machine("m2").looks("02")) {
-      assertThat(two.await()).isInstanceOf(SeatWatch.Doubted.class);
+    try (MachinePoller second = two.looks("02")) {
+      assertThat(second.await()).isInstanceOf(SeatWatch.Doubted.class);
     }
   }
 
   @Test
   void theMachineThatSignedLastRestoresTheLostSignature() throws Exception {
-    Machine one = machine("m1");
-    Machine two = machine("m2");
     one.signs(one.take()).create();
     server().save();
     try (MachinePoller first = one.looks("01");
@@ -85,8 +86,6 @@ class RestoredDatabaseTest extends OnPostgres {
   /** The lost machine may have signed at a later position than any other machine knows. */
   @Test
   void recoveryWithALostMachineNeedsTheOperatorsConfirmation() throws Exception {
-    Machine one = machine("m1");
-    Machine two = machine("m2");
     one.signs(one.take()).create();
     server().save();
     try (MachinePoller second = two.looks("02")) {
@@ -108,37 +107,29 @@ class RestoredDatabaseTest extends OnPostgres {
       until(second, SeatWatch.Remind.class);
       two.beside(two.take()).remind();
       assertThat(two.look().seat().doubt().exists()).isFalse();
-      assertThat(two.signs(two.take()).load().orElseThrow().watermark())
-          .as("what it has seen outweighs that word")
-          .isEqualTo(position(2));
+      assertThat(two.watermark()).as("what it has seen outweighs that word").isEqualTo(position(2));
     }
   }
 
   @Test
   void forbidsHeightsThatMayHaveBeenSigned() throws Exception {
-    Machine one = machine("m1");
-    FileSignState signer = one.signs(one.take());
-    signer.create();
+    FileSignState signer = one.firstSigns(one.take());
     sign(signer, 1);
     one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
-    assertThat(one.signs(one.take()).load().orElseThrow().watermark().height()).isEqualTo(7);
+    assertThat(one.watermark().height()).isEqualTo(7);
     one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of());
-    assertThat(one.signs(one.take()).load().orElseThrow().watermark().height())
-        .isEqualTo(Long.MAX_VALUE - 1);
+    assertThat(one.watermark().height()).isEqualTo(Long.MAX_VALUE - 1);
   }
 
   /** The holder may have signed on that chain after an upgrade that the database has lost. */
   @Test
   void forbidsSigningOnAChainThatTheDatabaseDoesNotKnow() throws Exception {
-    Machine one = machine("m1");
     one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
-    Machine two = machine("m2");
-    assertThat(two.signs(two.take()).load().orElseThrow().watermark().height()).isEqualTo(7);
+    assertThat(two.watermark().height()).isEqualTo(7);
   }
 
   @Test
   void ignoresReportsAndPollsFromAnotherServer() throws Exception {
-    Machine one = machine("m1");
     one.take().doubt("restored");
     try (Connection open = one.watch()) {
       assertThat(
@@ -158,7 +149,6 @@ class RestoredDatabaseTest extends OnPostgres {
 
   @Test
   void aMachineWithAFreshHomeCannotReportOrFinishARecovery() throws Exception {
-    Machine one = machine("m1");
     one.take().doubt("restored");
     one.database().look(one.home());
     one.beside(one.take()).remind();
@@ -168,7 +158,6 @@ class RestoredDatabaseTest extends OnPostgres {
 
   @Test
   void repeatsAnUpgradeThatTheDatabaseLost() throws Exception {
-    Machine one = machine("m1");
     GenesisPair followed = Pairs.pair(0, Actors.committee(4, 0), 1000, Optional.empty());
     PublicKey governor = Actors.pair(1).publicKey();
     new ChainDirectory(new FileDisk(), one.home(), followed.id()).ensure(followed);
@@ -186,11 +175,10 @@ class RestoredDatabaseTest extends OnPostgres {
 
   @Test
   void aSnapshotIsUsedOnlyWhileTheDatabaseHasItsRecord() throws Exception {
-    Machine machine = machine("m1");
-    Path mine = machine.home().snapshots();
-    try (HeldSeat seat = machine.take()) {
+    Path mine = one.home().snapshots();
+    try (HeldSeat seat = one.take()) {
       RecordedJournal journal =
-          new RecordedJournal(SharedJournal.settings(machine.database(), Optional.of(seat.seat())));
+          new RecordedJournal(SharedJournal.settings(one.database(), Optional.of(seat.seat())));
       journal.recoverAndRecord(mine, 0);
       journal.recoverAndRecord(machine("m2").home().snapshots(), 1);
       assertThat(journal.recoverAndRecord(mine, 2))

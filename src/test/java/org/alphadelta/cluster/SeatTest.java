@@ -57,6 +57,9 @@ class SeatTest extends OnPostgres {
 
   @TempDir Path directory;
 
+  private Machine one;
+  private Machine two;
+
   private Machine machine(String name) {
     return new Machine(directory, name, server().port());
   }
@@ -65,29 +68,33 @@ class SeatTest extends OnPostgres {
   void empty() throws Exception {
     server().renew();
     machine("m0").fill();
+    useMachinesIn(directory);
+  }
+
+  /** Creates both machines. They connect only when they are used. */
+  void useMachinesIn(Path homes) {
+    directory = homes;
+    one = machine("m1");
+    two = machine("m2");
   }
 
   @Test
   void theNewHolderSeesAllSignaturesAndTheOldHolderCannotSign() throws Exception {
-    Machine one = machine("m1");
-    Machine two = machine("m2");
-    FileSignState first = one.signs(one.take());
-    first.create();
+    FileSignState first = one.firstSigns(one.take());
     sign(first, 5);
     FileSignState second = two.signs(two.take());
     assertThat(second.load().orElseThrow().watermark()).isEqualTo(position(5));
     assertThatThrownBy(() -> sign(first, 6)).isInstanceOf(IOException.class);
     sign(second, 6);
-    assertThat(one.signs(one.take()).load().orElseThrow().watermark()).isEqualTo(position(6));
+    assertThat(one.watermark()).isEqualTo(position(6));
   }
 
   @Test
   void noWriteIsCommittedAfterATakeOver() throws Exception {
     Random random = new Random(SEED);
-    Machine machine = machine("m1");
     for (int round = 0; round < ROUNDS; round++) {
-      HeldSeat seat = machine.take();
-      FileSignState signer = machine.signs(seat);
+      HeldSeat seat = one.take();
+      FileSignState signer = one.signs(seat);
       signer.ensure();
       long from = signer.load().orElseThrow().watermark().height();
       AtomicLong confirmed = new AtomicLong(from);
@@ -96,13 +103,11 @@ class SeatTest extends OnPostgres {
         Thread.onSpinWait();
       }
       Machine next = machine("n" + round);
-      long seen = next.signs(next.take()).load().orElseThrow().watermark().height();
+      long seen = next.watermark().height();
       signing.join();
       assertThat(seen).as("round %d", round).isGreaterThanOrEqualTo(confirmed.get());
       Machine last = machine("l" + round);
-      assertThat(last.signs(last.take()).load().orElseThrow().watermark().height())
-          .as("round %d", round)
-          .isEqualTo(seen);
+      assertThat(last.watermark().height()).as("round %d", round).isEqualTo(seen);
     }
   }
 
@@ -120,11 +125,10 @@ class SeatTest extends OnPostgres {
   /** With FOR KEY SHARE, or without a lock, the take-over would not wait. */
   @Test
   void aTakeOverWaitsForAWriteThatHasBegun() throws Exception {
-    Machine machine = machine("m1");
-    HeldSeat seat = machine.take();
-    machine.signs(seat).create();
-    try (Connection other = machine.watch()) {
-      seat.run(session -> session.createStatement().execute(BEGIN + "UPDATE file SET version = 9"));
+    HeldSeat seat = one.take();
+    one.signs(seat).create();
+    try (Connection other = one.watch()) {
+      execute(seat, BEGIN + "UPDATE file SET version = 9");
       assertThatThrownBy(() -> other.createStatement().execute(TAKE))
           .hasMessageContaining("lock timeout");
     }
@@ -133,12 +137,10 @@ class SeatTest extends OnPostgres {
   /** A read of the seat without a lock would still see the previous holder. */
   @Test
   void aWriteThatBeginsDuringATakeOverWaitsForItAndIsRefused() throws Exception {
-    Machine machine = machine("m1");
-    HeldSeat seat = machine.take();
-    FileSignState signer = machine.signs(seat);
-    signer.create();
-    seat.run(session -> session.createStatement().execute("SET lock_timeout = 0"));
-    try (Connection other = machine.watch()) {
+    HeldSeat seat = one.take();
+    FileSignState signer = one.firstSigns(seat);
+    execute(seat, "SET lock_timeout = 0");
+    try (Connection other = one.watch()) {
       other.createStatement().execute(BEGIN + TAKE);
       CompletableFuture<Void> write =
           CompletableFuture.runAsync(
@@ -168,13 +170,12 @@ class SeatTest extends OnPostgres {
   @Test
   void anUnsuitableDatabaseIsAUsageError() throws Exception {
     Postgres running = server();
-    Machine machine = machine("m1");
-    assertThat(machine.mayFill()).as("another validator").isEqualTo(ExitCode.USAGE);
+    assertThat(one.mayFill()).as("another validator").isEqualTo(ExitCode.USAGE);
     running.renew();
-    assertThat(machine.mayFill()).isEqualTo(ExitCode.DONE);
+    assertThat(one.mayFill()).isEqualTo(ExitCode.DONE);
     running.sql("postgres", "-c", "ALTER ROLE adn NOLOGIN");
     try {
-      assertThat(machine.mayFill()).as("a refused role").isEqualTo(ExitCode.USAGE);
+      assertThat(one.mayFill()).as("a refused role").isEqualTo(ExitCode.USAGE);
     } finally {
       running.sql("postgres", "-c", "ALTER ROLE adn LOGIN");
     }
@@ -182,8 +183,7 @@ class SeatTest extends OnPostgres {
 
   @Test
   void theRoleOfTheNodesCannotGetAroundTheSeat() throws Exception {
-    Machine machine = machine("m1");
-    machine.signs(machine.take()).create();
+    one.signs(one.take()).create();
     for (String attempt :
         List.of(
             "UPDATE file SET version = 9",
@@ -197,11 +197,11 @@ class SeatTest extends OnPostgres {
             "ALTER TABLE file DISABLE TRIGGER ALL",
             "SET session_replication_role = replica",
             "UPDATE seat SET epoch = 0",
-            "SET adn.seat = '" + machine.epoch() + ":'; UPDATE file SET version = 9",
+            "SET adn.seat = '" + one.epoch() + ":'; UPDATE file SET version = 9",
             "CREATE TEMP TABLE seat AS SELECT * FROM adn.seat; GRANT ALL ON pg_temp.seat TO PUBLIC;"
                 + " SET adn.seat = '1:x'; UPDATE pg_temp.seat SET epoch = 1, token = 'x'; UPDATE"
                 + " file SET version = 9")) {
-      try (Connection session = machine.watch();
+      try (Connection session = one.watch();
           var statement = session.createStatement()) {
         assertThatThrownBy(() -> statement.execute(attempt))
             .as(attempt)
@@ -212,75 +212,60 @@ class SeatTest extends OnPostgres {
 
   @Test
   void aSessionThatDoesNotWaitForTheDiskWritesNothing() throws Exception {
-    Machine machine = machine("m1");
-    HeldSeat seat = machine.take();
-    FileSignState signer = machine.signs(seat);
-    signer.create();
-    seat.run(session -> session.createStatement().execute("SET synchronous_commit = off"));
+    HeldSeat seat = one.take();
+    FileSignState signer = one.firstSigns(seat);
+    execute(seat, "SET synchronous_commit = off");
     assertThatThrownBy(() -> sign(signer, 1)).hasMessageContaining("synchronous_commit");
   }
 
   @Test
   void aWriteThatMissedAnotherIsRefused() throws Exception {
-    Machine machine = machine("m1");
-    HeldSeat seat = machine.take();
-    FileSignState signer = machine.signs(seat);
-    signer.create();
-    FileSignState outdated = machine.signs(seat);
+    HeldSeat seat = one.take();
+    FileSignState signer = one.firstSigns(seat);
+    FileSignState outdated = one.signs(seat);
     sign(signer, 1);
     assertThatThrownBy(() -> sign(outdated, 2)).hasMessageContaining("is not at version");
   }
 
   @Test
   void aWholeFileThatMissedAWriteIsRefused() throws Exception {
-    Machine machine = machine("m1");
-    HeldSeat seat = machine.take();
-    Path slot = machine.home().signing().resolve("any.slot");
-    new AtomicFile(machine.shares(seat).disk(), slot).replace(Bytes.utf8("1"));
-    Disk outdated = machine.shares(seat).disk();
-    new AtomicFile(machine.shares(seat).disk(), slot).replace(Bytes.utf8("2"));
+    HeldSeat seat = one.take();
+    Path slot = one.home().signing().resolve("any.slot");
+    new AtomicFile(one.shares(seat).disk(), slot).replace(Bytes.utf8("1"));
+    Disk outdated = one.shares(seat).disk();
+    new AtomicFile(one.shares(seat).disk(), slot).replace(Bytes.utf8("2"));
     assertThatThrownBy(() -> new AtomicFile(outdated, slot).replace(Bytes.utf8("3")))
         .hasStackTraceContaining("is not at version");
   }
 
   @Test
   void aSignatureIsNeverForgotten() throws Exception {
-    Machine machine = machine("m1");
-    HeldSeat seat = machine.take();
-    FileSignState signer = machine.signs(seat);
-    signer.create();
+    HeldSeat seat = one.take();
+    FileSignState signer = one.firstSigns(seat);
     sign(signer, 1);
-    assertThatThrownBy(
-            () ->
-                seat.run(
-                    session -> session.createStatement().execute("UPDATE file SET position = '0'")))
+    assertThatThrownBy(() -> execute(seat, "UPDATE file SET position = '0'"))
         .hasMessageContaining("only rise");
   }
 
   /** Simulates a machine that was added after an upgrade and has only the new chains. */
   @Test
   void aChainThatTheValidatorHasLeftIsNotAwaited() throws Exception {
-    Machine one = machine("m1");
     HeldSeat seat = one.take();
     FileConsensusLog log = one.log(one.shares(seat));
     log.startHeight(5);
     log.sync();
-    FileSignState signer = one.signs(one.take());
-    signer.create();
+    FileSignState signer = one.firstSigns(one.take());
     signer.change(record -> record.stoppedAfter(5));
-    Machine two = machine("m2");
     assertThat(two.shares(two.take()).hasBlocks(SharedHome::storedHeight, true)).isTrue();
     assertThat(two.home().chains()).doesNotExist();
   }
 
   @Test
   void aMachineThatJoinedTheNextGenerationLeavesTheSeatUntilTheOldOneIsLeft() throws Exception {
-    Machine one = machine("m1");
     FileConsensusLog log = one.log(one.shares(one.take()));
     log.startHeight(5);
     log.sync();
     one.signs(one.take()).create();
-    Machine two = machine("m2");
     GenesisPairId next =
         new GenesisPairId(
             Machine.CHAIN.network(),
@@ -288,13 +273,10 @@ class SeatTest extends OnPostgres {
             Sha256.tagged("alpha"),
             Sha256.tagged("delta"));
     new ChainPointer(new FileDisk(), two.home()).pointAt(next);
-    assertThat(
-            new SharedHome(new FileDisk(), two.home(), new PostgresStore(two.take()))
-                .copyUnlessTooLate())
-        .isFalse();
+    assertThat(two.beside(two.take()).copyUnlessTooLate()).isFalse();
 
     one.signs(one.take()).change(record -> record.stoppedAfter(5));
-    SharedHome later = new SharedHome(new FileDisk(), two.home(), new PostgresStore(two.take()));
+    SharedHome later = two.beside(two.take());
     assertThat(later.copyUnlessTooLate()).isTrue();
     assertThat(later.hasBlocks(SharedHome::storedHeight, true)).isTrue();
   }
@@ -316,21 +298,16 @@ class SeatTest extends OnPostgres {
 
   @Test
   void whoTakesTheSeatSeesAWriteThatItHadToWaitFor() throws Exception {
-    Machine one = machine("m1");
     HeldSeat seat = one.take();
     one.signs(seat).create();
     // With another name the session is not terminated, like a session in the middle of its commit.
-    seat.run(
-        session ->
-            session
-                .createStatement()
-                .execute(BEGIN + "SET application_name = slow; UPDATE file SET position = 'late'"));
+    execute(seat, BEGIN + "SET application_name = slow; UPDATE file SET position = 'late'");
     FutureTask<HeldSeat> taking = new FutureTask<>(machine("m2")::take);
     try (Connection watching = one.watch()) {
       Thread.startVirtualThread(taking);
       awaitWaiting(watching);
     }
-    seat.run(session -> session.createStatement().execute("COMMIT"));
+    execute(seat, "COMMIT");
     assertThat(new PostgresStore(taking.get()).entries().values())
         .extracting(SharedStore.Entry::position)
         .containsExactly(Optional.of("late"));
@@ -338,30 +315,24 @@ class SeatTest extends OnPostgres {
 
   @Test
   void aHolderStalledInAWriteDoesNotBlockATakeOver() throws Exception {
-    Machine one = machine("m1");
     HeldSeat seat = one.take();
     one.signs(seat).create();
-    seat.run(
-        session -> session.createStatement().execute(BEGIN + "UPDATE file SET position = 'late'"));
+    execute(seat, BEGIN + "UPDATE file SET position = 'late'");
     assertThatCode(machine("m2")::take).doesNotThrowAnyException();
-    assertThatThrownBy(() -> seat.run(session -> session.createStatement().execute("COMMIT")))
-        .isInstanceOf(SeatLost.class);
+    assertThatThrownBy(() -> execute(seat, "COMMIT")).isInstanceOf(SeatLost.class);
   }
 
   @Test
   void afterOneFailureNothingIsTriedInThatEpoch() throws Exception {
     HeldSeat seat = machine("m1").take();
-    assertThatThrownBy(() -> seat.run(session -> session.createStatement().execute("SELECT 1 / 0")))
-        .isInstanceOf(SeatLost.class);
+    assertThatThrownBy(() -> execute(seat, "SELECT 1 / 0")).isInstanceOf(SeatLost.class);
     assertThatThrownBy(new PostgresStore(seat)::entries).isInstanceOf(SeatLost.class);
   }
 
   /** PostgreSQL reports such a commit as a success, although no standby has it. */
   @Test
   void aCommitThatWasCancelledReleasesNoSignatureAndIsKnownAfterwards() throws Exception {
-    Machine one = machine("m1");
-    FileSignState signer = one.signs(one.take());
-    signer.create();
+    FileSignState signer = one.firstSigns(one.take());
     AtomicLong confirmed = new AtomicLong();
     Thread signing = Thread.ofPlatform().daemon().start(() -> signAll(signer, confirmed));
     String waiting = " FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND usename = 'adn'";
@@ -377,8 +348,7 @@ class SeatTest extends OnPostgres {
     } finally {
       server().waitFor("");
     }
-    Machine two = machine("m2");
-    Position known = two.signs(two.take()).load().orElseThrow().watermark();
+    Position known = two.watermark();
     signing.join();
     assertThat(confirmed).hasValue(before);
     assertThat(known).isEqualTo(position(before + 1));
@@ -386,7 +356,6 @@ class SeatTest extends OnPostgres {
 
   @Test
   void aHolderThatMerelyReconnectsToAPromotedStandbyWritesNothing() throws Exception {
-    Machine one = machine("m1");
     HeldSeat seat = one.take();
     one.signs(seat).create();
     try (Postgres standby = server().standby(server().port())) {
@@ -409,17 +378,13 @@ class SeatTest extends OnPostgres {
 
   @Test
   void aBlockStaysUntilEveryMachineStoresIt() throws Exception {
-    Machine one = machine("m1");
     HeldSeat seat = one.take();
     PostgresStore store = new PostgresStore(seat);
-    seat.run(
-        session ->
-            session
-                .createStatement()
-                .execute(
-                    "INSERT INTO decided SELECT '"
-                        + Machine.CHAIN.genesis().hex()
-                        + "', generate_series(1, 5), ''"));
+    execute(
+        seat,
+        "INSERT INTO decided SELECT '"
+            + Machine.CHAIN.genesis().hex()
+            + "', generate_series(1, 5), ''");
     try (Connection open = one.watch()) {
       stores(open, "m2", Map.of());
       stores(open, "m1", Map.of(Machine.CHAIN, 5L));
@@ -459,7 +424,6 @@ class SeatTest extends OnPostgres {
 
   @Test
   void aMachineThatMissedAnUpgradeWaitsForItsGenesis() throws Exception {
-    Machine one = machine("m1");
     SharedHome first = one.shares(one.take());
     UpgradeCertificate upgrade = new Samples(SEED).of(UpgradeCertificate.class);
     GenesisPairId pair = UpgradeCertificates.successor(upgrade.terms());
@@ -467,10 +431,13 @@ class SeatTest extends OnPostgres {
     assertThat(first.hasGenesis(Machine.VALIDATOR)).as("of a validator that stays").isTrue();
     new FileSignState(first.disk(), one.home(), pair.chain(ChainKind.ALPHA), Machine.VALIDATOR)
         .create();
-    Machine two = machine("m2");
     SharedHome second = two.shares(two.take());
     assertThat(second.hasGenesis(Machine.VALIDATOR)).isFalse();
     new AtomicFile(new FileDisk(), two.home().genesis(pair)).replace(Bytes.utf8("fetched"));
     assertThat(second.hasGenesis(Machine.VALIDATOR)).isTrue();
+  }
+
+  private static void execute(HeldSeat seat, String sql) {
+    seat.run(session -> session.createStatement().execute(sql));
   }
 }

@@ -118,7 +118,7 @@ class SeededSeatBugsTest extends OnPostgres {
         "filesystem:" + directory);
     new Machine(directory, "m0", server().port()).fill();
     SeatTest story = new SeatTest();
-    story.directory = directory;
+    story.useMachinesIn(directory);
     fails(story, test);
   }
 

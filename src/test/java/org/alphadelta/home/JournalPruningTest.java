@@ -3,7 +3,6 @@ package org.alphadelta.home;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +13,8 @@ import java.util.Set;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
+import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.Forgery;
@@ -177,9 +178,7 @@ class JournalPruningTest {
     prune();
     List<JournalRecord> cut = new ArrayList<>(Forgery.read(home.journal()));
     cut.remove(governor().getFirst());
-    for (String name : new FileDisk().list(home.journal())) {
-      new FileDisk().delete(home.journal().resolve(name));
-    }
+    Forgery.clear(home.journal());
     Forgery.write(home.journal(), cut);
     assertThat(verified().verdict()).isEqualTo(VerificationReport.Verdict.WRONG);
   }
@@ -189,7 +188,7 @@ class JournalPruningTest {
   void leavesACompleteJournalAfterAnyInterruption() throws IOException {
     int before = governor().size();
     Path kept = directory.resolve("kept");
-    Forgery.copy(home.journal(), kept);
+    VictimHome.copy(home.journal(), kept);
     boolean isDone = false;
     int finished = 0;
     for (int operation = 1; !isDone; operation++) {
@@ -205,9 +204,8 @@ class JournalPruningTest {
       assertThat(new FileDisk().list(directory)).containsExactly("journal", "kept", "signing");
       if (governor().size() != before) {
         finished++;
-        new FileDisk().list(home.journal()).forEach(n -> delete(home.journal().resolve(n)));
-        Files.delete(home.journal());
-        Forgery.copy(kept, home.journal());
+        VictimHome.delete(home.journal());
+        VictimHome.copy(kept, home.journal());
         Files.delete(home.journalAnchor());
         AnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
       }
@@ -221,16 +219,13 @@ class JournalPruningTest {
     FileDisk disk = new FileDisk();
     List<Object> opened = new ArrayList<>();
     Disk watched =
-        (Disk)
-            Proxy.newProxyInstance(
-                Disk.class.getClassLoader(),
-                new Class<?>[] {Disk.class},
-                (proxy, method, arguments) -> {
-                  if (method.getName().equals("open")) {
-                    opened.add(arguments[0]);
-                  }
-                  return method.invoke(disk, arguments);
-                });
+        InterceptedDisk.of(
+            disk,
+            (operation, file) -> {
+              if (operation.equals("open")) {
+                opened.add(file);
+              }
+            });
     new JournalPruning(watched, home, Histories.CODECS).run(plan(), NOW);
     for (String name : disk.list(home.journal())) {
       assertThat(opened).contains(home.prunedJournal().resolve(name));
@@ -242,24 +237,15 @@ class JournalPruningTest {
   }
 
   /** Returns a real disk that fails at the given write operation. */
-  private static Disk failingAt(int operation) {
+  private static Disk failingAt(int failing) {
     int[] changes = {0};
-    FileDisk disk = new FileDisk();
-    return (Disk)
-        Proxy.newProxyInstance(
-            Disk.class.getClassLoader(),
-            new Class<?>[] {Disk.class},
-            (proxy, method, arguments) -> {
-              if (!Set.of("exists", "list").contains(method.getName())
-                  && ++changes[0] == operation) {
-                throw new PowerFailure();
-              }
-              return method.invoke(disk, arguments);
-            });
-  }
-
-  private static void delete(Path file) {
-    new FileDisk().delete(file);
+    return InterceptedDisk.of(
+        new FileDisk(),
+        (operation, file) -> {
+          if (!Set.of("exists", "list").contains(operation) && ++changes[0] == failing) {
+            throw new PowerFailure();
+          }
+        });
   }
 
   @Test

@@ -81,20 +81,19 @@ public final class Histories {
 
   /** The whole journal of a node that took part in the upgrade. */
   public static List<JournalRecord> records() {
-    List<Linked<? extends Canonical>> all = new ArrayList<>();
-    all.addAll(linked("genesis", genesis()));
-    all.addAll(linked("governor", governor()));
-    all.addAll(linked("ratifier", ratifier()));
-    all.addAll(linked("evidence-alpha", evidence()));
-    return all.stream().map(Linked::record).toList();
+    List<JournalRecord> all = new ArrayList<>();
+    all.addAll(stream("genesis", genesis()));
+    all.addAll(stream("governor", governor()));
+    all.addAll(stream("ratifier", ratifier()));
+    all.addAll(stream("evidence-alpha", evidence()));
+    return List.copyOf(all);
   }
 
   /** Like {@link #records}, preceded by a rejected proposal. */
   public static List<JournalRecord> withARejection() {
     List<GovernorEvent> events = new ArrayList<>(rejected());
     events.addAll(governor());
-    List<JournalRecord> all = new ArrayList<>();
-    linked("governor", events).forEach(linked -> all.add(linked.record()));
+    List<JournalRecord> all = new ArrayList<>(stream("governor", events));
     records().stream().filter(r -> !r.stream().equals("governor")).forEach(all::add);
     return all;
   }
@@ -111,19 +110,7 @@ public final class Histories {
 
   public static List<GovernorEvent> governor() {
     List<GovernorEvent> events = new ArrayList<>();
-    events.add(
-        new GovernorEvent.ProposalRecorded(
-            CHAIN,
-            new Proposal(
-                PROPOSAL,
-                TERMS,
-                Actors.v(1),
-                0,
-                10,
-                35,
-                BallotCount.NONE,
-                BallotCount.NONE,
-                ProposalStatus.OPEN)));
+    events.add(proposed(PROPOSAL, 1, 10, 35));
     events.add(vote(1, Role.GOVERNOR, Ballot.YES, 11));
     events.add(vote(2, Role.GOVERNOR, Ballot.NO, 11));
     events.add(tally(11, new BallotCount(1, 1, 0), BallotCount.NONE));
@@ -149,20 +136,9 @@ public final class Histories {
 
   /** A proposal, three votes, two tallies, and its end. */
   public static List<GovernorEvent> rejected() {
-    Proposal proposal =
-        new Proposal(
-            REJECTED,
-            TERMS,
-            Actors.v(2),
-            0,
-            2,
-            9,
-            BallotCount.NONE,
-            BallotCount.NONE,
-            ProposalStatus.OPEN);
     BallotCount none = BallotCount.NONE;
     return List.of(
-        new GovernorEvent.ProposalRecorded(CHAIN, proposal),
+        proposed(REJECTED, 2, 2, 9),
         no(1),
         new GovernorEvent.TallyRecorded(CHAIN, REJECTED, 3, new BallotCount(0, 1, 0), none),
         no(2),
@@ -181,26 +157,16 @@ public final class Histories {
   }
 
   public static List<RatifierEvent> ratifier() {
-    return List.of(
-        new RatifierEvent.ProposalApproved(
-            CHAIN, PROPOSAL, 50, hash("block 50"), GOVERNORS, PUBLICS, STAYERS));
+    return List.of(approved(PROPOSAL, 50, GOVERNORS, STAYERS));
   }
 
   /** Returns the ratifier's records for this many rejected proposals. */
   public static List<JournalRecord> decisions(int count) {
     List<RatifierEvent> events = new ArrayList<>();
     for (int number = 1; number <= count; number++) {
-      events.add(
-          new RatifierEvent.ProposalClosed(
-              CHAIN,
-              hash("proposal " + number),
-              number,
-              hash("block " + number),
-              GOVERNORS,
-              PUBLICS,
-              ProposalStatus.REJECTED));
+      events.add(closed(hash("proposal " + number), number, ProposalStatus.REJECTED));
     }
-    return linked("ratifier", events).stream().map(Linked::record).toList();
+    return stream("ratifier", events);
   }
 
   public static List<Offence> evidence() {
@@ -265,5 +231,29 @@ public final class Histories {
 
   public static Hash hash(String text) {
     return Sha256.plain(Bytes.utf8(text));
+  }
+
+  /** Returns these events as the records of a correctly linked stream. */
+  public static List<JournalRecord> stream(String name, List<? extends Canonical> events) {
+    return linked(name, events).stream().map(Linked::record).toList();
+  }
+
+  private static GovernorEvent proposed(Hash id, int proposer, long height, long votingEnds) {
+    BallotCount none = BallotCount.NONE;
+    return new GovernorEvent.ProposalRecorded(
+        CHAIN,
+        new Proposal(
+            id, TERMS, Actors.v(proposer), 0, height, votingEnds, none, none, ProposalStatus.OPEN));
+  }
+
+  public static RatifierEvent approved(
+      Hash id, long height, BallotCount governors, Committee stayers) {
+    return new RatifierEvent.ProposalApproved(
+        CHAIN, id, height, hash("block " + height), governors, PUBLICS, stayers);
+  }
+
+  public static RatifierEvent closed(Hash id, long height, ProposalStatus status) {
+    return new RatifierEvent.ProposalClosed(
+        CHAIN, id, height, hash("block " + height), GOVERNORS, PUBLICS, status);
   }
 }

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
 import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.inspect.Histories;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,20 +64,20 @@ class NodeEventsTest {
     Bytes payload = record.payload();
     List<Bytes> bad = new ArrayList<>();
     bad.add(payload.slice(0, payload.length() - 1));
-    bad.add(Bytes.of(concat(payload.toArray(), (byte) 0xf8, (byte) 0x07, (byte) 1)));
+    bad.add(Bytes.ofHex(payload.hex() + "f80701"));
     byte[] noise = new byte[40];
     new Random(9).nextBytes(noise);
     bad.add(Bytes.of(noise));
     for (Bytes bytes : bad) {
-      JournalRecord changed = record("s", 1, record.previous(), record.manifest(), bytes, 1);
+      JournalRecord changed = Records.with(record, "payload", bytes).linked();
       assertThat(CODECS.read(changed)).isInstanceOf(EventReading.Malformed.class);
     }
   }
 
   @Test
   void anUnknownManifestIsUnknownAndNotMalformed() {
-    JournalRecord record =
-        record("s", 1, JournalRecord.NOTHING_BEFORE, "elsewhere.happened.1", Bytes.EMPTY, 1);
+    JournalRecord known = Histories.decisions(1).getFirst();
+    JournalRecord record = Records.with(known, "manifest", "elsewhere.happened.1").linked();
     assertThat(CODECS.read(record)).isEqualTo(new EventReading.Unknown("elsewhere.happened.1"));
   }
 
@@ -86,26 +87,5 @@ class NodeEventsTest {
     return event instanceof Offence offence
         ? new Offence(Optional.of(samples.of(ChainId.class)), offence.evidence())
         : (Canonical) event;
-  }
-
-  private static JournalRecord record(
-      String stream, long sequence, Hash previous, String manifest, Bytes payload, long time) {
-    return new JournalRecord(
-            stream,
-            sequence,
-            previous,
-            manifest,
-            payload,
-            time,
-            previous,
-            Optional.empty(),
-            Optional.empty())
-        .linked();
-  }
-
-  private static byte[] concat(byte[] first, byte... more) {
-    byte[] whole = java.util.Arrays.copyOf(first, first.length + more.length);
-    System.arraycopy(more, 0, whole, first.length, more.length);
-    return whole;
   }
 }

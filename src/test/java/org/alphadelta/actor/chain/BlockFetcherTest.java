@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -24,31 +21,25 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.store.chain.Retention;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
 import org.alphadelta.wire.PeerMessage.ChainStatus;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests an observer at height 0, with a real ledger and store, among peers at height 4. */
 @Isolated("reads the log of the process")
-class BlockFetcherTest {
-  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
+class BlockFetcherTest extends ActorSystemTest {
+  private static final GenesisPair PAIR = Pairs.testnet(4);
 
-  @TempDir private Path home;
   private final TestChains chains = Pairs.chains(PAIR);
   private final AtomicLong nanos = new AtomicLong(-5);
-  private Life life;
   private LevelBlockStore store;
   private TestProbe<ChainLedger.Notification> pair;
   private ActorRef<BlockFetcher.Command> fetcher;
@@ -59,18 +50,10 @@ class BlockFetcherTest {
     pair = life.probe();
     ChainEnvironment environment =
         new ChainEnvironment(
-            Pairs.machine(home, Pairs.pins(PAIR), Optional.empty()),
-            new ChainSettings(
-                Timeouts.STANDARD,
-                10,
-                Retention.STANDARD,
-                Actors.v(9),
-                InstantSource.system(),
-                nanos::get,
-                new MemberHeights(MonotonicClock.system()),
-                SharedBlocks.NONE));
+            Pairs.observer(home, PAIR),
+            Pairs.settings(Actors.v(9), 10, InstantSource.system(), nanos::get));
     ChainOrigin origin = GenesisGenerator.origin(PAIR.alpha());
-    store = LevelBlockStore.open(home.resolve("blocks"));
+    store = openBlockStore();
     store.initialize(origin);
     ChainHead head = ChainHead.genesis(origin);
     StoredChain chain =
@@ -79,12 +62,6 @@ class BlockFetcherTest {
         life.kit.spawn(ChainLedger.create(environment, chain, pair.getRef()));
     TestProbe<Consensus.EvidenceFound> evidence = life.probe();
     fetcher = life.kit.spawn(BlockFetcher.create(environment, head, ledger, evidence.getRef()));
-  }
-
-  @AfterEach
-  void end() {
-    life.close();
-    store.close();
   }
 
   /** Connects, and claims a height. */

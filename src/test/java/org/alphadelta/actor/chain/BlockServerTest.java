@@ -3,49 +3,38 @@ package org.alphadelta.actor.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Serves a real store of four small blocks. */
-class BlockServerTest {
-  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
+class BlockServerTest extends ActorSystemTest {
+  private static final GenesisPair PAIR = Pairs.testnet(4);
 
-  @TempDir private Path home;
   private final TestChains chains = Pairs.chains(PAIR);
   private final AtomicLong nanos = new AtomicLong();
-  private Life life;
   private LevelBlockStore store;
   private ActorRef<BlockServer.Command> server;
 
   @BeforeEach
   void serve() {
     life = new Life(home);
-    store = LevelBlockStore.open(home.resolve("blocks"));
+    store = openBlockStore();
     chains.storeAlpha(store);
     server = life.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, nanos::get));
-  }
-
-  @AfterEach
-  void end() {
-    life.close();
-    store.close();
   }
 
   private Caller peer(String name) {

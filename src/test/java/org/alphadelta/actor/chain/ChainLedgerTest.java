@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +14,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
+import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
@@ -43,10 +43,8 @@ import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -54,17 +52,15 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests validator 1's Alpha ledger with a real store and mempool. The test plays consensus and
  * counts the signature checks.
  */
-class ChainLedgerTest {
-  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
+class ChainLedgerTest extends ActorSystemTest {
+  private static final GenesisPair PAIR = Pairs.testnet(4);
 
   private static final Hash HOSTILE = Sha256.plain(Bytes.utf8("hostile"));
 
   private record Question(PublicKey key, Bytes message, Signature signature) {}
 
-  @TempDir private Path home;
   private final Map<Question, Integer> checked = new ConcurrentHashMap<>();
   private volatile CompletableFuture<Boolean> mayCheck = CompletableFuture.completedFuture(true);
-  private Life life;
   private LevelBlockStore store;
   private ChainHead head;
   private TestProbe<ChainLedger.Notification> pair;
@@ -95,7 +91,7 @@ class ChainLedgerTest {
             Pairs.pins(PAIR));
     ChainEnvironment environment = new ChainEnvironment(node, Pairs.settings(Actors.v(1)));
     ChainOrigin origin = GenesisGenerator.origin(PAIR.alpha());
-    store = LevelBlockStore.open(home.resolve("blocks"));
+    store = openBlockStore();
     store.initialize(origin);
     head = ChainHead.genesis(origin);
     mempool = life.kit.spawn(Mempool.create(environment, Duration.ofMillis(400)));
@@ -109,16 +105,10 @@ class ChainLedgerTest {
     advanced();
   }
 
-  @AfterEach
-  void end() {
-    life.close();
-    store.close();
-  }
-
   private void advanced() {
-    ChainLedger.Notification next = pair.receiveMessage(Life.PATIENCE);
+    ChainLedger.Notification next = pair.receiveMessage();
     if (next instanceof ChainLedger.ClockCompared) {
-      next = pair.receiveMessage(Life.PATIENCE);
+      next = pair.receiveMessage();
     }
     ChainLedger.Advanced advanced = (ChainLedger.Advanced) next;
     head = advanced.view().head();
@@ -131,19 +121,17 @@ class ChainLedgerTest {
 
   private List<SignedTransaction> candidates() {
     mempool.tell(new Mempool.Gather(head.nextHeight(), 1, gathered.getRef()));
-    return gathered.receiveMessage(Life.PATIENCE).candidates();
+    return gathered.receiveMessage().candidates();
   }
 
   private ChainLedger.Built build() {
     ledger.tell(new ChainLedger.Build(head.nextHeight(), 0, candidates(), agreement.getRef()));
-    return agreement.expectMessageClass(ChainLedger.Built.class, Life.PATIENCE);
+    return agreement.expectMessageClass(ChainLedger.Built.class);
   }
 
   private ChainLedger.Validated judge(Hash id, Bytes body) {
-    ledger.tell(
-        new ChainLedger.Validate(
-            new Candidate(head.nextHeight(), id, body, true), agreement.getRef()));
-    return agreement.expectMessageClass(ChainLedger.Validated.class, Life.PATIENCE);
+    ledger.tell(judging(head.nextHeight(), id, body));
+    return agreement.expectMessageClass(ChainLedger.Validated.class);
   }
 
   private ChainLedger.Decided decided(ChainLedger.Built built) {
@@ -181,27 +169,13 @@ class ChainLedgerTest {
   @Test
   void itsClockIsComparedWithTheTimesOfOtherProposersOnly() {
     long behind = Duration.ofMinutes(1).toMillis();
-    Block foreign =
-        ((BuiltBlock.Built)
-                BlockBuilder.build(
-                    head,
-                    new StoredAlphaView(GenesisGenerator.origin(PAIR.alpha()), store),
-                    Actors.v(2),
-                    System.currentTimeMillis() - behind,
-                    List.of(),
-                    TestChains.VERIFIER))
-            .block();
-    ledger.tell(
-        new ChainLedger.Decided(
-            foreign.canonical(),
-            TestChains.commit(
-                head.chain(), 1, 0, foreign.hash(), head.committee().keys().subList(0, 3))));
-    assertThat(
-            pair.expectMessageClass(ChainLedger.ClockCompared.class, Life.PATIENCE).aheadMillis())
+    Block foreign = foreignBlock(System.currentTimeMillis() - behind, List.of());
+    ledger.tell(decided(new ChainLedger.Built(1, 0, foreign.hash(), foreign.canonical())));
+    assertThat(pair.expectMessageClass(ChainLedger.ClockCompared.class).aheadMillis())
         .isBetween(behind, behind + Life.PATIENCE.toMillis());
     advanced();
     ledger.tell(decided(build()));
-    pair.expectMessageClass(ChainLedger.Advanced.class, Life.PATIENCE);
+    pair.expectMessageClass(ChainLedger.Advanced.class);
   }
 
   private Caller peer(String name) {
@@ -212,23 +186,14 @@ class ChainLedgerTest {
   @Test
   void aLargeBlockOfTransfersThatNobodyHasSeenKeepsNoOtherBlockWaiting() {
     Block large =
-        ((BuiltBlock.Built)
-                BlockBuilder.build(
-                    head,
-                    new StoredAlphaView(GenesisGenerator.origin(PAIR.alpha()), store),
-                    Actors.v(2),
-                    0,
-                    LongStream.range(0, 3 * ProposedBlock.STEP).mapToObj(this::pay).toList(),
-                    TestChains.VERIFIER))
-            .block();
+        foreignBlock(0, LongStream.range(0, 3 * ProposedBlock.STEP).mapToObj(this::pay).toList());
     mayCheck = new CompletableFuture<>();
     ledger.tell(judging(head.nextHeight(), large.hash(), large.canonical()));
     ledger.tell(new ChainLedger.Build(head.nextHeight(), 1, List.of(), agreement.getRef()));
     mayCheck.complete(true);
 
-    agreement.expectMessageClass(ChainLedger.Built.class, Life.PATIENCE);
-    ChainLedger.Validated validated =
-        agreement.expectMessageClass(ChainLedger.Validated.class, Life.PATIENCE);
+    agreement.expectMessageClass(ChainLedger.Built.class);
+    ChainLedger.Validated validated = agreement.expectMessageClass(ChainLedger.Validated.class);
     assertThat(validated.id()).isEqualTo(large.hash());
     assertThat(validated.refusal()).isEmpty();
     assertThat(checked).hasSize(3 * ProposedBlock.STEP);
@@ -239,9 +204,7 @@ class ChainLedgerTest {
     assertThat(judge(head.hash(), Bytes.utf8("no block")).refusal()).isPresent();
     ChainLedger.Built built = build();
     decide(built);
-    ledger.tell(
-        new ChainLedger.Validate(
-            new Candidate(1, built.id(), built.body(), true), agreement.getRef()));
+    ledger.tell(judging(1, built.id(), built.body()));
     assertThat(judge(built.id(), built.body()).refusal())
         .as("the old block at the next height")
         .isPresent();
@@ -277,7 +240,7 @@ class ChainLedgerTest {
       advanced();
       assertThat(head.hash()).isEqualTo(block.block().hash());
     }
-    taken.receiveSeveralMessages(2 * blocks.size(), Life.PATIENCE);
+    taken.receiveSeveralMessages(2 * blocks.size());
     pair.expectNoMessage(Life.SILENCE);
     assertThat(store.height()).isEqualTo(blocks.size());
     allAnswers()
@@ -300,12 +263,20 @@ class ChainLedgerTest {
     ledger.tell(judging(head.nextHeight(), last, Bytes.EMPTY));
     List<ChainLedger.Validated> all = new ArrayList<>();
     while (true) {
-      if (agreement.receiveMessage(Life.PATIENCE) instanceof ChainLedger.Validated validated) {
+      if (agreement.receiveMessage() instanceof ChainLedger.Validated validated) {
         if (validated.height() > store.height()) {
           return all;
         }
         all.add(validated);
       }
     }
+  }
+
+  /** Returns the next block as validator 2 would propose it. */
+  private Block foreignBlock(long timeMillis, List<SignedTransaction> transactions) {
+    StoredAlphaView view = new StoredAlphaView(GenesisGenerator.origin(PAIR.alpha()), store);
+    BuiltBlock built =
+        BlockBuilder.build(head, view, Actors.v(2), timeMillis, transactions, TestChains.VERIFIER);
+    return ((BuiltBlock.Built) built).block();
   }
 }

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
@@ -28,19 +28,15 @@ import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests an observer's chain pair on real stores. The test plays the node and the peers. */
-class ChainPairTest {
-  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
+class ChainPairTest extends ActorSystemTest {
+  private static final GenesisPair PAIR = Pairs.testnet(4);
 
-  @TempDir private Path home;
-  private Life life;
   private TestProbe<ChainPair.Notification> node;
   private TestProbe<Peers.Command> peers;
   private TestProbe<ActorRef<Submission>> governance;
@@ -76,21 +72,16 @@ class ChainPairTest {
                     Optional.empty())));
   }
 
-  @AfterEach
-  void end() {
-    life.close();
-  }
-
   @Test
   void repeatsTheStateOfAnIdleChainToGovernance() {
-    governance.receiveMessage(Life.PATIENCE);
-    node.expectMessageClass(ChainPair.Advanced.class, Life.PATIENCE);
+    governance.receiveMessage();
+    node.expectMessageClass(ChainPair.Advanced.class);
     for (int again = 0; again < 2; again++) {
       for (int look = 0; look < PairReports.REPEAT_POLLS; look++) {
         life.time.timePasses(Duration.ofSeconds(1));
-        node.expectMessageClass(ChainPair.Advanced.class, Life.PATIENCE);
+        node.expectMessageClass(ChainPair.Advanced.class);
       }
-      governance.receiveMessage(Life.PATIENCE);
+      governance.receiveMessage();
     }
   }
 
@@ -98,7 +89,7 @@ class ChainPairTest {
   void refusesTransactionsForAChainThatIsNotOpen() {
     TestProbe<CommandResult> result = life.probe();
     pair.tell(submit(ChainKind.DELTA, result));
-    assertThat(result.expectMessageClass(CommandResult.Refused.class, Life.PATIENCE).code())
+    assertThat(result.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo("not-ready");
     assertThat(look(ChainKind.DELTA)).isEmpty();
     assertThat(look(ChainKind.ALPHA)).isPresent();
@@ -120,11 +111,11 @@ class ChainPairTest {
   void submitsGovernanceTransactionsOnAlpha() {
     TestProbe<CommandResult> result = life.probe();
     governance
-        .receiveMessage(Life.PATIENCE)
+        .receiveMessage()
         .tell(new Submission(TestChains.pay(Actors.v(3), 1), Optional.of(result.getRef())));
-    CommandResult answer = result.receiveMessage(Life.PATIENCE);
+    CommandResult answer = result.receiveMessage();
     pair.tell(submit(ChainKind.ALPHA, result));
-    assertThat(result.receiveMessage(Life.PATIENCE)).isEqualTo(answer);
+    assertThat(result.receiveMessage()).isEqualTo(answer);
   }
 
   @ParameterizedTest
@@ -143,13 +134,13 @@ class ChainPairTest {
                 new ChainPair.AskView(ChainKind.ALPHA, views.getRef())));
     Collections.shuffle(commands, new Random(seed));
     commands.forEach(pair::tell);
-    results.receiveSeveralMessages(2, Life.PATIENCE);
-    views.receiveSeveralMessages(2, Life.PATIENCE);
+    results.receiveSeveralMessages(2);
+    views.receiveSeveralMessages(2);
     await().atMost(Life.PATIENCE).until(() -> look(ChainKind.DELTA).isPresent());
     assertThat(recipients()).as("alpha alone, then both").hasSize(2).isSorted();
     Set<ChainKind> opened = EnumSet.noneOf(ChainKind.class);
     while (opened.size() < 2) {
-      opened.add(node.expectMessageClass(ChainPair.Advanced.class, Life.PATIENCE).kind());
+      opened.add(node.expectMessageClass(ChainPair.Advanced.class).kind());
     }
   }
 
@@ -164,7 +155,7 @@ class ChainPairTest {
     pair.tell(new ChainPair.StartDelta());
     assertThat(look(ChainKind.ALPHA)).isPresent();
     while (announced.size() < 2) {
-      announced.add(peers.expectMessageClass(Peers.Serve.class, Life.PATIENCE).recipients().size());
+      announced.add(peers.expectMessageClass(Peers.Serve.class).recipients().size());
     }
     peers.expectNoMessage(Life.SILENCE);
     return announced;
@@ -177,6 +168,6 @@ class ChainPairTest {
   private Optional<LedgerView> look(ChainKind kind) {
     TestProbe<Optional<LedgerView>> view = life.probe();
     pair.tell(new ChainPair.AskView(kind, view.getRef()));
-    return view.receiveMessage(Life.PATIENCE);
+    return view.receiveMessage();
   }
 }

@@ -4,19 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
-import org.alphadelta.actor.peer.PeerClassification;
-import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
 import org.alphadelta.consensus.message.ConsensusMessage;
@@ -40,24 +39,17 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.Scope;
-import org.alphadelta.wire.Wanted;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the consensus actor of validator 1 of four, with a real engine, log and signing state. */
-class ConsensusTest {
+class ConsensusTest extends ActorSystemTest {
   private static final Committee FOUR = Actors.committee(4, 0);
   private static final GenesisPair PAIR = Pairs.testnet(FOUR, 1000);
 
-  @TempDir private Path home;
-  private Life life;
   private TestProbe<ChainLedger.Command> ledger;
   private TestProbe<Mempool.Command> mempool;
   private TestProbe<Consensus.Notification> pair;
@@ -72,8 +64,7 @@ class ConsensusTest {
     FileDisk disk = new FileDisk();
     HomeLayout layout = new HomeLayout(home);
     KeyPair self = Actors.pair(1);
-    FileSignState signState =
-        new FileSignState(disk, layout, PAIR.id().chain(ChainKind.ALPHA), self.publicKey());
+    FileSignState signState = Pairs.signState(home, PAIR.id().chain(ChainKind.ALPHA));
     signState.ensure();
     Engine engine =
         new Engine(
@@ -91,69 +82,66 @@ class ConsensusTest {
                 engine, new Consensus.Blocks(ledger.getRef(), mempool.getRef()), pair.getRef()));
   }
 
-  @AfterEach
-  void end() {
-    life.close();
-  }
-
   @Test
   void aForgedVoteClosesTheConnectionAndNothingElse() {
-    Member honest = new Member(2).connects();
-    Member liar = new Member(3).connects();
+    member(2).connects();
+    Caller liar = member(3).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
-    SignedVote vote = honest.vote(Optional.empty());
-    liar.says(new SignedVote(liar.vote(Optional.empty()).vote(), vote.signature()));
-    liar.isClosed();
-    assertThat(standing().heard()).contains(liar.key());
+    SignedVote vote = vote(2, Optional.empty());
+    liar.says(frame(new SignedVote(vote(3, Optional.empty()).vote(), vote.signature())));
+    liar.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(standing().heard()).contains(Actors.v(3));
     pair.expectNoMessage(Life.SILENCE);
   }
 
   @Test
   void acknowledgesEveryMessageExactlyOnce() {
-    Member member = new Member(2);
-    member.says(member.vote(Optional.empty())); // before it is connected, and before a height
+    Caller member = member(2);
+    member.says(nilVote(2)); // before it is connected, and before a height
     member.connects();
-    member.says(member.vote(Optional.empty()));
-    member.receives(new PeerMessage.Ping(7));
-    assertThat(member.handled(3)).isTrue();
+    member.says(nilVote(2));
+    member.says(new PeerMessage.Ping(7));
+    assertThat(
+            Stream.generate(member::next).filter(Peer.Handled.class::isInstance).limit(3).toList())
+        .hasSize(3);
   }
 
   @Test
   void encodesABroadcastOnlyOnce() {
-    Member one = new Member(2).connects();
-    Member other = new Member(3).connects();
+    Caller one = member(2).connects();
+    Caller other = member(3).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
-    assertThat(one.hears()).isSameAs(other.hears());
+    assertThat(one.hears(PeerMessage.class)).isSameAs(other.hears(PeerMessage.class));
   }
 
   @Test
   void aMemberThatConnectsAfterTheChainBeganIsAskedBeforeAnyTimerRunsOut() {
     consensus.tell(new Consensus.Start(1, FOUR));
-    Member late = new Member(2).connects();
-    late.receives(new PeerMessage.Ping(7));
+    Caller late = member(2).connects();
+    late.says(new PeerMessage.Ping(7));
 
-    assertThat(late.peer.receiveMessage(Life.PATIENCE)).isInstanceOf(Peer.Send.class);
+    assertThat(late.next()).isInstanceOf(Peer.Send.class);
   }
 
   @Test
   void reportsOnlyConnectedMembersAsActive() {
-    Member member = new Member(2).connects();
+    Caller member = member(2).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
-    member.says(member.vote(Optional.empty()));
-    assertThat(standing().heard()).containsExactly(member.key());
+    member.says(nilVote(2));
+    assertThat(standing().heard()).containsExactly(Actors.v(2));
     assertThat(standing().heard()).as("since the last question").isEmpty();
-    member.says(member.vote(Optional.empty()));
+    member.says(nilVote(2));
     member.hangsUp();
     assertThat(standing().heard()).isEmpty();
-    Member again = new Member(2).connects();
+    Caller again = member(2).connects();
     member.hangsUp(); // the end of the old connection comes after the new one
-    again.says(again.vote(Optional.empty()));
-    assertThat(standing().heard()).containsExactly(member.key());
+    again.says(nilVote(2));
+    assertThat(standing().heard()).containsExactly(Actors.v(2));
   }
 
   @Test
   void aLateAnswerOfTheLedgerChangesNothing() {
-    new Member(2).connects();
+    member(2).connects();
     consensus.tell(new Consensus.Start(2, FOUR));
     consensus.tell(new Consensus.Start(1, FOUR)); // repeated and late
     consensus.tell(new Consensus.Settled(1));
@@ -176,11 +164,11 @@ class ConsensusTest {
 
     consensus.tell(new Consensus.Start(1, Actors.committee(1, 0)));
     mempool
-        .expectMessageClass(Mempool.Gather.class, Life.PATIENCE)
+        .expectMessageClass(Mempool.Gather.class)
         .replyTo()
         .tell(new Mempool.Gathered(1, 0, List.of()));
     ledger
-        .expectMessageClass(ChainLedger.Build.class, Life.PATIENCE)
+        .expectMessageClass(ChainLedger.Build.class)
         .replyTo()
         .tell(new ChainLedger.Built(1, 0, block.hash(), block.canonical()));
 
@@ -193,105 +181,51 @@ class ConsensusTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void evidenceIsFoundInWhateverOrderMessagesCome(long seed) {
-    Member honest = new Member(2).connects();
-    Member twice = new Member(3).connects();
+    Caller honest = member(2).connects();
+    Caller twice = member(3).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
     Hash one = Sha256.plain(Bytes.utf8("one block"));
     List<Runnable> events = new ArrayList<>();
-    events.add(() -> twice.says(twice.vote(Optional.of(one))));
-    events.add(() -> twice.says(twice.vote(Optional.empty())));
-    events.add(() -> honest.says(honest.vote(Optional.empty())));
-    events.add(() -> honest.says(honest.vote(Optional.empty())));
+    events.add(() -> twice.says(frame(vote(3, Optional.of(one)))));
+    events.add(() -> twice.says(nilVote(3)));
+    events.add(() -> honest.says(nilVote(2)));
+    events.add(() -> honest.says(nilVote(2)));
     events.add(() -> consensus.tell(new Consensus.Start(1, FOUR)));
     events.add(honest::hangsUp);
     events.add(() -> consensus.tell(new Consensus.Settled(0)));
     Collections.shuffle(events, new Random(seed));
     events.forEach(Runnable::run);
-    Consensus.EvidenceFound found =
-        pair.expectMessageClass(Consensus.EvidenceFound.class, Life.PATIENCE);
-    assertThat(found.evidence().offender()).isEqualTo(twice.key());
+    Consensus.EvidenceFound found = pair.expectMessageClass(Consensus.EvidenceFound.class);
+    assertThat(found.evidence().offender()).isEqualTo(Actors.v(3));
     pair.expectNoMessage(Life.SILENCE);
   }
 
   private Consensus.Progress standing() {
     TestProbe<Consensus.Progress> probe = life.probe();
     consensus.tell(new Consensus.AskProgress(probe.getRef()));
-    return probe.receiveMessage(Life.PATIENCE);
+    return probe.receiveMessage();
   }
 
-  /** Another validator, controlled by the test. */
-  private final class Member {
-    private final KeyPair keys;
-    private final TestProbe<Peer.Command> peer = life.probe();
-    private final PeerConnection connection;
+  /** Returns another validator, which is not connected yet. */
+  private Caller member(int validator) {
+    return new Caller(
+        life,
+        peer -> Caller.ofMember(peer, validator, PAIR),
+        event -> consensus.tell(new Consensus.Event(event)));
+  }
 
-    Member(int index) {
-      keys = Actors.pair(index);
-      connection =
-          new PeerConnection(
-              peer.getRef(),
-              keys.publicKey(),
-              Optional.of(keys.publicKey()),
-              new Wanted.Pair(PAIR.id()),
-              Scope.FULL,
-              true,
-              "member " + index,
-              new PeerClassification(PeerClass.MEMBER, Optional.empty()));
-    }
+  private static SignedVote vote(int validator, Optional<Hash> value) {
+    Vote vote = new Vote(VoteType.PREVOTE, 1, 0, value, Actors.v(validator));
+    return new SignedVote(
+        vote, Actors.pair(validator).sign(vote.signingBytes(PAIR.id().chain(ChainKind.ALPHA))));
+  }
 
-    org.alphadelta.core.PublicKey key() {
-      return keys.publicKey();
-    }
+  private static PeerMessage nilVote(int validator) {
+    return frame(vote(validator, Optional.empty()));
+  }
 
-    Member connects() {
-      consensus.tell(new Consensus.Event(new PeerConnection.Opened(connection)));
-      return this;
-    }
-
-    void hangsUp() {
-      consensus.tell(new Consensus.Event(new PeerConnection.Closed(connection)));
-    }
-
-    SignedVote vote(Optional<Hash> value) {
-      Vote vote = new Vote(VoteType.PREVOTE, 1, 0, value, keys.publicKey());
-      return new SignedVote(vote, keys.sign(vote.signingBytes(PAIR.id().chain(ChainKind.ALPHA))));
-    }
-
-    void says(SignedVote vote) {
-      receives(
-          PeerMessage.ConsensusFrame.fitting(
-              ChainKind.ALPHA, new ConsensusMessage.VoteMessage(vote)));
-    }
-
-    void receives(PeerMessage message) {
-      consensus.tell(new Consensus.Event(new PeerConnection.Received(connection, message, 10)));
-    }
-
-    Object hears() {
-      while (true) {
-        if (peer.receiveMessage(Life.PATIENCE) instanceof Peer.Send send) {
-          return send.frame().message();
-        }
-      }
-    }
-
-    boolean handled(int messages) {
-      int handled = 0;
-      while (handled < messages) {
-        if (peer.receiveMessage(Life.PATIENCE) instanceof Peer.Handled) {
-          handled++;
-        }
-      }
-      return true;
-    }
-
-    void isClosed() {
-      while (true) {
-        if (peer.receiveMessage(Life.PATIENCE) instanceof Peer.Close close) {
-          assertThat(close.reason()).isEqualTo(GoodbyeReason.MISBEHAVED);
-          return;
-        }
-      }
-    }
+  private static PeerMessage frame(SignedVote vote) {
+    return PeerMessage.ConsensusFrame.fitting(
+        ChainKind.ALPHA, new ConsensusMessage.VoteMessage(vote));
   }
 }

@@ -1,14 +1,15 @@
 package org.alphadelta.actor.chain;
 
+import static org.alphadelta.inspect.Histories.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.Life;
+import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.Offence;
@@ -16,9 +17,7 @@ import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -26,25 +25,22 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.journal.Streams;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests which evidence is journaled, including across restarts. */
-class EvidenceKeeperTest {
+class EvidenceKeeperTest extends RestartedActorTest {
   private static final ChainId ALPHA = chain("alpha", ChainKind.ALPHA);
   private static final ChainId OTHER = chain("other", ChainKind.ALPHA);
 
-  @TempDir private Path home;
-  private Life life;
   private TestProbe<EvidenceKeeper.Notification> node;
   private ActorRef<EvidenceKeeper.Command> keeper;
 
   @BeforeEach
-  void live() {
+  @Override
+  protected void live() {
     life = new Life(home);
     node = life.probe();
     keeper =
@@ -54,17 +50,8 @@ class EvidenceKeeperTest {
             "keeper");
   }
 
-  @AfterEach
-  void end() {
-    life.close();
-  }
-
   private static ChainId chain(String genesis, ChainKind kind) {
     return new ChainId(NetworkId.TESTNET, 0, kind, hash(genesis));
-  }
-
-  private static Hash hash(String text) {
-    return Sha256.plain(Bytes.utf8(text));
   }
 
   private static SignedVote vote(int key, long height, VoteType type, String value) {
@@ -101,7 +88,7 @@ class EvidenceKeeperTest {
 
   /** Returns the evidence in the keeper's next notification. */
   private List<Evidence> kept() {
-    return node.expectMessageClass(EvidenceKeeper.Notification.class, Life.PATIENCE).evidence();
+    return node.expectMessageClass(EvidenceKeeper.Notification.class).evidence();
   }
 
   @Test
@@ -117,8 +104,7 @@ class EvidenceKeeperTest {
       assertThat(kept()).isEqualTo(all.subList(0, i + 1));
     }
     for (int i = 0; i < 2; i++) {
-      life.close();
-      live();
+      restart();
       assertThat(kept()).isEqualTo(all);
       all.forEach(this::tells);
     }
@@ -199,8 +185,7 @@ class EvidenceKeeperTest {
     assertThat(all).hasSize(Evidence.MAX_PER_OFFENDER + 1);
     assertThat(all.get(all.size() - 1).offender()).isEqualTo(Actors.v(2));
     node.expectNoMessage(Life.SILENCE);
-    life.close();
-    live();
+    restart();
     assertThat(kept()).isEqualTo(all);
   }
 
@@ -218,8 +203,7 @@ class EvidenceKeeperTest {
   /** Returns unsigned evidence against a different key for each number. */
   private static Evidence unsigned(int number) {
     Signature none = Signature.of(new byte[Signature.LENGTH]);
-    org.alphadelta.core.PublicKey key =
-        new org.alphadelta.core.PublicKey(hash("key " + number).bytes());
+    PublicKey key = new PublicKey(hash("key " + number).bytes());
     Vote nil = new Vote(VoteType.PREVOTE, 1, 0, Optional.empty(), key);
     Vote one = new Vote(VoteType.PREVOTE, 1, 0, Optional.of(hash("one")), key);
     return new Evidence.DoubleVote(new SignedVote(nil, none), new SignedVote(one, none));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -14,42 +13,36 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.SignatureChecks;
-import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.pool.TransactionPool;
-import org.alphadelta.store.chain.Retention;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests validator 1's Alpha mempool and its relay on a real chain, with a manual clock. */
-class MempoolTest {
-  private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
+class MempoolTest extends ActorSystemTest {
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
   private static final Duration INTERVAL = Duration.ofMillis(400);
   private static final int MAX = 1_000;
 
-  @TempDir private Path home;
   private final TestChains chains = Pairs.chains(SOURCE);
   private final AtomicLong nanos = new AtomicLong();
-  private Life life;
   private ChainEnvironment environment;
 
   private TestProbe<CommandResult> sender;
@@ -64,24 +57,12 @@ class MempoolTest {
     agreement = life.probe();
     NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(1)));
     ChainSettings settings =
-        new ChainSettings(
-            Timeouts.STANDARD,
-            MAX,
-            Retention.STANDARD,
-            Actors.v(1),
-            InstantSource.fixed(Instant.ofEpochMilli(1_000)),
-            nanos::get,
-            new MemberHeights(MonotonicClock.system()),
-            SharedBlocks.NONE);
+        Pairs.settings(
+            Actors.v(1), MAX, InstantSource.fixed(Instant.ofEpochMilli(1_000)), nanos::get);
     environment = new ChainEnvironment(node, settings);
     mempool = life.kit.spawn(Mempool.create(environment, INTERVAL));
     relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node.checks()));
     advance();
-  }
-
-  @AfterEach
-  void end() {
-    life.close();
   }
 
   private void advance(SignedTransaction... included) {
@@ -111,15 +92,19 @@ class MempoolTest {
 
   private String add(SignedTransaction transaction) {
     relay.tell(new TransactionRelay.Submit(transaction, sender.getRef()));
-    return switch (sender.receiveMessage(Life.PATIENCE)) {
+    return switch (sender.receiveMessage()) {
       case CommandResult.Accepted accepted -> "accepted";
       case CommandResult.Refused refused -> refused.code();
     };
   }
 
-  private List<SignedTransaction> gathered(int round) {
+  private void gather(int round) {
     mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), round, agreement.getRef()));
-    return agreement.receiveMessage(Life.PATIENCE).candidates();
+  }
+
+  private List<SignedTransaction> gathered(int round) {
+    gather(round);
+    return agreement.receiveMessage().candidates();
   }
 
   /** Waits until the relay has handled all earlier messages and gossiped the new transactions. */
@@ -166,23 +151,21 @@ class MempoolTest {
   void ownTransactionsTakeTheNextSequenceNumbers() {
     mempool.tell(new Mempool.Submit(TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef())));
     mempool.tell(new Mempool.Submit(TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef())));
-    assertThat(sender.receiveMessage(Life.PATIENCE))
-        .isEqualTo(new CommandResult.Accepted(pay(1, 0).id()));
-    assertThat(sender.receiveMessage(Life.PATIENCE))
-        .isEqualTo(new CommandResult.Accepted(pay(1, 1).id()));
+    assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 0).id()));
+    assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 1).id()));
   }
 
   @Test
   void aProposerWithNothingWaitingWaitsForTheIntervalOrTheFirstTransaction() {
     block();
-    mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
+    gather(0);
     assertThat(add(pay(2, 99))).as("the question is handled").isEqualTo("wrong-sequence");
     agreement.expectNoMessage(Life.SILENCE);
     life.time.timePasses(INTERVAL);
-    assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).isEmpty();
-    mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
+    assertThat(agreement.receiveMessage().candidates()).isEmpty();
+    gather(0);
     add(pay(2, 0));
-    assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).containsExactly(pay(2, 0));
+    assertThat(agreement.receiveMessage().candidates()).containsExactly(pay(2, 0));
   }
 
   /** After a failover the validator's proposal is already late. */
@@ -195,7 +178,7 @@ class MempoolTest {
   void restartDoesNotSkipADayLongBlockInterval() {
     mempool = life.kit.spawn(Mempool.create(environment, Duration.ofDays(1)));
     advance();
-    mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
+    gather(0);
     agreement.expectNoMessage(Life.SILENCE);
   }
 
@@ -205,7 +188,7 @@ class MempoolTest {
     nanos.set(Duration.ofSeconds(10).toNanos());
     block(pay(2, 0), pay(3, 0));
     add(pay(2, 1));
-    mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
+    gather(0);
     assertThat(add(pay(2, 99))).as("the question is handled").isEqualTo("wrong-sequence");
     agreement.expectNoMessage(Life.SILENCE);
   }
@@ -214,14 +197,14 @@ class MempoolTest {
   void aProposerLingersForAsManyTransactionsAsThereWere() {
     linger();
     add(pay(3, 1));
-    assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).hasSize(2);
+    assertThat(agreement.receiveMessage().candidates()).hasSize(2);
   }
 
   @Test
   void aProposerLingersForAMomentOnly() {
     linger();
     life.time.timePasses(Mempool.MAX_LINGER);
-    assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).hasSize(1);
+    assertThat(agreement.receiveMessage().candidates()).hasSize(1);
   }
 
   @Test
@@ -242,12 +225,12 @@ class MempoolTest {
   @Test
   void shorterIntervalReleasesAWaitingProposer() {
     block();
-    mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), 0, agreement.getRef()));
+    gather(0);
     mempool.tell(new Mempool.SetEmptyBlockInterval(INTERVAL.multipliedBy(2)));
     life.time.timePasses(INTERVAL);
     agreement.expectNoMessage(Life.SILENCE);
     mempool.tell(new Mempool.SetEmptyBlockInterval(Duration.ZERO));
-    assertThat(agreement.receiveMessage(Life.PATIENCE).candidates()).isEmpty();
+    assertThat(agreement.receiveMessage().candidates()).isEmpty();
   }
 
   /** A proposer may be waiting for the first transaction. */
@@ -306,7 +289,7 @@ class MempoolTest {
         LongStream.range(0, 60)
             .mapToObj(i -> TestChains.sign(chains.alpha.chain(), Actors.pair(2), i, large))
             .toList();
-    pool.expectMessageClass(Mempool.Listen.class, Life.PATIENCE)
+    pool.expectMessageClass(Mempool.Listen.class)
         .listener()
         .tell(new Mempool.Fresh(proposals, new TransactionPool.Source("port", false), true));
     Caller newcomer = peer("newcomer");
@@ -378,7 +361,7 @@ class MempoolTest {
   @Test
   void screensOneRequestAtATimeHoweverManyPeersSend() {
     TestProbe<Mempool.Command> busy = relayToProbe();
-    busy.expectMessageClass(Mempool.Listen.class, Life.PATIENCE);
+    busy.expectMessageClass(Mempool.Listen.class);
     int peers = Limits.MAX_GOSSIPED_TRANSACTIONS + 10;
     TransactionGossip first = gossip(pay(2, 0));
     TransactionGossip second = gossip(pay(2, 1));
@@ -387,7 +370,7 @@ class MempoolTest {
     }
     int questions = 0;
     for (int left = 2 * peers; left > 0; questions++) {
-      Mempool.Screen asked = busy.expectMessageClass(Mempool.Screen.class, Life.PATIENCE);
+      Mempool.Screen asked = busy.expectMessageClass(Mempool.Screen.class);
       busy.expectNoMessage(Life.SILENCE);
       int batches = asked.batches().size();
       assertThat(batches).isLessThanOrEqualTo(Limits.MAX_GOSSIPED_TRANSACTIONS);

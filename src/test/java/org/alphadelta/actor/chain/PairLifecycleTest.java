@@ -25,6 +25,11 @@ class PairLifecycleTest {
         Optional.of(key), Optional.of(chains.alpha), Optional.of(chains.delta), false);
   }
 
+  private PairLifecycle archived(PublicKey key) {
+    return new PairLifecycle(
+        Optional.of(key), Optional.of(chains.alpha), Optional.of(chains.delta), true);
+  }
+
   private void split() {
     chains.upgrade(
         TermsBuilder.from(chains.alpha.chain(), committee(List.of(1, 2, 3, 5), List.of(6)))
@@ -63,10 +68,7 @@ class PairLifecycleTest {
     chains.alphaTo(30);
     assertThat(of(v(1)).awaited(ChainKind.ALPHA).isEmpty()).as("a leaver").isTrue();
     assertThat(of(v(4)).awaited(ChainKind.ALPHA).size()).as("who stays").isEqualTo(1);
-    PairLifecycle closed =
-        new PairLifecycle(
-            Optional.of(v(4)), Optional.of(chains.alpha), Optional.of(chains.delta), true);
-    assertThat(closed.awaited(ChainKind.ALPHA).isEmpty()).as("an archived pair").isTrue();
+    assertThat(archived(v(4)).awaited(ChainKind.ALPHA).isEmpty()).as("an archived pair").isTrue();
   }
 
   @Test
@@ -97,10 +99,7 @@ class PairLifecycleTest {
     chains.deltaBlock();
     assertThat(of(v(1)).next(ChainKind.DELTA)).contains(new Consensus.StopAfter(2));
     assertThat(of(v(1)).over()).isTrue();
-    PairLifecycle told =
-        new PairLifecycle(
-            Optional.of(v(1)), Optional.of(chains.alpha), Optional.of(chains.delta), true);
-    assertThat(told.activity(ChainKind.DELTA)).isEqualTo(Activity.ARCHIVED);
+    assertThat(archived(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.ARCHIVED);
   }
 
   @Test

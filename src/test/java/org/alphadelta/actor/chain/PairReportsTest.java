@@ -3,11 +3,11 @@ package org.alphadelta.actor.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
@@ -15,23 +15,18 @@ import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.TestChains;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a chain pair repeats its state for receivers that missed it. */
-class PairReportsTest {
-  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
+class PairReportsTest extends ActorSystemTest {
+  private static final GenesisPair PAIR = Pairs.testnet(4);
 
-  @TempDir private Path home;
   private final TestChains chains = Pairs.chains(PAIR);
   private final List<GovernanceSnapshot> governance = new ArrayList<>();
-  private Life life;
   private TestProbe<UpgradeProtocol.Command> upgrade;
   private PairReports reports;
 
@@ -50,11 +45,6 @@ class PairReportsTest {
                 (snapshot, submissions) -> governance.add(snapshot),
                 Optional.of(upgrade.getRef())),
             life.<Submission>probe().getRef());
-  }
-
-  @AfterEach
-  void end() {
-    life.close();
   }
 
   private ChainLedger.View view(ChainKind kind) {
@@ -81,14 +71,13 @@ class PairReportsTest {
         new UpgradeProtocol.ChainAdvanced(
             PAIR.id(), ChainKind.DELTA, delta.height(), delta.headHash());
     reports.progress(ChainKind.DELTA, delta, false);
-    upgrade.expectMessage(Life.PATIENCE, advanced);
+    upgrade.expectMessage(advanced);
     for (int again = 0; again < 2; again++) {
       reports.progress(ChainKind.ALPHA, view(ChainKind.ALPHA), true);
-      upgrade.expectMessageClass(UpgradeProtocol.ChainAdvanced.class, Life.PATIENCE);
+      upgrade.expectMessageClass(UpgradeProtocol.ChainAdvanced.class);
       reports.progress(ChainKind.DELTA, delta, true);
-      upgrade.expectMessage(Life.PATIENCE, advanced);
+      upgrade.expectMessage(advanced);
       upgrade.expectMessage(
-          Life.PATIENCE,
           new UpgradeProtocol.DeltaClosed(PAIR.id(), delta.height(), delta.headHash()));
     }
   }

@@ -6,13 +6,12 @@ import static org.awaitility.Awaitility.await;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.Records;
+import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Life;
-import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.chain.ChainKind;
@@ -26,39 +25,35 @@ import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.chain.SnapshotFiles;
-import org.junit.jupiter.api.AfterEach;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A snapshot is due every ten heights, and twenty blocks are kept. */
-class SnapshotWriterTest {
-  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1_000);
+class SnapshotWriterTest extends ActorSystemTest {
+  private static final GenesisPair PAIR = Pairs.testnet(4);
 
-  @TempDir private Path home;
   private final TestChains chains = Pairs.chains(PAIR);
   private final SimStore alpha = new SimStore();
   private final SimStore delta = new SimStore();
-  private Life life;
   private SnapshotFiles files;
   private ActorRef<SnapshotWriter.Command> writer;
 
   @BeforeEach
   void open() {
     life = new Life(home);
-    NodeEnvironment machine = Pairs.machine(home, Pairs.pins(PAIR), Optional.empty());
-    ChainSettings settings =
-        Records.with(Pairs.settings(Actors.v(1)), "retention", new Retention(1_000, 20, 10));
-    files = new SnapshotFiles(machine.disk(), machine.home());
-    writer =
-        life.kit.spawn(SnapshotWriter.create(PAIR.id(), new ChainEnvironment(machine, settings)));
+    files = new SnapshotFiles(new FileDisk(), new HomeLayout(home));
+    startWriter(10);
     chains.storeAlpha(alpha);
     delta.initialize(chains.delta.origin());
   }
 
-  @AfterEach
-  void end() {
-    life.close();
+  private void startWriter(int interval) {
+    Retention retention = new Retention(1_000, 20, interval);
+    ChainSettings settings = Records.with(Pairs.settings(Actors.v(1)), "retention", retention);
+    ChainEnvironment environment = new ChainEnvironment(Pairs.observer(home, PAIR), settings);
+    writer = life.kit.spawn(SnapshotWriter.create(PAIR.id(), environment));
   }
 
   private void alphaAdvanced() {
@@ -85,8 +80,7 @@ class SnapshotWriterTest {
   }
 
   private void pay() {
-    chains.alphaBlock(
-        TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
+    Pairs.include(chains, 1, TestChains.pay(Actors.v(2), 1));
   }
 
   /** Otherwise the Delta blocks after the newest snapshot could be pruned everywhere. */
@@ -99,10 +93,7 @@ class SnapshotWriterTest {
 
   @Test
   void aSnapshotAtEveryHeightIsWrittenThoughDeltaIsAlwaysBehind() {
-    ChainSettings often =
-        Records.with(Pairs.settings(Actors.v(1)), "retention", new Retention(1_000, 20, 1));
-    NodeEnvironment machine = Pairs.machine(home, Pairs.pins(PAIR), Optional.empty());
-    writer = life.kit.spawn(SnapshotWriter.create(PAIR.id(), new ChainEnvironment(machine, often)));
+    startWriter(1);
     for (int i = 0; i < 3; i++) {
       CertifiedBlock behind = chains.deltaBlock();
       pay();

@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
-import org.alphadelta.actor.peer.PeerClassification;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.actor.peer.Recipient;
@@ -37,13 +38,8 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
-import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.Scope;
-import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class ValidatorPairTest {
-  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(1, 0), 1000);
+  private static final GenesisPair PAIR = Pairs.testnet(1);
   private static final Hash NOTHING = Sha256.plain(Bytes.EMPTY);
 
   @TempDir private Path home;
@@ -76,9 +72,7 @@ class ValidatorPairTest {
     KeyPair self = Actors.pair(1);
     NodeEnvironment environment = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(self));
     for (ChainKind kind : ChainKind.values()) {
-      new FileSignState(
-              environment.disk(), environment.home(), PAIR.id().chain(kind), self.publicKey())
-          .ensure();
+      Pairs.signState(home, PAIR.id().chain(kind)).ensure();
     }
     pair =
         kit.spawn(
@@ -103,7 +97,7 @@ class ValidatorPairTest {
   private List<ChainPair.Notification> until(ChainKind kind, long height) {
     List<ChainPair.Notification> all = new ArrayList<>();
     while (heights.getOrDefault(kind, 0L) < height) {
-      ChainPair.Notification next = node.receiveMessage(Life.PATIENCE);
+      ChainPair.Notification next = node.receiveMessage();
       assertThat(next).isNotInstanceOf(ChainPair.Unsafe.class);
       all.add(next);
       if (next instanceof ChainPair.Advanced advanced) {
@@ -137,16 +131,11 @@ class ValidatorPairTest {
   @Test
   void terminalMarkIsDurableWhenAnnounced() throws Exception {
     pair.tell(new ChainPair.LeaveAlpha(1_000));
-    ChainPair.Notification next = node.receiveMessage(Life.PATIENCE);
+    ChainPair.Notification next = node.receiveMessage();
     while (!(next instanceof ChainPair.AlphaMarked)) {
-      next = node.receiveMessage(Life.PATIENCE);
+      next = node.receiveMessage();
     }
-    FileSignState onDisk =
-        new FileSignState(
-            new FileDisk(),
-            new HomeLayout(home),
-            PAIR.id().chain(ChainKind.ALPHA),
-            Actors.pair(1).publicKey());
+    FileSignState onDisk = Pairs.signState(home, PAIR.id().chain(ChainKind.ALPHA));
     assertThat(onDisk.load().flatMap(SignRecord::lastHeight)).contains(1_000L);
   }
 
@@ -159,19 +148,11 @@ class ValidatorPairTest {
     pair.tell(new ChainPair.StartDelta());
     List<Recipient<?>> recipients = List.of();
     while (recipients.size() < 8) {
-      recipients = peers.expectMessageClass(Peers.Serve.class, Life.PATIENCE).recipients();
+      recipients = peers.expectMessageClass(Peers.Serve.class).recipients();
     }
     TestProbe<Peer.Command> answers = kit.createTestProbe();
     PeerConnection hostile =
-        new PeerConnection(
-            answers.getRef(),
-            Actors.v(2),
-            Optional.of(Actors.v(1)),
-            new Wanted.Pair(PAIR.id()),
-            Scope.FULL,
-            true,
-            "hostile",
-            new PeerClassification(PeerClass.MEMBER, Optional.empty()));
+        Records.with(Caller.ofMember(answers.getRef(), 1, PAIR), "nodeKey", Actors.v(2));
     List<PeerConnection.Event> events = new ArrayList<>();
     events.add(new PeerConnection.Opened(hostile));
     events.add(new PeerConnection.Opened(hostile));
@@ -227,6 +208,6 @@ class ValidatorPairTest {
   void answersAViewRequestThatArrivesWhileTheChainOpens() {
     TestProbe<Optional<LedgerView>> requester = kit.createTestProbe();
     pair.tell(new ChainPair.AskView(ChainKind.ALPHA, requester.getRef()));
-    assertThat(requester.receiveMessage(Life.PATIENCE)).isPresent();
+    assertThat(requester.receiveMessage()).isPresent();
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.genesis;
 
+import static org.alphadelta.actor.Pairs.attestation;
+import static org.alphadelta.actor.Pairs.attestations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,7 +15,6 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.HomeLayout;
@@ -35,104 +36,94 @@ class AttestationPoolTest {
   }
 
   private AttestationPool pool() {
-    NodeEnvironment environment = Pairs.machine(home, Pairs.pins(PAIR), Optional.empty());
+    NodeEnvironment environment = Pairs.observer(home, PAIR);
     new ChainDirectory(environment.disk(), environment.home(), PAIR.id()).ensure(PAIR);
     return new AttestationPool(environment);
   }
 
   @Test
   void storesAGovernorsAttestationOnce() {
-    assertThat(pool.keep(Pairs.attestation(PAIR, 1))).isFalse();
+    assertThat(pool.keep(attestation(PAIR, 1))).isFalse();
     pool.hold(PAIR, List.of());
-    assertThat(pool.keep(Pairs.attestation(PAIR, 1))).isTrue();
-    assertThat(pool.keep(Pairs.attestation(PAIR, 1))).isFalse();
-    assertThat(pool.keep(Pairs.attestation(PAIR, 6))).isFalse();
-    SignedAttestation forged =
-        new SignedAttestation(
-            Pairs.attestation(PAIR, 2).attestation(), Pairs.attestation(PAIR, 1).signature());
-    assertThat(pool.keep(forged)).isFalse();
-    assertThat(pool.attestations()).containsExactly(Pairs.attestation(PAIR, 1));
+    assertThat(pool.keep(attestation(PAIR, 1))).isTrue();
+    assertThat(pool.keep(attestation(PAIR, 1))).isFalse();
+    assertThat(pool.keep(attestation(PAIR, 6))).isFalse();
+    assertThat(pool.keep(Pairs.forged(PAIR, 2))).isFalse();
+    assertThat(pool.attestations()).containsExactly(attestation(PAIR, 1));
   }
 
   @Test
   void restartDoesNotRewriteTheFile() throws IOException {
-    pool.hold(PAIR, Pairs.attestations(PAIR, 1, 3));
+    pool.hold(PAIR, attestations(PAIR, 1, 3));
     Path file = new HomeLayout(home).attestations(PAIR.id());
     Files.setLastModifiedTime(file, FileTime.fromMillis(0));
 
-    assertThat(pool().hold(PAIR, Pairs.attestations(PAIR, 1, 2))).hasSize(3);
+    assertThat(pool().hold(PAIR, attestations(PAIR, 1, 2))).hasSize(3);
 
     assertThat(Files.getLastModifiedTime(file).toMillis()).isZero();
   }
 
   @Test
   void verifiesOnlyRelevantAttestations() {
-    assertThat(pool.isNew(Pairs.attestation(PAIR, 1))).isFalse();
-    pool.hold(PAIR, Pairs.attestations(PAIR, 1, 2));
-    assertThat(pool.isNew(Pairs.attestation(PAIR, 1))).isFalse();
-    assertThat(pool.isNew(Pairs.attestation(PAIR, 3))).isTrue();
-    assertThat(pool.isNew(Pairs.attestation(PAIR, 6))).as("no governor").isFalse();
-    assertThat(pool.isNew(Pairs.attestation(OTHER, 1))).isTrue();
+    assertThat(pool.isNew(attestation(PAIR, 1))).isFalse();
+    pool.hold(PAIR, attestations(PAIR, 1, 2));
+    assertThat(pool.isNew(attestation(PAIR, 1))).isFalse();
+    assertThat(pool.isNew(attestation(PAIR, 3))).isTrue();
+    assertThat(pool.isNew(attestation(PAIR, 6))).as("no governor").isFalse();
+    assertThat(pool.isNew(attestation(OTHER, 1))).isTrue();
     pool.contradicted(
         new DoubleAttestations(
-            List.of(
-                new DoubleAttestation(Pairs.attestation(OTHER, 1), Pairs.attestation(PAIR, 1)))));
-    assertThat(pool.isNew(Pairs.attestation(OTHER, 1))).isFalse();
+            List.of(new DoubleAttestation(attestation(OTHER, 1), attestation(PAIR, 1)))));
+    assertThat(pool.isNew(attestation(OTHER, 1))).isFalse();
   }
 
   @Test
   void detectsADoubleAttestationInEitherOrder() {
-    pool.hold(PAIR, Pairs.attestations(PAIR, 1, 1));
-    DoubleAttestation first =
-        new DoubleAttestation(Pairs.attestation(PAIR, 1), Pairs.attestation(OTHER, 1));
-    assertThat(pool.contradiction(Pairs.attestation(PAIR, 1))).isEmpty();
-    assertThat(pool.contradiction(Pairs.attestation(OTHER, 1))).contains(first);
-    assertThat(pool.contradiction(Pairs.attestation(OTHER, 2))).isEmpty();
-    assertThat(pool.keep(Pairs.attestation(PAIR, 2))).isTrue();
-    assertThat(pool.contradiction(Pairs.attestation(PAIR, 2)))
-        .contains(new DoubleAttestation(Pairs.attestation(OTHER, 2), Pairs.attestation(PAIR, 2)));
+    pool.hold(PAIR, attestations(PAIR, 1, 1));
+    DoubleAttestation first = new DoubleAttestation(attestation(PAIR, 1), attestation(OTHER, 1));
+    assertThat(pool.contradiction(attestation(PAIR, 1))).isEmpty();
+    assertThat(pool.contradiction(attestation(OTHER, 1))).contains(first);
+    assertThat(pool.contradiction(attestation(OTHER, 2))).isEmpty();
+    assertThat(pool.keep(attestation(PAIR, 2))).isTrue();
+    assertThat(pool.contradiction(attestation(PAIR, 2)))
+        .contains(new DoubleAttestation(attestation(OTHER, 2), attestation(PAIR, 2)));
   }
 
   @Test
   void forgedForeignAndOtherGenerationAttestationsAreNoEvidence() {
-    pool.hold(PAIR, Pairs.attestations(PAIR, 1, 5));
-    SignedAttestation forged =
-        new SignedAttestation(
-            Pairs.attestation(OTHER, 1).attestation(), Pairs.attestation(PAIR, 1).signature());
+    pool.hold(PAIR, attestations(PAIR, 1, 5));
+
     GenesisPair next =
         Pairs.pair(1, Actors.committee(5, 1), 1000, Optional.of(PAIR.alpha().hash()));
-    assertThat(pool.contradiction(forged)).isEmpty();
-    assertThat(pool.contradiction(Pairs.attestation(OTHER, 6))).isEmpty();
-    assertThat(pool.contradiction(Pairs.attestation(next, 1))).isEmpty();
+    assertThat(pool.contradiction(Pairs.forged(OTHER, 1))).isEmpty();
+    assertThat(pool.contradiction(attestation(OTHER, 6))).isEmpty();
+    assertThat(pool.contradiction(attestation(next, 1))).isEmpty();
   }
 
   @Test
   void servesBothHalvesOfAKnownDoubleAttestationAndReportsItOnce() {
-    pool.hold(PAIR, Pairs.attestations(PAIR, 1, 2));
-    DoubleAttestation known =
-        new DoubleAttestation(Pairs.attestation(OTHER, 1), Pairs.attestation(PAIR, 1));
+    pool.hold(PAIR, attestations(PAIR, 1, 2));
+    DoubleAttestation known = new DoubleAttestation(attestation(OTHER, 1), attestation(PAIR, 1));
     assertThat(pool.contradicted(new DoubleAttestations(List.of(known)))).containsExactly(known);
     assertThat(pool.contradicted(new DoubleAttestations(List.of(known)))).isEmpty();
-    assertThat(pool.contradiction(Pairs.attestation(OTHER, 1))).isEmpty();
+    assertThat(pool.contradiction(attestation(OTHER, 1))).isEmpty();
     assertThat(pool.attestations())
         .containsExactlyInAnyOrder(
-            Pairs.attestation(PAIR, 1), Pairs.attestation(PAIR, 2), Pairs.attestation(OTHER, 1));
+            attestation(PAIR, 1), attestation(PAIR, 2), attestation(OTHER, 1));
     assertThat(pool.served(PAIR.id(), List.of()).orElseThrow().attestations())
-        .containsExactly(Pairs.attestation(PAIR, 2));
+        .containsExactly(attestation(PAIR, 2));
   }
 
   @Test
   void aHeldPairTakesMoreAttestationsAndEachIsNewOnce() {
-    assertThat(pool.hold(PAIR, Pairs.attestations(PAIR, 1, 1)))
-        .containsExactly(Pairs.attestation(PAIR, 1));
-    assertThat(pool.hold(PAIR, Pairs.attestations(PAIR, 1, 2)))
-        .containsExactly(Pairs.attestation(PAIR, 2));
-    assertThat(pool.hold(PAIR, Pairs.attestations(PAIR, 1, 2))).isEmpty();
+    assertThat(pool.hold(PAIR, attestations(PAIR, 1, 1))).containsExactly(attestation(PAIR, 1));
+    assertThat(pool.hold(PAIR, attestations(PAIR, 1, 2))).containsExactly(attestation(PAIR, 2));
+    assertThat(pool.hold(PAIR, attestations(PAIR, 1, 2))).isEmpty();
   }
 
   @Test
   void attestationsSurviveARestart() {
-    pool.hold(PAIR, Pairs.attestations(PAIR, 1, 3));
-    assertThat(pool().hold(PAIR, List.of())).hasSize(3).containsAll(Pairs.attestations(PAIR, 1, 3));
+    pool.hold(PAIR, attestations(PAIR, 1, 3));
+    assertThat(pool().hold(PAIR, List.of())).hasSize(3).containsAll(attestations(PAIR, 1, 3));
   }
 }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.TestFiles;
 import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
@@ -95,7 +96,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   /** Returns the next notification of this type, skipping only progress notifications. */
   private <T extends GenesisFetcher.Notification> T news(Class<T> type) {
     while (true) {
-      GenesisFetcher.Notification notification = node.receiveMessage(Life.PATIENCE);
+      GenesisFetcher.Notification notification = node.receiveMessage();
       if (type.isInstance(notification)) {
         return type.cast(notification);
       }
@@ -138,23 +139,34 @@ class GenesisFetcherTest extends RestartedActorTest {
     }
   }
 
+  /** Serves all chunks of the right pair and asserts that the node accepts it. */
+  private void verifiesFrom(Caller peer) {
+    serve(peer, RIGHT);
+    assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
+  }
+
   private void timePasses(int ticks) {
     for (int i = 0; i < ticks; i++) {
       life.time.timePasses(TICK);
     }
   }
 
+  /** Connects a peer that sends the attestations of these governors and then the pair. */
+  private void offers(GenesisPair pair, int first, int last) {
+    Caller peer = peer("serving");
+    says(peer, Pairs.attestations(pair, first, last));
+    serve(peer, pair);
+  }
+
   private void join() {
     needsPeers();
-    Caller peer = peer("honest");
-    says(peer, Pairs.attestations(RIGHT, 1, 5));
-    serve(peer, RIGHT);
+    offers(RIGHT, 1, 5);
     assertThat(news(GenesisFetcher.Verified.class).source()).isEqualTo(GenesisSource.PEERS);
   }
 
   private boolean searching() {
     return dialer
-        .expectMessageClass(Peers.Bootstrap.class, Life.PATIENCE)
+        .expectMessageClass(Peers.Bootstrap.class)
         .to()
         .filter(to -> to.destination() == Destination.GENESIS_SEARCH)
         .isPresent();
@@ -202,12 +214,11 @@ class GenesisFetcherTest extends RestartedActorTest {
   void exchangesDoubleAttestationsWithTheStore() {
     live();
     ActorRef<GenesisStore.ContradictionFound> found =
-        store.expectMessageClass(GenesisStore.FollowContradictions.class, Life.PATIENCE).replyTo();
-    store.expectMessageClass(GenesisStore.FollowCertificates.class, Life.PATIENCE);
-    store.expectMessage(Life.PATIENCE, new GenesisStore.Contradicted(DoubleAttestations.NONE));
+        store.expectMessageClass(GenesisStore.FollowContradictions.class).replyTo();
+    store.expectMessageClass(GenesisStore.FollowCertificates.class);
+    store.expectMessage(new GenesisStore.Contradicted(DoubleAttestations.NONE));
     found.tell(new GenesisStore.ContradictionFound(twice(2)));
-    store.expectMessage(
-        Life.PATIENCE, new GenesisStore.Contradicted(new DoubleAttestations(List.of(twice(2)))));
+    store.expectMessage(new GenesisStore.Contradicted(new DoubleAttestations(List.of(twice(2)))));
   }
 
   @Test
@@ -219,13 +230,12 @@ class GenesisFetcherTest extends RestartedActorTest {
     assertThat(says(peer, Pairs.attestations(RIGHT, 1, 5)).agreed()).isTrue();
     timePasses(1);
     peer.hearsNothing();
-    store.expectMessageClass(GenesisStore.FollowContradictions.class, Life.PATIENCE);
+    store.expectMessageClass(GenesisStore.FollowContradictions.class);
     store
-        .expectMessageClass(GenesisStore.FollowCertificates.class, Life.PATIENCE)
+        .expectMessageClass(GenesisStore.FollowCertificates.class)
         .replyTo()
         .tell(new GenesisStore.CertificatesHeld(List.of()));
-    serve(peer, RIGHT);
-    assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
+    verifiesFrom(peer);
   }
 
   @Test
@@ -245,8 +255,7 @@ class GenesisFetcherTest extends RestartedActorTest {
     }
     Caller honest = peer("honest");
     says(honest, Pairs.attestations(RIGHT, 3, 7));
-    serve(honest, RIGHT);
-    assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
+    verifiesFrom(honest);
   }
 
   @Test
@@ -271,16 +280,13 @@ class GenesisFetcherTest extends RestartedActorTest {
   void oneFlippedBitInTheCacheMovesItToQuarantineAndTheGenesisIsFetchedAgain() throws IOException {
     join();
     life.close();
-    byte[] cache = Files.readAllBytes(environment.home().genesisCache());
-    cache[cache.length / 2] ^= 0x10;
-    Files.write(environment.home().genesisCache(), cache);
+    TestFiles.flipBit(
+        environment.home().genesisCache(), Files.size(environment.home().genesisCache()) / 2);
     live();
     news(GenesisFetcher.NeedsPeers.class);
     assertThat(environment.disk().list(environment.home().quarantine())).hasSize(1);
     assertThat(environment.home().genesisCache()).doesNotExist();
-    Caller peer = peer("honest");
-    says(peer, Pairs.attestations(RIGHT, 2, 6));
-    serve(peer, RIGHT);
+    offers(RIGHT, 2, 6);
     assertThat(news(GenesisFetcher.Verified.class).source()).isEqualTo(GenesisSource.PEERS);
     assertThat(journal()).hasSize(2).last().isInstanceOf(GenesisEvent.CacheQuarantined.class);
     restart();
@@ -289,11 +295,7 @@ class GenesisFetcherTest extends RestartedActorTest {
 
   @Test
   void rejectsACacheWithTooFewAttestations() {
-    new GenesisCache(
-            Pairs.machine(home, Pairs.pins(RIGHT), validator).disk(),
-            Pairs.machine(home, Pairs.pins(RIGHT), validator).home(),
-            any -> Optional.empty())
-        .write(new CachedGenesis(RIGHT, Pairs.attestations(RIGHT, 1, 4)));
+    cache(new HomeLayout(home)).write(new CachedGenesis(RIGHT, Pairs.attestations(RIGHT, 1, 4)));
     live();
     assertThat(news(GenesisFetcher.NeedsPeers.class).why()).contains("damaged");
     assertThat(journal()).isEmpty();
@@ -302,14 +304,10 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void aMachineThatFollowsLeavesItsValidatorTheFirstGenesis() {
     HomeLayout layout = new HomeLayout(home);
-    GenesisCache validators = new GenesisCache(new FileDisk(), layout, any -> Optional.empty());
-    GenesisCache followers =
-        new GenesisCache(new FileDisk(), layout.follower(), any -> Optional.empty());
+    GenesisCache validators = cache(layout);
+    GenesisCache followers = cache(layout.follower());
     CachedGenesis first = new CachedGenesis(RIGHT, List.of());
-    CachedGenesis later =
-        new CachedGenesis(
-            Pairs.pair(1, Actors.committee(7, 0), 1000, Optional.of(RIGHT.alpha().hash())),
-            List.of());
+    CachedGenesis later = new CachedGenesis(Pairs.successor(RIGHT, 7, 1000), List.of());
     followers.write(first);
     followers.write(later);
     assertThat(validators.read()).isEqualTo(new GenesisCache.Valid(first));
@@ -320,21 +318,17 @@ class GenesisFetcherTest extends RestartedActorTest {
 
   @Test
   void rejectsACacheOlderThanThePinnedGeneration() {
-    pinned = Pairs.pair(1, Actors.committee(7, 0), 1000, Optional.of(RIGHT.alpha().hash()));
-    NodeEnvironment machine = Pairs.machine(home, Pairs.pins(pinned), validator);
-    new GenesisCache(machine.disk(), machine.home(), any -> Optional.empty())
-        .write(new CachedGenesis(RIGHT, Pairs.attestations(RIGHT, 1, 7)));
+    pinned = Pairs.successor(RIGHT, 7, 1000);
+    cache(new HomeLayout(home)).write(new CachedGenesis(RIGHT, Pairs.attestations(RIGHT, 1, 7)));
     live();
     news(GenesisFetcher.NeedsPeers.class);
-    assertThat(machine.disk().list(machine.home().quarantine())).hasSize(1);
+    assertThat(environment.disk().list(environment.home().quarantine())).hasSize(1);
   }
 
   @Test
   void acceptsAnImportedGenesisAndAttestsItOnce() {
     validator = Optional.of(Actors.pair(3));
-    NodeEnvironment environment = Pairs.machine(home, Pairs.pins(RIGHT), validator);
-    new GenesisCache(environment.disk(), environment.home(), any -> Optional.empty())
-        .write(new CachedGenesis(RIGHT, List.of()));
+    cache(new HomeLayout(home)).write(new CachedGenesis(RIGHT, List.of()));
     live();
     GenesisFetcher.Verified verified = news(GenesisFetcher.Verified.class);
     assertThat(verified.source()).isEqualTo(GenesisSource.IMPORT);
@@ -350,9 +344,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void anImportOfOtherGovernorsThanThePinnedOnesIsRefused() {
     GenesisPair foreign = Pairs.ofChunks(Actors.committee(6, 1), 1000);
-    NodeEnvironment environment = Pairs.machine(home, Pairs.pins(RIGHT), validator);
-    new GenesisCache(environment.disk(), environment.home(), any -> Optional.empty())
-        .write(new CachedGenesis(foreign, List.of()));
+    cache(new HomeLayout(home)).write(new CachedGenesis(foreign, List.of()));
     live();
     news(GenesisFetcher.NeedsPeers.class);
     assertThat(environment.disk().list(environment.home().quarantine())).hasSize(1);
@@ -433,11 +425,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   void journalsReportedDoubleAttestationsOnlyIfValid() {
     join();
     DoubleAttestation forged =
-        new DoubleAttestation(
-            Pairs.attestation(RIGHT, 3),
-            new SignedAttestation(
-                Pairs.attestation(WRONG, 3).attestation(),
-                Pairs.attestation(RIGHT, 3).signature()));
+        new DoubleAttestation(Pairs.attestation(RIGHT, 3), Pairs.forged(WRONG, 3));
     fetcher.tell(new GenesisFetcher.Accuse(forged));
     fetcher.tell(new GenesisFetcher.Accuse(twice(2)));
     assertThat(accused().evidence().all()).containsExactly(twice(2));
@@ -459,8 +447,7 @@ class GenesisFetcherTest extends RestartedActorTest {
     liar.isClosed(GoodbyeReason.MISBEHAVED);
     peer("liar").isClosed(GoodbyeReason.MISBEHAVED);
     Caller honest = peer("honest");
-    serve(honest, RIGHT);
-    assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
+    verifiesFrom(honest);
   }
 
   @Test
@@ -469,8 +456,7 @@ class GenesisFetcherTest extends RestartedActorTest {
     Caller silent = peer("silent");
     says(silent, Pairs.attestations(RIGHT, 1, 5));
     silent.hears(GenesisChunkRequest.class);
-    serve(peer("other"), RIGHT);
-    assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
+    verifiesFrom(peer("other"));
     silent.hearsNothing();
   }
 
@@ -512,9 +498,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   void rejectsADeltaThatNamesAnotherAlphaEvenIfAllGovernorsAttestIt() {
     GenesisPair rogue = new GenesisPair(RIGHT.alpha(), WRONG.delta());
     needsPeers();
-    Caller peer = peer("rogue");
-    says(peer, Pairs.attestations(rogue, 1, 7));
-    serve(peer, rogue);
+    offers(rogue, 1, 7);
     assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("delta");
     assertThat(environment.home().genesisCache()).doesNotExist();
     assertThat(journal()).isEmpty();
@@ -527,9 +511,7 @@ class GenesisFetcherTest extends RestartedActorTest {
     Files.delete(environment.home().genesisCache());
     live();
     news(GenesisFetcher.NeedsPeers.class);
-    Caller peer = peer("other");
-    says(peer, Pairs.attestations(WRONG, 1, 7));
-    serve(peer, WRONG);
+    offers(WRONG, 1, 7);
     assertThat(news(GenesisFetcher.Contradicted.class).reason())
         .contains(RIGHT.id().alpha().brief());
     assertThat(journal()).hasSize(1);
@@ -543,9 +525,7 @@ class GenesisFetcherTest extends RestartedActorTest {
             environment.disk(), environment.home(), RIGHT.id().network(), 0, Actors.v(1))
         .attest(WRONG, Actors.pair(1));
     needsPeers();
-    Caller peer = peer("honest");
-    says(peer, Pairs.attestations(RIGHT, 2, 6));
-    serve(peer, RIGHT);
+    offers(RIGHT, 2, 6);
     assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("already attested");
     assertThat(journal()).isEmpty();
     assertThat(environment.home().genesisCache()).doesNotExist();
@@ -570,7 +550,10 @@ class GenesisFetcherTest extends RestartedActorTest {
     peer.says(unasked);
     says(peer, Pairs.attestations(RIGHT, 1, 5));
     peer.says(unasked);
-    serve(peer, RIGHT);
-    assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
+    verifiesFrom(peer);
+  }
+
+  private static GenesisCache cache(HomeLayout layout) {
+    return new GenesisCache(new FileDisk(), layout, any -> Optional.empty());
   }
 }

@@ -6,13 +6,11 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
-import org.alphadelta.actor.peer.PeerClassification;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.GenesisPair;
@@ -25,14 +23,12 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.ChunkFiles;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerClass;
-import org.alphadelta.wire.Scope;
-import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses seven pinned governors, five of whom must agree. */
 class GenesisSearchTest {
-  private static final GenesisPair RIGHT = Pairs.testnet(Actors.committee(7, 0), 1000);
+  private static final GenesisPair RIGHT = Pairs.testnet(7);
   private static final GenesisPair WRONG = Pairs.testnet(Actors.committee(7, 0), 999);
 
   private static GenesisFetcher.Progress after(
@@ -54,7 +50,7 @@ class GenesisSearchTest {
 
   private static long requestedChunks(Path home, long heapBytes) {
     TestInbox<Peer.Command> heard = TestInbox.create();
-    PeerConnection peer = peer(heard);
+    PeerConnection peer = Caller.connection(heard.getRef(), "peer", PeerClass.STRANGER);
     GenesisSearch search = search(home, heapBytes);
     search.opened(peer);
     search.count(peer, Pairs.attestations(RIGHT, 1, 5), TestChains.VERIFIER);
@@ -66,7 +62,7 @@ class GenesisSearchTest {
   void backsOffFromAPeerWithoutAttestationsButKeepsAsking(@TempDir Path home) {
     TestInbox<Peer.Command> heard = TestInbox.create();
     GenesisSearch search = search(home, Long.MAX_VALUE);
-    search.opened(peer(heard));
+    search.opened(Caller.connection(heard.getRef(), "peer", PeerClass.STRANGER));
     for (long passed = 0; passed < 60_000; passed += ChunkRequests.TICK_MILLIS) {
       search.tick();
     }
@@ -76,18 +72,6 @@ class GenesisSearchTest {
   private static GenesisSearch search(Path home, long heapBytes) {
     ChunkFiles chunks = new ChunkFiles(new FileDisk(), new HomeLayout(home));
     return new GenesisSearch(Pairs.pins(RIGHT), chunks, heapBytes);
-  }
-
-  private static PeerConnection peer(TestInbox<Peer.Command> heard) {
-    return new PeerConnection(
-        heard.getRef(),
-        Actors.v(9),
-        Optional.empty(),
-        new Wanted.Unknown(NetworkId.TESTNET, 0),
-        Scope.BOOTSTRAP,
-        false,
-        "peer:1",
-        new PeerClassification(PeerClass.STRANGER, Optional.empty()));
   }
 
   private static long sent(TestInbox<Peer.Command> heard, Class<? extends GenesisMessage> kind) {

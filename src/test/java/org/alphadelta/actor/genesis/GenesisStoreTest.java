@@ -13,11 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.TestFiles;
 import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -52,27 +54,23 @@ import org.alphadelta.wire.GenesisMessage.ParametersResponse;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.StateMessage;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A genesis store that holds one pair of five governors and one public validator, among peers that
  * lie.
  */
 @Tag("slow")
-class GenesisStoreTest {
+class GenesisStoreTest extends RestartedActorTest {
   private static final GenesisPair HELD = Pairs.ofChunks(Actors.committee(5, 1), 1000);
   private static final GenesisPair OTHER = Pairs.ofChunks(Actors.committee(5, 1), 999);
   private static final Bytes FILE = HELD.alpha().parameters().canonical();
   private static final Cid CID = Cid.ofContent(FILE);
   private static final Duration TICK = Duration.ofMillis(500);
 
-  @TempDir private Path home;
   private NodeEnvironment environment;
-  private Life life;
   private TestProbe<GenesisStore.Notification> node;
   private TestProbe<Peers.Command> peers;
   private TestProbe<GenesisStore.Stored> stored;
@@ -80,8 +78,9 @@ class GenesisStoreTest {
   private ActorRef<GenesisStore.Command> genesisStore;
 
   @BeforeEach
-  void live() {
-    environment = Pairs.machine(home, Pairs.pins(HELD), Optional.empty());
+  @Override
+  protected void live() {
+    environment = Pairs.observer(home, HELD);
     new ChainDirectory(environment.disk(), environment.home(), HELD.id()).ensure(HELD);
     life = new Life(home);
     node = life.probe();
@@ -91,14 +90,9 @@ class GenesisStoreTest {
     genesisStore =
         life.kit.spawn(
             GenesisStore.create(environment, peers.getRef(), node.getRef()), "genesis-store");
-    peers.expectMessageClass(Peers.ServeGenesis.class, Life.PATIENCE);
-    peers.expectMessage(Life.PATIENCE, new Peers.Explain(List.of()));
+    peers.expectMessageClass(Peers.ServeGenesis.class);
+    peers.expectMessage(new Peers.Explain(List.of()));
     genesisStore.tell(new GenesisStore.FollowContradictions(contradictions.getRef()));
-  }
-
-  @AfterEach
-  void end() {
-    life.close();
   }
 
   private Caller peer(String name) {
@@ -109,15 +103,16 @@ class GenesisStoreTest {
   private List<SignedAttestation> served(GenesisPair pair) {
     TestProbe<Optional<ServedGenesis>> requester = life.probe();
     genesisStore.tell(new GenesisStore.Served(pair.id(), requester.getRef()));
-    return requester
-        .receiveMessage(Life.PATIENCE)
-        .map(ServedGenesis::attestations)
-        .orElse(List.of());
+    return requester.receiveMessage().map(ServedGenesis::attestations).orElse(List.of());
   }
 
   /** Waits until the attestations are served, which happens after their signatures are verified. */
   private void awaitServed(List<SignedAttestation> expected) {
     await().atMost(Life.PATIENCE).until(() -> served(HELD), expected::equals);
+  }
+
+  private void fetch(Cid cid) {
+    genesisStore.tell(new GenesisStore.Fetch(cid, stored.getRef()));
   }
 
   private void hold(List<SignedAttestation> attestations) {
@@ -128,7 +123,7 @@ class GenesisStoreTest {
   void aLyingPeersParametersAreNotStoredAndAnHonestPeersAre() {
     Caller liar = peer("liar");
     Caller honest = peer("honest");
-    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
+    fetch(CID);
     assertThat(liar.hears(ParametersRequest.class).cid()).isEqualTo(CID);
     assertThat(honest.hears(ParametersRequest.class).cid()).isEqualTo(CID);
     honest.says(new ParametersResponse(CID, Bytes.EMPTY));
@@ -137,7 +132,7 @@ class GenesisStoreTest {
     assertThat(served(HELD)).isEmpty();
     assertThat(new ParameterStore(environment.disk(), environment.home()).list()).isEmpty();
     honest.says(new ParametersResponse(CID, FILE));
-    stored.expectMessage(Life.PATIENCE, new GenesisStore.Stored(CID, FILE.length()));
+    stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
     honest.says(new ParametersResponse(CID, FILE));
     stored.expectNoMessage(Life.SILENCE);
   }
@@ -146,7 +141,7 @@ class GenesisStoreTest {
   void aFileThatItsFolderRefusesIsFetchedAgain() throws IOException {
     Path folder = Files.createFile(environment.home().parameters());
     Caller peer = peer("having");
-    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
+    fetch(CID);
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, FILE)).isHandled(1);
 
@@ -155,7 +150,7 @@ class GenesisStoreTest {
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, FILE));
 
-    stored.expectMessage(Life.PATIENCE, new GenesisStore.Stored(CID, FILE.length()));
+    stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
   }
 
   @Test
@@ -174,7 +169,7 @@ class GenesisStoreTest {
   void aFileThatWasStoredIsFetchedAgainThoughNobodyNeedsIt() throws IOException {
     TestProbe<CommandResult> operator = life.probe();
     genesisStore.tell(new GenesisStore.Pin(FILE, operator.getRef()));
-    operator.receiveMessage(Life.PATIENCE);
+    operator.receiveMessage();
     Files.delete(environment.home().parameters(CID));
     givesItBack(peer("having"), environment.home().parameters(CID));
   }
@@ -205,14 +200,14 @@ class GenesisStoreTest {
   @Test
   void repeatsParameterRequestsUntilTheFileArrives() {
     Caller peer = peer("late");
-    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
+    fetch(CID);
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, Bytes.EMPTY));
     assertThat(served(HELD)).isEmpty();
     life.time.timePasses(TICK);
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, FILE));
-    stored.expectMessage(Life.PATIENCE, new GenesisStore.Stored(CID, FILE.length()));
+    stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
     life.time.timePasses(TICK);
     peer.hearsNothing();
   }
@@ -230,7 +225,7 @@ class GenesisStoreTest {
     StateOutline outline = StatePartitioner.divide(List.of(account).iterator(), chunks::put);
     Hash tree = outline.root();
     Bytes file = HELD.alpha().parameters().with(new AccountsRoot(tree, named)).canonical();
-    genesisStore.tell(new GenesisStore.Fetch(Cid.ofContent(file), stored.getRef()));
+    fetch(Cid.ofContent(file));
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(Cid.ofContent(file), file));
     assertThat(peer.hears(StateMessage.OutlineRequest.class).tree()).isEqualTo(tree);
@@ -245,8 +240,7 @@ class GenesisStoreTest {
   @Test
   void reportsAParameterFileOnlyOnceItsAccountsAreStored() {
     Bytes file = sendsAnAccount(peer("having"), 1);
-    stored.expectMessage(
-        Life.PATIENCE, new GenesisStore.Stored(Cid.ofContent(file), file.length()));
+    stored.expectMessage(new GenesisStore.Stored(Cid.ofContent(file), file.length()));
   }
 
   /** A second verification would request the deleted chunk. */
@@ -260,7 +254,7 @@ class GenesisStoreTest {
         new GenesisStore.FetchState(
             new StateFetcher.Fetch(
                 named.network(), named.stored().orElseThrow(), checked.getRef())));
-    assertThat(checked.receiveMessage(Life.PATIENCE).unusable()).isPresent();
+    assertThat(checked.receiveMessage().unusable()).isPresent();
     stored.expectNoMessage(Life.SILENCE);
     StateFiles state = new StateFiles(environment.disk(), environment.home().state());
     environment.disk().list(state.directory()).stream()
@@ -273,15 +267,15 @@ class GenesisStoreTest {
   @Test
   void servesAFileThatTheOperatorPinned() {
     TestProbe<CommandResult> operator = life.probe();
-    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
+    fetch(CID);
     genesisStore.tell(new GenesisStore.Pin(FILE, operator.getRef()));
-    operator.expectMessage(Life.PATIENCE, new CommandResult.Accepted(CID.digest()));
-    stored.expectMessage(Life.PATIENCE, new GenesisStore.Stored(CID, FILE.length()));
+    operator.expectMessage(new CommandResult.Accepted(CID.digest()));
+    stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
     Caller peer = peer("asking");
     peer.says(new ParametersRequest(CID));
     assertThat(peer.hears(ParametersResponse.class).content()).isEqualTo(FILE);
-    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
-    stored.expectMessage(Life.PATIENCE, new GenesisStore.Stored(CID, FILE.length()));
+    fetch(CID);
+    stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
     peer.hearsNothing();
   }
 
@@ -289,15 +283,14 @@ class GenesisStoreTest {
   void requestsAboveTheLimitMustBeRepeated() {
     Caller peer = peer("asked");
     for (int i = 0; i < ParameterFetches.MAX_WANTED; i++) {
-      genesisStore.tell(
-          new GenesisStore.Fetch(Cid.ofContent(Bytes.utf8("other " + i)), stored.getRef()));
+      fetch(Cid.ofContent(Bytes.utf8("other " + i)));
       peer.hears(ParametersRequest.class);
     }
-    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
+    fetch(CID);
     peer.hearsNothing();
     peer.says(new ParametersResponse(Cid.ofContent(Bytes.utf8("other 0")), Bytes.utf8("other 0")));
-    stored.receiveMessage(Life.PATIENCE);
-    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
+    stored.receiveMessage();
+    fetch(CID);
     assertThat(peer.hears(ParametersRequest.class).cid()).isEqualTo(CID);
   }
 
@@ -313,24 +306,23 @@ class GenesisStoreTest {
   @Test
   void evictsRequestsThatAreNotRepeated() {
     for (int i = 0; i < ParameterFetches.MAX_WANTED; i++) {
-      genesisStore.tell(
-          new GenesisStore.Fetch(Cid.ofContent(Bytes.utf8("other " + i)), stored.getRef()));
+      fetch(Cid.ofContent(Bytes.utf8("other " + i)));
     }
     assertThat(served(HELD)).isEmpty();
     life.time.timePasses(TICK.multipliedBy(ParameterFetches.FORGOTTEN_TICKS));
-    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
+    fetch(CID);
     assertThat(peer("asked").hears(ParametersRequest.class).cid()).isEqualTo(CID);
   }
 
   @Test
   void answersEachRequesterOnce() {
     TestProbe<GenesisStore.Stored> second = life.probe();
-    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
-    genesisStore.tell(new GenesisStore.Fetch(CID, stored.getRef()));
+    fetch(CID);
+    fetch(CID);
     genesisStore.tell(new GenesisStore.Fetch(CID, second.getRef()));
     peer("answering").says(new ParametersResponse(CID, FILE));
-    stored.expectMessage(Life.PATIENCE, new GenesisStore.Stored(CID, FILE.length()));
-    second.expectMessage(Life.PATIENCE, new GenesisStore.Stored(CID, FILE.length()));
+    stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
+    second.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
     stored.expectNoMessage(Life.SILENCE);
   }
 
@@ -339,7 +331,7 @@ class GenesisStoreTest {
     TestProbe<CommandResult> operator = life.probe();
     genesisStore.tell(
         new GenesisStore.Pin(Bytes.of(new byte[Limits.PARAMETERS_BYTES + 1]), operator.getRef()));
-    assertThat(operator.receiveMessage(Life.PATIENCE).toString()).contains("parameters-too-large");
+    assertThat(operator.receiveMessage().toString()).contains("parameters-too-large");
   }
 
   @Test
@@ -347,17 +339,13 @@ class GenesisStoreTest {
     hold(List.of());
     Caller peer = peer("mixed");
     SignedAttestation good = Pairs.attestation(HELD, 2);
-    SignedAttestation forged =
-        new SignedAttestation(
-            Pairs.attestation(HELD, 3).attestation(), Pairs.attestation(HELD, 2).signature());
     peer.says(
-        new Attestations(
-            List.of(
-                Pairs.attestation(HELD, 6),
-                Pairs.attestation(HELD, 9),
-                Pairs.attestation(OTHER, 1),
-                good,
-                forged)));
+        attestations(
+            Pairs.attestation(HELD, 6),
+            Pairs.attestation(HELD, 9),
+            Pairs.attestation(OTHER, 1),
+            good,
+            Pairs.forged(HELD, 3)));
     awaitServed(List.of(good));
     assertThat(served(OTHER)).isEmpty();
   }
@@ -369,16 +357,16 @@ class GenesisStoreTest {
     Caller other = peer("other");
     from.hears(AttestationsRequest.class);
     other.hears(AttestationsRequest.class);
-    from.says(new Attestations(List.of(Pairs.attestation(OTHER, 1))));
+    from.says(attestations(Pairs.attestation(OTHER, 1)));
     DoubleAttestation found =
         new DoubleAttestation(Pairs.attestation(HELD, 1), Pairs.attestation(OTHER, 1));
-    contradictions.expectMessage(Life.PATIENCE, new GenesisStore.ContradictionFound(found));
+    contradictions.expectMessage(new GenesisStore.ContradictionFound(found));
     other.hearsNothing();
     genesisStore.tell(new GenesisStore.Contradicted(new DoubleAttestations(List.of(found))));
     assertThat(other.hears(Attestations.class).attestations()).containsExactly(found.first());
     assertThat(other.hears(Attestations.class).attestations()).containsExactly(found.second());
     genesisStore.tell(new GenesisStore.Contradicted(new DoubleAttestations(List.of(found))));
-    from.says(new Attestations(List.of(Pairs.attestation(OTHER, 1))));
+    from.says(attestations(Pairs.attestation(OTHER, 1)));
     assertThat(served(HELD)).containsExactly(Pairs.attestation(HELD, 2));
     contradictions.expectNoMessage(Life.SILENCE);
     other.hearsNothing();
@@ -425,8 +413,7 @@ class GenesisStoreTest {
   void attestationsSurviveARestart() {
     hold(Pairs.attestations(HELD, 1, 3));
     assertThat(served(HELD)).hasSize(3);
-    life.close();
-    live();
+    restart();
     hold(List.of());
     assertThat(served(HELD)).hasSize(3);
   }
@@ -474,9 +461,7 @@ class GenesisStoreTest {
     hold(List.of());
     assertThat(served(HELD)).isEmpty();
     Path file = environment.home().genesis(HELD.id());
-    byte[] content = Files.readAllBytes(file);
-    content[content.length - 1] ^= 1;
-    Files.write(file, content);
+    TestFiles.flipBit(file, Files.size(file) - 1);
     Caller peer = peer("joiner");
     assertThat(chunk(peer, HELD, 0).isEmpty()).isFalse();
     assertThat(chunk(peer, HELD, 1)).isEqualTo(Bytes.EMPTY);
@@ -486,12 +471,7 @@ class GenesisStoreTest {
   void aForgedAttestationEndsTheConnection() {
     hold(List.of());
     Caller forger = peer("forger");
-    forger.says(
-        new Attestations(
-            List.of(
-                new SignedAttestation(
-                    Pairs.attestation(HELD, 3).attestation(),
-                    Pairs.attestation(HELD, 2).signature()))));
+    forger.says(attestations(Pairs.forged(HELD, 3)));
     forger.isClosed(GoodbyeReason.MISBEHAVED);
     assertThat(served(HELD)).isEmpty();
   }
@@ -505,5 +485,9 @@ class GenesisStoreTest {
     Caller peer = peer("peer").says(new GenesisChunkRequest(HELD.id(), ChainKind.ALPHA, 0));
 
     assertThat(peer.hears(GenesisChunk.class).content()).isEqualTo(Bytes.EMPTY);
+  }
+
+  private static Attestations attestations(SignedAttestation... signed) {
+    return new Attestations(List.of(signed));
   }
 }

@@ -2,8 +2,8 @@ package org.alphadelta.actor.genesis;
 
 import static org.alphadelta.actor.genesis.Generations.FIRST;
 import static org.alphadelta.actor.genesis.Generations.ONE;
+import static org.alphadelta.actor.genesis.Generations.RIVAL;
 import static org.alphadelta.actor.genesis.Generations.TWO;
-import static org.alphadelta.actor.genesis.Generations.after;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -28,6 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates that peers send to a node that pins the first of three generations. */
 class HeldCertificatesTest {
+
+  private static final GenesisPair OTHER = Pairs.testnet(Actors.committee(4, 0), 999);
+  private static final UpgradeCertificate FOREIGN =
+      Pairs.certificate(OTHER, Pairs.successor(OTHER, 3, 1000), 40, List.of(1, 2, 3));
 
   @TempDir private Path home;
   private final AtomicInteger checks = new AtomicInteger();
@@ -73,36 +77,29 @@ class HeldCertificatesTest {
 
   @Test
   void oneOfAnotherSourceChainIsNotKeptWhereTheRightOneIsHeld() {
-    GenesisPair other = Pairs.testnet(Actors.committee(4, 0), 999);
-    UpgradeCertificate foreign =
-        Pairs.certificate(other, after(other, 1, 1000), 40, List.of(1, 2, 3));
     HeldCertificates held = new HeldCertificates(environment());
-    assertThat(held.keep(foreign, pool(FIRST))).isFalse();
+    assertThat(held.keep(FOREIGN, pool(FIRST))).isFalse();
     assertThat(held.proven()).isEmpty();
   }
 
   @Test
   void twoSourcesThatTheSameGovernorsAttestedAreAContradiction() {
-    GenesisPair other = Pairs.testnet(Actors.committee(4, 0), 999);
-    UpgradeCertificate rival =
-        Pairs.certificate(other, after(other, 1, 1000), 40, List.of(1, 2, 3));
     HeldCertificates held = new HeldCertificates(environment());
     held.keep(ONE, pool());
     held.write();
     assertThat(held.contradiction()).isEmpty();
-    assertThat(held.keep(rival, pool())).isTrue();
+    assertThat(held.keep(FOREIGN, pool())).isTrue();
     held.write();
     assertThat(held.contradiction()).isPresent();
   }
 
   @Test
   void bothOfTwoThatContradictEachOtherAreKeptAndTheirFilesNamed() {
-    UpgradeCertificate rival = Pairs.certificate(FIRST, after(FIRST, 1, 999), 40, List.of(1, 2, 3));
-    UpgradeCertificate forged = Records.with(rival, "sequence", rival.sequence() + 1);
+    UpgradeCertificate forged = Records.with(RIVAL, "sequence", RIVAL.sequence() + 1);
     HeldCertificates held = new HeldCertificates(environment());
     held.keep(ONE, pool());
     assertThat(held.keep(forged, pool())).isFalse();
-    assertThat(held.keep(rival, pool())).isTrue();
+    assertThat(held.keep(RIVAL, pool())).isTrue();
     held.write();
     String sentence = held.contradiction().orElseThrow();
     List<Path> named =

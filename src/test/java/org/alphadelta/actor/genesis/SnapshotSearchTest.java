@@ -25,7 +25,7 @@ class SnapshotSearchTest {
 
   private GenesisFetcher.Joiner joiner(GenesisPair pair, boolean dials) {
     return new GenesisFetcher.Joiner(
-        Pairs.machine(home, Pairs.pins(pair), Optional.empty()),
+        Pairs.observer(home, pair),
         new FollowRule(true, Optional.of(Actors.v(1)), network -> true),
         true,
         dials);
@@ -41,7 +41,7 @@ class SnapshotSearchTest {
   void waitsForConfiguredPeersUnlessItIsTheWholeCommittee() {
     assertThat(endsWithoutPeers(FIRST, true)).isFalse();
     assertThat(endsWithoutPeers(FIRST, false)).isTrue();
-    assertThat(endsWithoutPeers(Pairs.testnet(Actors.committee(1, 0), 1_000), true)).isTrue();
+    assertThat(endsWithoutPeers(Pairs.testnet(1), true)).isTrue();
   }
 
   @Test

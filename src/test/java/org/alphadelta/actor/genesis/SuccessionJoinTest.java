@@ -2,10 +2,10 @@ package org.alphadelta.actor.genesis;
 
 import static org.alphadelta.actor.genesis.Generations.FIRST;
 import static org.alphadelta.actor.genesis.Generations.ONE;
+import static org.alphadelta.actor.genesis.Generations.RIVAL;
 import static org.alphadelta.actor.genesis.Generations.SECOND;
 import static org.alphadelta.actor.genesis.Generations.THIRD;
 import static org.alphadelta.actor.genesis.Generations.TWO;
-import static org.alphadelta.actor.genesis.Generations.after;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -45,9 +45,6 @@ import org.junit.jupiter.api.Test;
  */
 class SuccessionJoinTest extends RestartedActorTest {
 
-  private static final UpgradeCertificate RIVAL =
-      Pairs.certificate(FIRST, after(FIRST, 1, 999), 40, List.of(1, 2, 3));
-
   private boolean follows = true;
   private NodeEnvironment environment;
   private TestProbe<GenesisFetcher.Notification> node;
@@ -57,7 +54,7 @@ class SuccessionJoinTest extends RestartedActorTest {
 
   @Override
   protected void live() {
-    environment = Pairs.machine(home, Pairs.pins(FIRST), Optional.empty());
+    environment = Pairs.observer(home, FIRST);
     life = new Life(home);
     node = life.probe();
     alarms = life.probe();
@@ -108,7 +105,7 @@ class SuccessionJoinTest extends RestartedActorTest {
 
   private <T extends GenesisFetcher.Notification> T next(Class<T> type) {
     while (true) {
-      GenesisFetcher.Notification notification = node.receiveMessage(Life.PATIENCE);
+      GenesisFetcher.Notification notification = node.receiveMessage();
       if (type.isInstance(notification)) {
         return type.cast(notification);
       }
@@ -186,7 +183,7 @@ class SuccessionJoinTest extends RestartedActorTest {
 
     store.tell(new GenesisStore.Certified(List.of(ONE)));
     store.tell(new GenesisStore.FollowCertificates(follower.getRef()));
-    assertThat(follower.receiveMessage(Life.PATIENCE).certificates()).isEmpty();
+    assertThat(follower.receiveMessage().certificates()).isEmpty();
     Files.delete(folder);
     life.time.timePasses(Duration.ofSeconds(1));
 
@@ -210,7 +207,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     searches();
     Caller twofold = peer("twofold");
     tells(twofold, FIRST, ONE, RIVAL);
-    assertThat(alarms.receiveMessage(Life.PATIENCE))
+    assertThat(alarms.receiveMessage())
         .isInstanceOfSatisfying(
             GenesisStore.CertificatesContradict.class,
             stop ->
@@ -224,8 +221,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     new CertificateStore(new FileDisk(), new HomeLayout(home)).keep(RIVAL);
     searches();
     tells(peer("honest"), FIRST, ONE);
-    assertThat(alarms.receiveMessage(Life.PATIENCE))
-        .isInstanceOf(GenesisStore.CertificatesContradict.class);
+    assertThat(alarms.receiveMessage()).isInstanceOf(GenesisStore.CertificatesContradict.class);
   }
 
   @Test
@@ -233,7 +229,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     searches();
     Caller peer = peer("turned");
     tells(peer, FIRST, ONE);
-    tells(peer, after(FIRST, 1, 999));
+    tells(peer, Pairs.successor(FIRST, 3, 999));
     assertThat(next(GenesisFetcher.Contradicted.class).reason())
         .contains("certificates lead to " + SECOND.id());
   }

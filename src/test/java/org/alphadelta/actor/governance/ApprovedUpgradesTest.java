@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.genesis.Generations;
 import org.alphadelta.core.Hash;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -14,15 +15,9 @@ import org.junit.jupiter.api.Test;
 
 /** A proposal that validators 1 to 3 of four voted YES on, and its certificate. */
 class ApprovedUpgradesTest {
-  private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
-  private static final UpgradeCertificate CERTIFICATE = certificate();
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final UpgradeCertificate CERTIFICATE = Generations.ONE;
   private static final Hash PROPOSAL = CERTIFICATE.proposal();
-
-  static UpgradeCertificate certificate() {
-    GenesisPair target =
-        Pairs.pair(1, Actors.committee(3, 0), 1000, Optional.of(SOURCE.alpha().hash()));
-    return Pairs.certificate(SOURCE, target, 40, List.of(1, 2, 3));
-  }
 
   private static List<UpgradeCertificate> due(ApprovedUpgrades approvals, int validator) {
     return approvals.due(Optional.of(v(validator)));

@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
+import org.alphadelta.actor.genesis.Generations;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.genesis.GenesisPair;
@@ -21,24 +22,20 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.BallotCount;
 import org.alphadelta.governance.RatifierEvent;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Validator 1 of four has voted Yes on an upgrade that its chain approved. */
-class CertificateAssemblerTest {
-  private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
+class CertificateAssemblerTest extends ActorSystemTest {
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
   private static final List<SignedAttestation> ATTESTATIONS = Pairs.attestations(SOURCE, 1, 4);
   private static final Duration AGAIN = Duration.ofMillis(500);
 
-  private static final UpgradeCertificate CERTIFICATE = ApprovedUpgradesTest.certificate();
+  private static final UpgradeCertificate CERTIFICATE = Generations.ONE;
 
-  @TempDir private Path home;
-  private Life life;
   private TestProbe<GenesisStore.Command> store;
   private TestProbe<ChainPair.Command> chains;
   private TestProbe<UpgradeProtocol.Command> upgrade;
@@ -55,12 +52,7 @@ class CertificateAssemblerTest {
         life.kit.spawn(
             CertificateAssembler.create(
                 store.getRef(), Optional.of(upgrade.getRef()), Optional.of(Actors.v(1))));
-    held = store.expectMessageClass(GenesisStore.FollowCertificates.class, Life.PATIENCE).replyTo();
-  }
-
-  @AfterEach
-  void end() {
-    life.close();
+    held = store.expectMessageClass(GenesisStore.FollowCertificates.class).replyTo();
   }
 
   private static Ratifier.Approved approval() {
@@ -83,10 +75,10 @@ class CertificateAssemblerTest {
   /** Answers one request for attestations and one request for the certificate. */
   private void assembles(Optional<UpgradeCertificate> certificate) {
     store
-        .expectMessageClass(GenesisStore.Served.class, Life.PATIENCE)
+        .expectMessageClass(GenesisStore.Served.class)
         .replyTo()
         .tell(Optional.of(new ServedGenesis(SOURCE, ATTESTATIONS, List.of())));
-    ChainPair.Certify ask = chains.expectMessageClass(ChainPair.Certify.class, Life.PATIENCE);
+    ChainPair.Certify ask = chains.expectMessageClass(ChainPair.Certify.class);
     assertThat(ask.attestations()).isEqualTo(ATTESTATIONS);
     assertThat(ask.proposal()).isEqualTo(CERTIFICATE.proposal());
     ask.replyTo().tell(certificate);
@@ -99,12 +91,12 @@ class CertificateAssemblerTest {
     assembles(Optional.empty());
     life.time.timePasses(AGAIN);
     assembles(Optional.of(CERTIFICATE));
-    store.expectMessage(Life.PATIENCE, new GenesisStore.Certified(List.of(CERTIFICATE)));
+    store.expectMessage(new GenesisStore.Certified(List.of(CERTIFICATE)));
     life.time.timePasses(AGAIN);
     assembles(Optional.of(CERTIFICATE));
-    store.expectMessage(Life.PATIENCE, new GenesisStore.Certified(List.of(CERTIFICATE)));
+    store.expectMessage(new GenesisStore.Certified(List.of(CERTIFICATE)));
     held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
-    upgrade.expectMessage(Life.PATIENCE, new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
+    upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
     life.time.timePasses(AGAIN);
     store.expectNoMessage(Life.SILENCE);
   }
@@ -115,10 +107,10 @@ class CertificateAssemblerTest {
     opened();
     assembler.tell(approval());
     for (int i = 0; i < CertificateAssembler.ATTEMPTS; i++) {
-      store.expectMessageClass(GenesisStore.Served.class, Life.PATIENCE);
+      store.expectMessageClass(GenesisStore.Served.class);
       life.time.timePasses(AGAIN);
     }
-    store.expectMessage(Life.PATIENCE, new GenesisStore.FindSuccessor(SOURCE.id()));
+    store.expectMessage(new GenesisStore.FindSuccessor(SOURCE.id()));
   }
 
   @Test
@@ -127,9 +119,9 @@ class CertificateAssemblerTest {
     held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
     upgrade.expectNoMessage(Life.SILENCE);
     assembler.tell(approval());
-    upgrade.expectMessage(Life.PATIENCE, new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
+    upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
     assembler.tell(approval());
-    upgrade.expectMessage(Life.PATIENCE, new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
+    upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
     assembler.tell(new CertificateAssembler.Left(SOURCE.id()));
     assembler.tell(approval());
     held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
@@ -162,11 +154,11 @@ class CertificateAssemblerTest {
       // That notification is not repeated, so the assembler must ask.
       approved.run();
       store
-          .expectMessageClass(GenesisStore.Served.class, Life.PATIENCE)
+          .expectMessageClass(GenesisStore.Served.class)
           .replyTo()
           .tell(Optional.of(new ServedGenesis(SOURCE, ATTESTATIONS, List.of(CERTIFICATE))));
     }
 
-    upgrade.expectMessage(Life.PATIENCE, new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
+    upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
   }
 }

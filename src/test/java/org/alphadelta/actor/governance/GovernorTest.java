@@ -32,7 +32,6 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernorEvent;
-import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
@@ -45,9 +44,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests validator 2's governor with a real chain, journal and parameter store. */
 class GovernorTest extends RestartedActorTest {
-  private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
-  private static final GenesisPair TARGET =
-      Pairs.pair(1, Actors.committee(3, 0), 1000, Optional.of(SOURCE.alpha().hash()));
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final GenesisPair TARGET = Pairs.successor(SOURCE, 3, 1000);
   private static final int SELF = 2;
 
   private final TestChains chains = Pairs.chains(SOURCE);
@@ -62,14 +60,8 @@ class GovernorTest extends RestartedActorTest {
   @BeforeEach
   void begin() {
     environment = Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(SELF)));
-    propose(1, Pairs.terms(SOURCE, TARGET, 40));
+    proposal = Pairs.propose(chains, 1, Pairs.terms(SOURCE, TARGET, 40));
     live();
-  }
-
-  private void propose(int proposer, ProposalTerms terms) {
-    chains.alphaBlock(
-        TestChains.sign(chains.alpha, Actors.pair(proposer), new Payload.SubmitProposal(terms)));
-    proposal = chains.alpha.state().governance().openOf(Actors.v(proposer)).orElseThrow().id();
   }
 
   @Override
@@ -105,11 +97,15 @@ class GovernorTest extends RestartedActorTest {
   /** Returns the next message, skipping the routine reports to the upgrade actor. */
   private Object next() {
     while (true) {
-      Object message = told.receiveMessage(Life.PATIENCE);
+      Object message = told.receiveMessage();
       if (!(message instanceof UpgradeProtocol.Supported)) {
         return message;
       }
     }
+  }
+
+  private void cast(Hash of, Ballot ballot) {
+    governor.tell(new Governor.Cast(of, ballot, operator()));
   }
 
   private ActorRef<CommandResult> operator() {
@@ -118,7 +114,7 @@ class GovernorTest extends RestartedActorTest {
 
   /** Casts a vote and returns its refusal, skipping earlier messages. */
   private CommandResult.Refused refusal(Hash of, Ballot ballot) {
-    governor.tell(new Governor.Cast(of, ballot, operator()));
+    cast(of, ballot);
     while (true) {
       if (next() instanceof CommandResult.Refused refused) {
         return refused;
@@ -150,7 +146,7 @@ class GovernorTest extends RestartedActorTest {
 
   /** Returns all messages so far, using a refused vote as a barrier. */
   private List<Object> orders() {
-    governor.tell(new Governor.Cast(SOURCE.alpha().hash(), Ballot.NO, operator()));
+    cast(SOURCE.alpha().hash(), Ballot.NO);
     List<Object> orders = new ArrayList<>();
     while (true) {
       Object message = next();
@@ -172,14 +168,12 @@ class GovernorTest extends RestartedActorTest {
 
   private void decideYes() {
     prepare();
-    governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
+    cast(proposal, Ballot.YES);
     assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
   }
 
   private void includeOwnYes() {
-    chains.alphaBlock(
-        TestChains.sign(
-            chains.alpha, Actors.pair(SELF), new Payload.CastVote(proposal, Ballot.YES)));
+    Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.YES));
   }
 
   @Test
@@ -188,13 +182,13 @@ class GovernorTest extends RestartedActorTest {
     assertThat(List.of(fetched(), fetched()))
         .containsExactlyInAnyOrder(
             TARGET.alpha().parameters().cid(), TARGET.delta().parameters().cid());
-    governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
+    cast(proposal, Ballot.YES);
     observe();
     fetched(); // so the Yes has been received and is waiting
     life.time.timePasses(Governor.YES_TIMEOUT);
     assertThat(((CommandResult.Refused) order()).code()).isEqualTo("parameters-not-pinned");
     store(TARGET);
-    governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
+    cast(proposal, Ballot.YES);
     assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
     assertThat(life.journal(Streams.GOVERNOR))
         .hasAtLeastOneElementOfType(GovernorEvent.ProposalRecorded.class)
@@ -211,7 +205,7 @@ class GovernorTest extends RestartedActorTest {
   @Test
   void aYesThatComesJustBeforeItsParameterFilesIsCast() {
     observe();
-    governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
+    cast(proposal, Ballot.YES);
     store(TARGET);
     assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
   }
@@ -219,13 +213,12 @@ class GovernorTest extends RestartedActorTest {
   @Test
   void aYesThatWaitsIsNeverCastAfterALaterNo() {
     observe();
-    governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
-    governor.tell(new Governor.Cast(proposal, Ballot.NO, operator()));
+    cast(proposal, Ballot.YES);
+    cast(proposal, Ballot.NO);
     store(TARGET);
     assertThat(order()).isInstanceOf(CommandResult.Refused.class);
-    assertThat(order())
-        .isEqualTo(
-            new Submission(new Payload.CastVote(proposal, Ballot.NO), Optional.of(operator())));
+    Payload no = new Payload.CastVote(proposal, Ballot.NO);
+    assertThat(order()).isEqualTo(new Submission(no, Optional.of(operator())));
     assertThat(orders()).noneMatch(Submission.class::isInstance);
   }
 
@@ -238,11 +231,11 @@ class GovernorTest extends RestartedActorTest {
     assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo("genesis-not-rebuilt");
     store(TARGET);
     Files.writeString(lost, "damaged");
-    governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
+    cast(proposal, Ballot.YES);
     assertThat(List.of(fetched(), fetched())).contains(TARGET.delta().parameters().cid());
     assertThat(next()).isInstanceOf(CommandResult.Refused.class);
     store(TARGET);
-    governor.tell(new Governor.Cast(proposal, Ballot.YES, operator()));
+    cast(proposal, Ballot.YES);
     assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
   }
 
@@ -276,14 +269,8 @@ class GovernorTest extends RestartedActorTest {
     orders();
     chains.alphaTo(chains.alpha.height() + 10); // voting has ended, and nobody else voted Yes
     observe();
-    assertThat(
-            told.fishForMessage(
-                Life.PATIENCE,
-                message ->
-                    message instanceof UpgradeProtocol.Supported
-                        ? FishingOutcomes.complete()
-                        : FishingOutcomes.continueAndIgnore()))
-        .containsExactly(new UpgradeProtocol.Supported(SOURCE.id(), List.of(), List.of()));
+    assertThat(Life.awaitMessage(told, UpgradeProtocol.Supported.class::isInstance))
+        .isEqualTo(new UpgradeProtocol.Supported(SOURCE.id(), List.of(), List.of()));
   }
 
   @Test
@@ -311,7 +298,7 @@ class GovernorTest extends RestartedActorTest {
     GenesisHeader alpha = withOtherState(TARGET.alpha().header(), Optional.empty());
     GenesisHeader delta =
         withOtherState(TARGET.delta().header(), Optional.of(new Anchor(0, alpha.hash())));
-    propose(3, Pairs.terms(SOURCE, TARGET, 40, alpha, delta));
+    proposal = Pairs.propose(chains, 3, Pairs.terms(SOURCE, TARGET, 40, alpha, delta));
     observe();
     store(TARGET);
     assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo("genesis-differs");
@@ -340,21 +327,17 @@ class GovernorTest extends RestartedActorTest {
 
   @Test
   void attestsReadinessOnceItsYesIsOnTheChainAndAsksToPrepare() {
+    Payload readiness =
+        new Payload.AttestReadiness(proposal, TARGET.alpha().hash(), TARGET.delta().hash());
     decideYes();
     includeOwnYes();
     observe();
     assertThat(List.of(order(), order()))
         .containsExactlyInAnyOrder(
-            new Submission(
-                new Payload.AttestReadiness(proposal, TARGET.alpha().hash(), TARGET.delta().hash()),
-                Optional.empty()),
+            new Submission(readiness, Optional.empty()),
             new UpgradeProtocol.Prepare(
                 SOURCE.id(), chains.alpha.state().governance().proposal(proposal).orElseThrow()));
-    chains.alphaBlock(
-        TestChains.sign(
-            chains.alpha,
-            Actors.pair(SELF),
-            new Payload.AttestReadiness(proposal, TARGET.alpha().hash(), TARGET.delta().hash())));
+    Pairs.include(chains, SELF, readiness);
     restart();
     observe();
     assertThat(order()).isInstanceOf(UpgradeProtocol.Prepare.class);
@@ -391,7 +374,7 @@ class GovernorTest extends RestartedActorTest {
   @Test
   void aNodeWithoutAValidatorKeyRefusesToVoteAndSaysSo() {
     life.close();
-    environment = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty());
+    environment = Pairs.observer(home, SOURCE);
     live();
     prepare();
     assertThat(refusal(proposal, Ballot.YES).found()).contains("no validator key");
@@ -403,9 +386,7 @@ class GovernorTest extends RestartedActorTest {
   void tallyNeverFallsInAnyOrderOfChainStates(List<Integer> script) {
     List<Governor.Observe> states = new ArrayList<>();
     for (int voter : List.of(1, 3, 4)) {
-      chains.alphaBlock(
-          TestChains.sign(
-              chains.alpha, Actors.pair(voter), new Payload.CastVote(proposal, Ballot.YES)));
+      Pairs.include(chains, voter, new Payload.CastVote(proposal, Ballot.YES));
       states.add(new Governor.Observe(Pairs.snapshot(SOURCE, chains), told.getRef().narrow()));
     }
 

@@ -6,7 +6,6 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
@@ -29,9 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests the ratifier with a real chain that reaches an activation height, across restarts. */
 class RatifierTest extends RestartedActorTest {
   private static final long H = 40;
-  private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
-  private static final GenesisPair TARGET =
-      Pairs.pair(1, Actors.committee(3, 0), 1000, Optional.of(SOURCE.alpha().hash()));
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final GenesisPair TARGET = Pairs.successor(SOURCE, 3, 1000);
 
   private final TestChains chains = Pairs.chains(SOURCE);
   private TestProbe<Ratifier.Notification> node;
@@ -47,7 +45,7 @@ class RatifierTest extends RestartedActorTest {
     ratifier =
         life.kit.spawn(
             Ratifier.create(node.getRef(), Life.JOURNALING, assembler.getRef()), "ratifier");
-    node.expectMessage(Life.PATIENCE, new Ratifier.Recovered());
+    node.expectMessage(new Ratifier.Recovered());
   }
 
   private void observe() {
@@ -55,7 +53,7 @@ class RatifierTest extends RestartedActorTest {
   }
 
   private Ratifier.Approved approved() {
-    return assembler.expectMessageClass(Ratifier.Approved.class, Life.PATIENCE);
+    return assembler.expectMessageClass(Ratifier.Approved.class);
   }
 
   private List<Object> decisions() {
@@ -63,24 +61,16 @@ class RatifierTest extends RestartedActorTest {
   }
 
   private Hash propose() {
-    chains.alphaBlock(
-        TestChains.sign(
-            chains.alpha,
-            Actors.pair(1),
-            new Payload.SubmitProposal(Pairs.terms(SOURCE, TARGET, H))));
-    return chains.alpha.state().governance().openOf(Actors.v(1)).orElseThrow().id();
+    return Pairs.propose(chains, 1, Pairs.terms(SOURCE, TARGET, H));
   }
 
   private void vote(Hash proposal, int... yes) {
     for (int voter : yes) {
-      chains.alphaBlock(
-          TestChains.sign(
-              chains.alpha, Actors.pair(voter), new Payload.CastVote(proposal, Ballot.YES)));
-      chains.alphaBlock(
-          TestChains.sign(
-              chains.alpha,
-              Actors.pair(voter),
-              new Payload.AttestReadiness(proposal, TARGET.alpha().hash(), TARGET.delta().hash())));
+      Pairs.include(chains, voter, new Payload.CastVote(proposal, Ballot.YES));
+      Pairs.include(
+          chains,
+          voter,
+          new Payload.AttestReadiness(proposal, TARGET.alpha().hash(), TARGET.delta().hash()));
     }
   }
 

@@ -11,11 +11,10 @@ import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
 
 class DeferredUpgradeCommandsTest {
-  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
+  private static final GenesisPair PAIR = Pairs.testnet(4);
 
   private final DeferredUpgradeCommands early = new DeferredUpgradeCommands();
 

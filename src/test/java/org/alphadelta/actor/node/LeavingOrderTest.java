@@ -19,7 +19,6 @@ import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
@@ -39,9 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class LeavingOrderTest {
   private static final long LAST = 1_000;
-  private static final GenesisPair OLD = Pairs.testnet(Actors.committee(1, 0), 1000);
-  private static final GenesisPair NEW =
-      Pairs.pair(1, Actors.committee(1, 0), 1000, Optional.of(OLD.alpha().hash()));
+  private static final GenesisPair OLD = Pairs.testnet(1);
+  private static final GenesisPair NEW = Pairs.successor(OLD, 1, 1000);
 
   @TempDir private Path directory;
   private final CountDownLatch written = new CountDownLatch(1);

@@ -48,7 +48,7 @@ class NodeJournalTest {
       ActorRef<NodeJournal.Command> journal = life.kit.spawn(NodeJournal.create(setup()));
       for (int i = 0; i < endings; i++) {
         journal.tell(new NodeJournal.Ending(0, "told to stop", ended.getRef()));
-        ended.receiveMessage(Life.PATIENCE);
+        ended.receiveMessage();
       }
 
       assertThat(life.journal(Streams.NODE))

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
-import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.core.chain.ChainKind;
@@ -15,8 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Two pairs, one after the other. */
 class OpenPairsTest {
   private static final GenesisPair OLD = Pairs.testnet(Actors.committee(4, 1), 1000);
-  private static final GenesisPair NEW =
-      Pairs.pair(1, Actors.committee(3, 0), 1000, Optional.of(OLD.alpha().hash()));
+  private static final GenesisPair NEW = Pairs.successor(OLD, 3, 1000);
 
   private final ActorRef<ChainPair.Command> old =
       TestInbox.<ChainPair.Command>create("old").getRef();

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisSource;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -16,10 +15,10 @@ import org.junit.jupiter.api.Test;
 
 /** Uses three successive pairs and a fourth pair that is only prepared. */
 class StartGateTest {
-  private static final GenesisPair FIRST = Pairs.testnet(Actors.committee(4, 0), 1000);
-  private static final GenesisPair SECOND = after(1, FIRST);
-  private static final GenesisPair THIRD = after(2, SECOND);
-  private static final GenesisPair PREPARED = after(3, THIRD);
+  private static final GenesisPair FIRST = Pairs.testnet(4);
+  private static final GenesisPair SECOND = Pairs.successor(FIRST, 4, 1000);
+  private static final GenesisPair THIRD = Pairs.successor(SECOND, 4, 1000);
+  private static final GenesisPair PREPARED = Pairs.successor(THIRD, 4, 1000);
   private static final GenesisFetcher.Verified VERIFIED =
       new GenesisFetcher.Verified(FIRST, Pairs.attestations(FIRST, 1, 3), GenesisSource.PEERS);
   private static final StartGate RECOVERED =
@@ -27,11 +26,6 @@ class StartGateTest {
           .governorRecovered()
           .ratifierRecovered()
           .upgradeRecovered(Optional.empty());
-
-  private static GenesisPair after(int generation, GenesisPair before) {
-    Hash predecessor = before.alpha().hash();
-    return Pairs.pair(generation, Actors.committee(4, 0), 1000, Optional.of(predecessor));
-  }
 
   @Test
   void opensOnceAllActorsHaveRecovered() {

@@ -64,10 +64,7 @@ final class SteeredNode implements AutoCloseable {
     this.kit = Life.inRealTime(directory);
     this.told = kit.createTestProbe();
     for (GenesisPair pair : pairs) {
-      new ChainDirectory(new FileDisk(), new HomeLayout(directory), pair.id()).ensure(pair);
-      for (ChainKind kind : ChainKind.values()) {
-        signState(pair.id(), kind).ensure();
-      }
+      prepare(directory, pair);
     }
     GenesisPair first = pairs.getFirst();
     this.first = first.id();
@@ -100,7 +97,7 @@ final class SteeredNode implements AutoCloseable {
   NodeStatus status() {
     TestProbe<NodeStatus> status = kit.createTestProbe();
     guardian.tell(new Node.Asked(new NodeQueries.AskStatus(status.getRef())));
-    return status.receiveMessage(Life.PATIENCE);
+    return status.receiveMessage();
   }
 
   Optional<GenesisPairId> running() {
@@ -113,8 +110,7 @@ final class SteeredNode implements AutoCloseable {
   }
 
   FileSignState signState(GenesisPairId pair, ChainKind kind) {
-    return new FileSignState(
-        new FileDisk(), new HomeLayout(directory), pair.chain(kind), SELF.publicKey());
+    return Pairs.signState(directory, pair.chain(kind));
   }
 
   private Optional<Behavior<UpgradeProtocol.Command>> upgrade(
@@ -162,5 +158,13 @@ final class SteeredNode implements AutoCloseable {
   @Override
   public void close() {
     kit.shutdownTestKit();
+  }
+
+  /** Creates the pair's directory and both signing states of validator 1. */
+  static void prepare(Path directory, GenesisPair pair) throws IOException {
+    new ChainDirectory(new FileDisk(), new HomeLayout(directory), pair.id()).ensure(pair);
+    for (ChainKind kind : ChainKind.values()) {
+      Pairs.signState(directory, pair.id().chain(kind)).ensure();
+    }
   }
 }

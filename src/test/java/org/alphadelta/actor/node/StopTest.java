@@ -17,17 +17,12 @@ import java.util.function.Consumer;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.InterceptedDisk;
-import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileConsensusLog;
-import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,13 +93,8 @@ class StopTest {
 
   /** Repeats {@code harm} until the node stops, and returns the reason. */
   private Node.Stop stopOf(Disk disk, Consumer<ActorTestKit> harm) throws IOException {
-    GenesisPair pair = Pairs.testnet(Actors.committee(1, 0), 1000);
-    HomeLayout home = new HomeLayout(directory);
-    new ChainDirectory(new FileDisk(), home, pair.id()).ensure(pair);
-    for (ChainKind kind : ChainKind.values()) {
-      new FileSignState(new FileDisk(), home, pair.id().chain(kind), SteeredNode.SELF.publicKey())
-          .ensure();
-    }
+    GenesisPair pair = Pairs.testnet(1);
+    SteeredNode.prepare(directory, pair);
     CompletableFuture<Node.Stop> stop = new CompletableFuture<>();
     ActorTestKit kit = Life.inRealTime(directory);
     try {

@@ -3,7 +3,6 @@ package org.alphadelta.actor.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,8 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class UpgradeOrdersTest {
   private static final GenesisPair OLD = Pairs.first(NetworkId.DEVNET, Actors.committee(1, 0));
-  private static final GenesisPair NEW =
-      Pairs.pair(1, Actors.committee(1, 0), 1000, Optional.of(OLD.alpha().hash()));
+  private static final GenesisPair NEW = Pairs.successor(OLD, 1, 1000);
 
   @TempDir private Path directory;
   private SteeredNode node;
@@ -102,15 +100,10 @@ class UpgradeOrdersTest {
   private CommandResult retry() {
     TestProbe<CommandResult> answer = node.kit.createTestProbe();
     node.guardian.tell(new Node.Asked(new NodeQueries.RetryUpgrade(answer.getRef())));
-    return answer.receiveMessage(Life.PATIENCE);
+    return answer.receiveMessage();
   }
 
   private void hears(UpgradeProtocol.Command expected) {
-    node.told.fishForMessage(
-        Life.PATIENCE,
-        command ->
-            command.equals(expected)
-                ? FishingOutcomes.complete()
-                : FishingOutcomes.continueAndIgnore());
+    Life.awaitMessage(node.told, expected::equals);
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
+import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -22,7 +23,6 @@ import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.SignedEndpoint;
-import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.Test;
 
 /** A book that knows four members, in a network whose governors they are. */
@@ -35,11 +35,7 @@ class AddressBookTest {
   private static final ServedPairs SERVED = served();
 
   private final AddressBook book =
-      new AddressBook(
-          settings(Optional.empty()),
-          Pairs.machine(Path.of("home"), Pairs.pins(PAIR), Optional.empty()),
-          SERVED,
-          0);
+      new AddressBook(settings(Optional.empty()), Pairs.observer(Path.of("home"), PAIR), SERVED, 0);
 
   /** Returns a registry with testnet's chains and the devnet chains that preceded them. */
   private static ServedPairs served() {
@@ -65,8 +61,7 @@ class AddressBookTest {
   void theNextNodeOfAProcessKnowsTheAddressesOfOtherValidators() {
     PeerSettings process = settings(Optional.empty());
     SignedEndpoint other = endpoint(Actors.pair(2), 2, 1);
-    new AddressBook(
-            process, Pairs.machine(Path.of("home"), Pairs.pins(PAIR), Optional.empty()), SERVED, 0)
+    new AddressBook(process, Pairs.observer(Path.of("home"), PAIR), SERVED, 0)
         .learn(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
 
     AddressBook next =
@@ -233,14 +228,11 @@ class AddressBookTest {
       throws UnknownHostException {
     AddressRange range =
         AddressRange.of(InetAddress.getByAddress(new byte[] {10, 0, 0, (byte) host}));
-    return new PeerConnection(
-        TestInbox.<Peer.Command>create().getRef(),
-        key(host).publicKey(),
-        Optional.of(Actors.v(validator)),
-        new Wanted.Pair(PAIR.id()),
-        Scope.FULL,
-        true,
-        "a member",
+    PeerConnection member =
+        Caller.ofMember(TestInbox.<Peer.Command>create().getRef(), validator, PAIR);
+    return Records.with(
+        Records.with(member, "nodeKey", key(host).publicKey()),
+        "standing",
         new PeerClassification(peerClass, Optional.of(range)));
   }
 }

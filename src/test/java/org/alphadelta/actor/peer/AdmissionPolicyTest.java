@@ -28,11 +28,11 @@ class AdmissionPolicyTest {
 
   @Test
   void aDialerThatIsManyUpgradesBehindLearnsOfAllOfThemFromRefusals() {
-    List<GenesisPair> pairs = new ArrayList<>(List.of(pair(0, Optional.empty())));
+    List<GenesisPair> pairs = new ArrayList<>(List.of(Pairs.testnet(3)));
     List<UpgradeCertificate> certificates = new ArrayList<>();
     for (int generation = 1; generation <= UPGRADES; generation++) {
       GenesisPair source = pairs.getLast();
-      pairs.add(pair(generation, Optional.of(source)));
+      pairs.add(Pairs.successor(source, 3, 1000));
       certificates.addFirst(
           Pairs.certificate(source, pairs.getLast(), 40, List.of(1, 2, 3))); // in file order
     }
@@ -54,11 +54,6 @@ class AdmissionPolicyTest {
     assertThat(refused(policy, pairs.get(5).id()))
         .as("the one that led to this generation may contradict what the dialer knows")
         .containsExactly(certificates.get(0), certificates.get(1));
-  }
-
-  private static GenesisPair pair(int generation, Optional<GenesisPair> source) {
-    return Pairs.pair(
-        generation, Actors.committee(3, 0), 1000, source.map(before -> before.alpha().hash()));
   }
 
   private static GenesisPairId newest(GenesisPair pinned, Set<UpgradeCertificate> known) {

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node that is late, and whose only peer has gone on to mainnet, over TLS on loopback. */
 @Tag("slow")
 class ArchiveDialTest {
-  private static final HeapShare MEMORY = new HeapShare(150L << 20, 40, 64);
 
   @TempDir private Path home;
 
@@ -33,11 +32,10 @@ class ArchiveDialTest {
     InetAddress host = InetAddress.getLoopbackAddress();
     try (ServerSocket archive = new ServerSocket(AddressBook.ARCHIVE_PORT, 1, host);
         ListeningNode mainnet =
-            new ListeningNode(home.resolve("mainnet"), MEMORY, ListeningNode.Patience.USUAL);
+            new ListeningNode(home.resolve("mainnet"), ListeningNode.Patience.USUAL);
         ListeningNode late =
             new ListeningNode(
                 home.resolve("late"),
-                MEMORY,
                 ListeningNode.Patience.USUAL,
                 List.of(new ListenAddress("127.0.0.1", mainnet.port)))) {
       mainnet.peers.tell(new Peers.Run(pair(NetworkId.MAINNET, 0)));

@@ -43,19 +43,10 @@ class DialPlanTest {
         IntStream.rangeClosed(1, configured)
             .mapToObj(port -> new ListenAddress("10.0.0.1", port))
             .collect(Collectors.toMap(address -> address, address -> Optional.empty()));
-    PeerSettings settings =
-        Records.with(
-            Records.with(
-                NoPeers.settings(KeyPair.generate(new SecureRandom())),
-                "memory",
-                new HeapShare(1 << 30, 40, PEERS)),
-            "peers",
-            peers);
-    NodeEnvironment environment =
-        Pairs.machine(
-            Path.of("home"),
-            Pairs.pins(Pairs.testnet(Actors.committee(4, 0), 1000)),
-            Optional.empty());
+    PeerSettings none = NoPeers.settings(KeyPair.generate(new SecureRandom()));
+    PeerSettings roomy = Records.with(none, "memory", new HeapShare(1 << 30, 40, PEERS));
+    PeerSettings settings = Records.with(roomy, "peers", peers);
+    NodeEnvironment environment = Pairs.observer(Path.of("home"), Pairs.testnet(4));
     served.search(
         Optional.of(
             Recipient.of(
@@ -88,13 +79,13 @@ class DialPlanTest {
   @Test
   void aClosedPairIsDialedForUntilItsSuccessorRuns() {
     DialPlan plan = plan(1).plan();
-    GenesisPair old = Pairs.testnet(Actors.committee(4, 0), 1000);
+    GenesisPair old = Pairs.testnet(4);
     served.search(Optional.empty());
     served.serve(new Peers.Serve(old.id(), Scope.READ_ONLY, false, old.committee(), List.of()));
 
     served.run(old.id());
     assertThat(plan.due(List.of(), 0)).hasSize(1);
-    served.run(Pairs.testnet(Actors.committee(3, 0), 1000).id());
+    served.run(Pairs.testnet(3).id());
     assertThat(plan.due(List.of(), 0)).isEmpty();
   }
 

@@ -8,7 +8,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
@@ -34,14 +33,12 @@ class DialedListenerTest {
 
   @Test
   void ticketsWithoutEndCloseTheConnectionAndTheirSenderIsNotDialedAgain() throws IOException {
-    Duration endless = Duration.ofMinutes(10);
     try (ServerSocket hostile = listening("127.0.1.1");
         ServerSocket other = listening("127.0.2.1");
         ListeningNode node =
             new ListeningNode(
                 home,
-                new HeapShare(150L << 20, 40, 64),
-                new ListeningNode.Patience(endless, endless),
+                ListeningNode.Patience.ENDLESS,
                 Stream.of(hostile, other).map(DialedListenerTest::address).toList())) {
       node.peers.tell(
           new Peers.Serve(

@@ -19,9 +19,7 @@ final class FewDescriptors {
 
   public static void main(String[] args) throws Exception {
     loadClasses();
-    try (ListeningNode node =
-        new ListeningNode(
-            Path.of(args[0]), new HeapShare(150L << 20, 40, 64), ListeningNode.Patience.USUAL)) {
+    try (ListeningNode node = new ListeningNode(Path.of(args[0]), ListeningNode.Patience.USUAL)) {
       // Log once, so that the logging classes are loaded while descriptors are available.
       LoggerFactory.getLogger(FewDescriptors.class).warn("ready");
       say("port " + node.port);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,11 +35,15 @@ import org.alphadelta.wire.Scope;
 final class ListeningNode implements AutoCloseable {
   static final Committee MEMBERS = Actors.committee(4, 0);
   static final GenesisPair PAIR = Pairs.testnet(MEMBERS, 1000);
+  static final HeapShare SMALL_HEAP = new HeapShare(150L << 20, 40, 64);
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** The timeouts that a test can change. */
   record Patience(Duration handshake, Duration silence) {
     static final Patience USUAL = new Patience(Duration.ofSeconds(20), Duration.ofSeconds(60));
+
+    /** No connection times out during a test. */
+    static final Patience ENDLESS = new Patience(Duration.ofMinutes(10), Duration.ofMinutes(10));
   }
 
   final ActorTestKit kit =
@@ -59,12 +64,15 @@ final class ListeningNode implements AutoCloseable {
   /** Names of the threads on which requests for blocks were read. */
   final Map<PeerClass, String> readers = new ConcurrentHashMap<>();
 
-  ListeningNode(Path home, HeapShare memory, Patience patience) {
-    this(home, memory, patience, List.of(new ListenAddress("127.0.0.1", 1)));
+  /** The peers that are closed with this node. */
+  final List<Dialer> dialers = new ArrayList<>();
+
+  ListeningNode(Path home, Patience patience) {
+    this(home, patience, List.of(new ListenAddress("127.0.0.1", 1)));
   }
 
   /** Starts the node. {@code named} lists the configured peers to dial. */
-  ListeningNode(Path home, HeapShare memory, Patience patience, List<ListenAddress> named) {
+  ListeningNode(Path home, Patience patience, List<ListenAddress> named) {
     this.port = Ports.free(1, (int) ProcessHandle.current().pid()).getFirst();
     PeerSettings settings =
         new PeerSettings(
@@ -75,20 +83,34 @@ final class ListeningNode implements AutoCloseable {
             named.stream()
                 .collect(Collectors.toMap(address -> address, address -> Optional.empty())),
             new KnownEndpoints(),
-            memory,
+            SMALL_HEAP,
             patience.handshake(),
             patience.silence(),
             "test",
             InstantSource.system(),
             MonotonicClock.system());
-    this.peers =
-        kit.spawn(Peers.create(settings, Pairs.machine(home, Pairs.pins(PAIR), Optional.empty())));
+    this.peers = kit.spawn(Peers.create(settings, Pairs.observer(home, PAIR)));
     serve(chain.getRef());
     try {
       PeerPort.bind(kit.system(), settings, peers);
     } catch (IOException e) {
       throw new IllegalStateException("port " + port, e);
     }
+  }
+
+  Dialer keep(Dialer dialer) {
+    dialers.add(dialer);
+    return dialer;
+  }
+
+  /** Connects an untrusted peer from this address. */
+  Dialer stranger(String from) throws IOException {
+    return keep(Dialer.established(from, port, Optional.empty()));
+  }
+
+  /** Connects a numbered validator from the configured address. */
+  Dialer member(int validator) throws IOException {
+    return keep(Dialer.established("127.0.0.1", port, Optional.of(Actors.pair(validator))));
   }
 
   void serve(ActorRef<PeerConnection.Event> to) {
@@ -129,7 +151,10 @@ final class ListeningNode implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
+    for (Dialer dialer : dialers) {
+      dialer.close();
+    }
     kit.shutdownTestKit();
   }
 }

@@ -5,21 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.Caller;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.StateMessage;
-import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.Test;
 
 class MessageRouterTest {
@@ -28,15 +26,7 @@ class MessageRouterTest {
   private static final PeerMessage DELTA = new PeerMessage.BlocksRequest(ChainKind.DELTA, 1, 1);
 
   private final PeerConnection connection =
-      new PeerConnection(
-          TestInbox.<Peer.Command>create().getRef(),
-          Actors.v(1),
-          Optional.empty(),
-          new Wanted.Unknown(NetworkId.TESTNET, 0),
-          Scope.BOOTSTRAP,
-          true,
-          "peer:1",
-          new PeerClassification(PeerClass.STRANGER, Optional.empty()));
+      Caller.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.STRANGER);
   private final TestInbox<PeerConnection.Event> alpha = TestInbox.create("alpha");
   private final TestInbox<PeerConnection.Event> delta = TestInbox.create("delta");
   private final TestInbox<PeerConnection.Event> mempool = TestInbox.create("mempool");

@@ -7,13 +7,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.Limits;
@@ -28,31 +24,20 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("heap")
 class PeerHeapTest {
-  private static final HeapShare SMALL = new HeapShare(150L << 20, 40, 64);
   private static final PeerMessage BLOCKS = new PeerMessage.BlocksRequest(ChainKind.ALPHA, 1, 1);
 
   @TempDir private Path home;
-  private final List<Dialer> dialers = new ArrayList<>();
+
   private ListeningNode node;
 
   @BeforeEach
   void begin() {
-    Duration patience = Duration.ofMinutes(5); // no connection ends by itself
-    node = new ListeningNode(home, SMALL, new ListeningNode.Patience(patience, patience));
+    node = new ListeningNode(home, ListeningNode.Patience.ENDLESS);
   }
 
   @AfterEach
   void end() throws IOException {
-    for (Dialer dialer : dialers) {
-      dialer.close();
-    }
     node.close();
-  }
-
-  private Dialer member(int validator) throws IOException {
-    Dialer member = Dialer.established("127.0.0.1", node.port, Optional.of(Actors.pair(validator)));
-    dialers.add(member);
-    return member;
   }
 
   private interface Writing {
@@ -64,22 +49,22 @@ class PeerHeapTest {
   void unfinishedFramesOfMembersTakeNoMoreThanTheirPartAndVotesArrive() throws Exception {
     long before = heldBytes();
     for (int i = 0; i < 28; i++) {
-      Dialer member = member(1 + i % 3);
+      Dialer member = node.member(1 + i % 3);
       writes(
           () -> member.begin(FrameKind.PROPOSAL, Limits.PROPOSAL_MESSAGE_BYTES, 3 * 1024 * 1024),
           Duration.ofMillis(300));
     }
-    Dialer honest = member(4);
+    Dialer honest = node.member(4);
     honest.send(BLOCKS);
     assertThat(node.next(PeerConnection.Received.class).message()).isEqualTo(BLOCKS);
-    assertThat(heldBytes() - before).isLessThan(2 * SMALL.part());
+    assertThat(heldBytes() - before).isLessThan(2 * ListeningNode.SMALL_HEAP.part());
   }
 
   /** The rest stays in the buffers of the senders, which are not this node's. */
   @Test
   void framesThatNobodyHandlesTakeNoMoreThanTheAllowanceOfTheirConnections() throws Exception {
     for (int i = 0; i < 8; i++) {
-      member(1 + i % 4);
+      node.member(1 + i % 4);
     }
     ByteArrayOutputStream frames = new ByteArrayOutputStream();
     while (frames.size() < 16 * 1024) {
@@ -88,7 +73,7 @@ class PeerHeapTest {
     byte[] piece = frames.toByteArray();
     long before = heldBytes();
     AtomicInteger written = new AtomicInteger();
-    for (Dialer member : dialers) {
+    for (Dialer member : node.dialers) {
       writes(
           () -> {
             for (int i = 0; i < 256; i++) {
@@ -103,7 +88,8 @@ class PeerHeapTest {
         .atMost(ListeningNode.PATIENCE)
         .pollInterval(Duration.ofSeconds(1))
         .until(() -> last.getAndSet(written.get()) == written.get());
-    assertThat(heldBytes() - before).isLessThan((long) dialers.size() * HeapShare.CONNECTION_BYTES);
+    assertThat(heldBytes() - before)
+        .isLessThan((long) node.dialers.size() * HeapShare.CONNECTION_BYTES);
   }
 
   /** Writes on a thread of its own, because the other side may not read. */

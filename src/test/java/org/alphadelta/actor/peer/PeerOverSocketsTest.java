@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -39,6 +38,7 @@ import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.SignedEndpoint;
 import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,48 +47,30 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PeerOverSocketsTest {
   private static final String HERE = "127.0.0.1";
-  private static final HeapShare SMALL = new HeapShare(150L << 20, 40, 64);
   private static final PeerMessage BLOCKS = new PeerMessage.BlocksRequest(ChainKind.ALPHA, 1, 1);
 
   @TempDir private Path home;
-  private final List<Dialer> dialers = new ArrayList<>();
-  private Optional<ListeningNode> started = Optional.empty();
 
-  private ListeningNode node(ListeningNode.Patience patience) {
-    ListeningNode node = new ListeningNode(home, SMALL, patience);
-    started = Optional.of(node);
-    return node;
+  private ListeningNode node;
+
+  @BeforeEach
+  void start() {
+    node = new ListeningNode(home, ListeningNode.Patience.USUAL);
   }
 
-  private ListeningNode node() {
-    return node(ListeningNode.Patience.USUAL);
-  }
-
-  private Dialer keep(Dialer dialer) {
-    dialers.add(dialer);
-    return dialer;
-  }
-
-  private Dialer stranger(ListeningNode node) throws IOException {
-    return keep(Dialer.established(HERE, node.port, Optional.empty()));
-  }
-
-  private Dialer member(ListeningNode node, int validator) throws IOException {
-    return keep(Dialer.established(HERE, node.port, Optional.of(Actors.pair(validator))));
+  private void restartWith(ListeningNode.Patience patience) throws IOException {
+    node.close();
+    node = new ListeningNode(home, patience);
   }
 
   @AfterEach
   void end() throws IOException {
-    for (Dialer dialer : dialers) {
-      dialer.close();
-    }
-    started.ifPresent(ListeningNode::close);
+    node.close();
   }
 
   @Test
   void recipientsLearnOfAClassifiedPeerBeforeItsFirstMessage() throws IOException {
-    ListeningNode node = node();
-    Dialer member = member(node, 1);
+    Dialer member = node.member(1);
     member.send(BLOCKS);
     assertThat(node.chain.receiveMessage(ListeningNode.PATIENCE))
         .isInstanceOfSatisfying(
@@ -98,16 +80,15 @@ class PeerOverSocketsTest {
               assertThat(opened.connection().nodeKey()).isEqualTo(member.nodeKey.publicKey());
             });
     assertThat(node.next(PeerConnection.Received.class).message()).isEqualTo(BLOCKS);
-    stranger(node).send(BLOCKS);
+    node.stranger(HERE).send(BLOCKS);
     assertThat(node.next(PeerConnection.Received.class).connection().peerClass())
         .isEqualTo(PeerClass.STRANGER);
   }
 
   @Test
   void rejectsALargeFrameOfAnUntrustedPeerOnItsFirstBytes() throws IOException {
-    ListeningNode node = node();
     for (FrameKind kind : List.of(FrameKind.PROPOSAL, FrameKind.BLOCKS_RESPONSE)) {
-      Dialer stranger = stranger(node);
+      Dialer stranger = node.stranger(HERE);
       stranger.begin(kind, Limits.UNASKED_BYTES + 1, 0);
       assertThat(stranger.read(PeerMessage.Goodbye.class).reason())
           .isEqualTo(GoodbyeReason.MALFORMED);
@@ -117,8 +98,7 @@ class PeerOverSocketsTest {
 
   @Test
   void acceptsOneLargeResponsePerRequest() throws IOException {
-    ListeningNode node = node();
-    Dialer asked = member(node, 1); // an untrusted peer would be throttled for many seconds
+    Dialer asked = node.member(1); // an untrusted peer would be throttled for many seconds
     Bytes content = Bytes.of(new byte[Limits.PARAMETERS_BYTES]);
     Cid cid = Cid.ofContent(content);
     TestProbe<PeerConnection.Event> store = node.kit.createTestProbe();
@@ -143,13 +123,12 @@ class PeerOverSocketsTest {
 
   @Test
   void refusalOfAnotherChainCarriesBothHashesAndTheCertificates() throws IOException {
-    ListeningNode node = node();
     GenesisPairId here = ListeningNode.PAIR.id();
     GenesisPairId other = Pairs.testnet(ListeningNode.MEMBERS, 2_000).id();
     UpgradeCertificate certificate = new Samples(1).of(UpgradeCertificate.class);
     node.peers.tell(new Peers.Run(here));
     node.peers.tell(new Peers.Explain(List.of(certificate)));
-    Dialer dialer = keep(Dialer.encrypted(HERE, node.port));
+    Dialer dialer = node.keep(Dialer.encrypted(HERE, node.port));
     dialer.greet(new Wanted.Pair(other));
     assertThat(dialer.read())
         .isInstanceOfSatisfying(
@@ -167,7 +146,6 @@ class PeerOverSocketsTest {
 
   @Test
   void aNodeWithChainsOfTwoNetworksAnswersForBothAndForNoThird() throws IOException {
-    ListeningNode node = node();
     GenesisPairId here = ListeningNode.PAIR.id();
     GenesisPairId before = new GenesisPairId(NetworkId.DEVNET, 0, here.alpha(), here.delta());
     node.peers.tell(
@@ -178,10 +156,9 @@ class PeerOverSocketsTest {
             new Wanted.Pair(before),
             new Wanted.Unknown(NetworkId.TESTNET, 0),
             new Wanted.Unknown(NetworkId.DEVNET, 0))) {
-      dialers.add(Dialer.established(HERE, node.port, Optional.empty(), wanted));
+      node.keep(Dialer.established(HERE, node.port, Optional.empty(), wanted));
     }
-    Dialer stray = Dialer.encrypted(HERE, node.port);
-    dialers.add(stray);
+    Dialer stray = node.keep(Dialer.encrypted(HERE, node.port));
     stray.greet(new Wanted.Unknown(NetworkId.MAINNET, 0));
     HandshakeMessage.Refusal refusal = (HandshakeMessage.Refusal) stray.read();
     assertThat(refusal.code()).isEqualTo(RefusalCode.WRONG_NETWORK);
@@ -190,10 +167,9 @@ class PeerOverSocketsTest {
 
   @Test
   void aForgedAddressEndsTheConnectionAndAValidOneIsPassedOn() throws IOException {
-    ListeningNode node = node();
-    Dialer liar = stranger(node);
-    Dialer honest = stranger(node);
-    Dialer listener = stranger(node);
+    Dialer liar = node.stranger(HERE);
+    Dialer honest = node.stranger(HERE);
+    Dialer listener = node.stranger(HERE);
     await().atMost(ListeningNode.PATIENCE).until(() -> node.connections().size() == 3);
     SignedEndpoint one = endpoint(1);
     SignedEndpoint two = endpoint(2);
@@ -219,11 +195,10 @@ class PeerOverSocketsTest {
 
   @Test
   void whoLetsBytesTrickleIsDisconnectedInEveryPhase() throws Exception {
-    ListeningNode node =
-        node(new ListeningNode.Patience(Duration.ofSeconds(5), Duration.ofSeconds(5)));
-    Dialer unencrypted = keep(Dialer.connected(HERE, node.port));
-    Dialer silent = keep(Dialer.encrypted(HERE, node.port));
-    Dialer established = stranger(node);
+    restartWith(new ListeningNode.Patience(Duration.ofSeconds(5), Duration.ofSeconds(5)));
+    Dialer unencrypted = node.keep(Dialer.connected(HERE, node.port));
+    Dialer silent = node.keep(Dialer.encrypted(HERE, node.port));
+    Dialer established = node.stranger(HERE);
     established.begin(FrameKind.ENDPOINTS, 60_000, 0);
     long start = System.nanoTime();
     int open = 3;
@@ -242,9 +217,8 @@ class PeerOverSocketsTest {
 
   @Test
   void handshakeTimeoutIsIndependentOfTheIdleTimeout() throws IOException {
-    ListeningNode node =
-        node(new ListeningNode.Patience(Duration.ofSeconds(4), Duration.ofMinutes(5)));
-    keep(Dialer.encrypted(HERE, node.port)).readToTheEnd();
+    restartWith(new ListeningNode.Patience(Duration.ofSeconds(4), Duration.ofMinutes(5)));
+    node.keep(Dialer.encrypted(HERE, node.port)).readToTheEnd();
   }
 
   private interface Writing {
@@ -262,16 +236,8 @@ class PeerOverSocketsTest {
 
   @Test
   void aPeerIsReadNoFurtherThanItsRecipientsCanFollow() throws Exception {
-    ListeningNode node = node();
-    Dialer member = member(node, 1);
-    int sent = 3 * ReadGate.WINDOW_MESSAGES;
-    for (int i = 0; i < sent; i++) {
-      member.send(new PeerMessage.ChainStatus(ChainKind.ALPHA, i, Sha256.plain(Bytes.EMPTY)));
-    }
-    PeerConnection.Received last = node.next(PeerConnection.Received.class);
-    for (int i = 0; i < ReadGate.WINDOW_MESSAGES; i++) {
-      last = node.next(PeerConnection.Received.class);
-    }
+    memberThatSent(3);
+    PeerConnection.Received last = lastOfTheWindow();
     node.chain.expectNoMessage(Duration.ofMillis(300));
     last.done();
     node.next(PeerConnection.Received.class);
@@ -280,8 +246,7 @@ class PeerOverSocketsTest {
 
   @Test
   void aStrangerIsReadAtThePaceOfItsShare() throws IOException {
-    ListeningNode node = node();
-    Dialer stranger = stranger(node);
+    Dialer stranger = node.stranger(HERE);
     int questions = 1_000;
     long start = System.nanoTime();
     for (int i = 0; i < questions; i++) {
@@ -296,8 +261,7 @@ class PeerOverSocketsTest {
 
   @Test
   void pausesReadingUntilALargeResponseIsPaidFor() throws IOException {
-    ListeningNode node = node();
-    Dialer stranger = stranger(node);
+    Dialer stranger = node.stranger(HERE);
     PeerConnection connection = node.next(PeerConnection.Opened.class).connection();
     Bytes content = Bytes.of(new byte[Limits.PARAMETERS_BYTES]);
     long start = System.nanoTime();
@@ -313,15 +277,9 @@ class PeerOverSocketsTest {
   @Test
   void aPeerThatWaitsForThisNodeIsNotSilent() throws IOException {
     Duration silence = Duration.ofSeconds(5); // it counts during the handshake too
-    ListeningNode node = node(new ListeningNode.Patience(Duration.ofSeconds(20), silence));
-    Dialer member = member(node, 1);
-    for (int i = 0; i < 2 * ReadGate.WINDOW_MESSAGES; i++) {
-      member.send(new PeerMessage.ChainStatus(ChainKind.ALPHA, i, Sha256.plain(Bytes.EMPTY)));
-    }
-    PeerConnection.Received last = node.next(PeerConnection.Received.class);
-    for (int i = 0; i < ReadGate.WINDOW_MESSAGES; i++) {
-      last = node.next(PeerConnection.Received.class);
-    }
+    restartWith(new ListeningNode.Patience(Duration.ofSeconds(20), silence));
+    Dialer member = memberThatSent(2);
+    PeerConnection.Received last = lastOfTheWindow();
     node.chain.expectNoMessage(silence.multipliedBy(2));
     member.read(PeerMessage.Ping.class); // the node keeps pinging the throttled peer
     last.done();
@@ -330,45 +288,34 @@ class PeerOverSocketsTest {
 
   @Test
   void aRecipientThatStopsWithMessagesUnhandledLeavesTheConnectionReadable() throws Exception {
-    ListeningNode node = node();
-    Dialer member = member(node, 1);
-    for (int i = 0; i < 2 * ReadGate.WINDOW_MESSAGES; i++) {
-      member.send(new PeerMessage.ChainStatus(ChainKind.ALPHA, i, Sha256.plain(Bytes.EMPTY)));
-    }
+    memberThatSent(2);
     node.next(PeerConnection.Received.class);
     TestProbe<PeerConnection.Event> successor = node.kit.createTestProbe();
     node.serve(successor.getRef());
     successor.expectMessageClass(PeerConnection.Opened.class, ListeningNode.PATIENCE);
     assertThat(node.connections()).as("by now its peer knows the successor").hasSize(1);
     node.chain.stop();
-    successor.fishForMessage(
-        ListeningNode.PATIENCE,
-        event ->
-            event instanceof PeerConnection.Received
-                ? FishingOutcomes.complete()
-                : FishingOutcomes.continueAndIgnore());
+    Life.awaitMessage(successor, PeerConnection.Received.class::isInstance);
   }
 
   @Test
   void oneUntrustedAddressCannotTakeAllSlots() throws Exception {
-    ListeningNode node = node();
     for (int i = 0; i < 30; i++) {
-      dialers.add(Dialer.connected("127.0.1.1", node.port));
+      node.keep(Dialer.connected("127.0.1.1", node.port));
     }
-    keep(Dialer.established("127.0.1.2", node.port, Optional.empty()));
-    member(node, 2);
+    node.stranger("127.0.1.2");
+    node.member(2);
     await().atMost(ListeningNode.PATIENCE).until(() -> node.connections().size() == 2);
   }
 
   @Test
   void aMemberDoesNotShareTheStrangersThreadWhereverItComesFrom() throws Exception {
-    ListeningNode node = node();
     Optional<KeyPair> validator = Optional.of(Actors.pair(1));
-    Dialer first = keep(Dialer.established("127.0.3.1", node.port, validator));
+    Dialer first = node.keep(Dialer.established("127.0.3.1", node.port, validator));
     assertThat(first.read(PeerMessage.Goodbye.class).reason())
         .isEqualTo(GoodbyeReason.PLACE_NEEDED);
-    Dialer again = keep(Dialer.established("127.0.3.1", node.port, validator));
-    Dialer stranger = keep(Dialer.established("127.0.1.1", node.port, Optional.empty()));
+    Dialer again = node.keep(Dialer.established("127.0.3.1", node.port, validator));
+    Dialer stranger = node.stranger("127.0.1.1");
 
     stranger.send(BLOCKS);
     node.next(PeerConnection.Received.class);
@@ -381,18 +328,17 @@ class PeerOverSocketsTest {
 
   @Test
   void silentDialersOfManyAddressesGiveWayAndOneAddressHasFewThatWait() throws Exception {
-    ListeningNode node =
-        node(new ListeningNode.Patience(Duration.ofMinutes(5), Duration.ofMinutes(5)));
+    restartWith(ListeningNode.Patience.ENDLESS);
     for (int i = 0; i < 2 * Handshakes.MAX_PER_KIND; i++) {
-      keep(Dialer.connected("127.0.2." + (1 + i), node.port));
+      node.keep(Dialer.connected("127.0.2." + (1 + i), node.port));
     }
-    dialers.getFirst().awaitPlainEnd();
-    keep(Dialer.established("127.0.4.1", node.port, Optional.empty()));
+    node.dialers.getFirst().awaitPlainEnd();
+    node.stranger("127.0.4.1");
     for (int i = 0; i < 10 * Handshakes.MAX_WAITING_PER_RANGE; i++) {
-      keep(Dialer.connected("127.0.1.1", node.port));
+      node.keep(Dialer.connected("127.0.1.1", node.port));
     }
     // A handshake that starts in the meantime frees a queue position.
-    assertThat(dialers.subList(dialers.size() - 4, dialers.size()))
+    assertThat(node.dialers.subList(node.dialers.size() - 4, node.dialers.size()))
         .anySatisfy(
             late ->
                 assertThatThrownBy(() -> late.write((byte) 0))
@@ -402,20 +348,18 @@ class PeerOverSocketsTest {
 
   @Test
   void whoFindsNoPlaceIsToldAndDisconnected() throws IOException {
-    ListeningNode node = node();
-    for (int i = 0; i < SMALL.maxPeers() / 4; i++) {
-      keep(Dialer.established("127.0.1.1", node.port, Optional.empty()));
+    for (int i = 0; i < ListeningNode.SMALL_HEAP.maxPeers() / 4; i++) {
+      node.stranger("127.0.1.1");
     }
-    Dialer last = keep(Dialer.established("127.0.1.1", node.port, Optional.empty()));
+    Dialer last = node.stranger("127.0.1.1");
     assertThat(last.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.PLACE_NEEDED);
     last.readToTheEnd();
   }
 
   @Test
   void whoAsksAndDoesNotReadIsDisconnected() throws Exception {
-    ListeningNode node =
-        node(new ListeningNode.Patience(Duration.ofSeconds(20), Duration.ofSeconds(4)));
-    Dialer stranger = stranger(node);
+    restartWith(new ListeningNode.Patience(Duration.ofSeconds(20), Duration.ofSeconds(4)));
+    Dialer stranger = node.stranger(HERE);
     PeerConnection connection = node.next(PeerConnection.Opened.class).connection();
     PeerMessage answer =
         new GenesisMessage.ParametersResponse(
@@ -429,5 +373,22 @@ class PeerOverSocketsTest {
               writes(() -> stranger.send(new PeerMessage.Pong(1)));
               return node.connections().isEmpty();
             });
+  }
+
+  /** Connects a member that sends this many times the read window. */
+  private Dialer memberThatSent(int windows) throws IOException {
+    Dialer member = node.member(1);
+    for (int i = 0; i < windows * ReadGate.WINDOW_MESSAGES; i++) {
+      member.send(new PeerMessage.ChainStatus(ChainKind.ALPHA, i, Sha256.plain(Bytes.EMPTY)));
+    }
+    return member;
+  }
+
+  /** Receives all messages that the node reads without an acknowledgement and returns the last. */
+  private PeerConnection.Received lastOfTheWindow() {
+    for (int i = 0; i < ReadGate.WINDOW_MESSAGES; i++) {
+      node.next(PeerConnection.Received.class);
+    }
+    return node.next(PeerConnection.Received.class);
   }
 }

@@ -26,7 +26,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.Limits;
@@ -53,17 +52,13 @@ class PeerSocketTest {
 
   @BeforeEach
   void connect() throws IOException {
-    Duration endless = Duration.ofMinutes(10);
-    node =
-        new ListeningNode(
-            home, new HeapShare(150L << 20, 40, 64), new ListeningNode.Patience(endless, endless));
-    member = Dialer.established(HERE, node.port, Optional.of(Actors.pair(2)));
+    node = new ListeningNode(home, ListeningNode.Patience.ENDLESS);
+    member = node.member(2);
     connection = node.next(PeerConnection.Opened.class).connection();
   }
 
   @AfterEach
   void end() throws IOException {
-    member.close();
     node.close();
   }
 
@@ -243,8 +238,7 @@ class PeerSocketTest {
     }
     Dialer.encrypted(HERE, node.port).close(); // all before it are accepted
 
-    node.close();
-
+    node.kit.shutdownTestKit();
     new ServerSocket(node.port, 1, InetAddress.getLoopbackAddress()).close();
     member.readToTheEnd();
     for (Dialer one : waiting) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.Committee;
@@ -18,18 +18,14 @@ import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the order of connection events. One probe plays both the connection and the chain. */
-class PeersTest {
+class PeersTest extends ActorSystemTest {
   private static final Committee MEMBERS = Actors.committee(4, 0);
   private static final GenesisPair PAIR = Pairs.testnet(MEMBERS, 1000);
 
-  @TempDir private Path home;
-  private Life life;
   private TestProbe<Object> all;
   private ActorRef<Peers.Command> peers;
 
@@ -39,9 +35,7 @@ class PeersTest {
     all = life.probe();
     KeyPair nodeKey = KeyPair.generate(new SecureRandom());
     PeerSettings settings = NoPeers.settings(nodeKey);
-    peers =
-        life.kit.spawn(
-            Peers.create(settings, Pairs.machine(home, Pairs.pins(PAIR), Optional.empty())));
+    peers = life.kit.spawn(Peers.create(settings, Pairs.observer(home, PAIR)));
     peers.tell(
         new Peers.ServeGenesis(
             Recipient.of(
@@ -49,11 +43,6 @@ class PeersTest {
                 life.<PeerConnection.Event>probe().getRef(),
                 event -> event),
             certificates -> {}));
-  }
-
-  @AfterEach
-  void end() {
-    life.close();
   }
 
   private void serve() {
@@ -69,19 +58,15 @@ class PeersTest {
   }
 
   private PeerConnection established() {
-    PeerConnection connection = connection();
+    PeerConnection connection = connection(Scope.FULL);
     peers.tell(new Peers.Established(connection));
     return connection;
   }
 
   /** Asserts that the chains learn of a connection before its messages are routed. */
   private void hearsOf(PeerConnection connection) {
-    assertThat(all.receiveMessage(Life.PATIENCE)).isEqualTo(new PeerConnection.Opened(connection));
-    assertThat(all.receiveMessage(Life.PATIENCE)).isInstanceOf(Peer.Route.class);
-  }
-
-  private PeerConnection connection() {
-    return connection(Scope.FULL);
+    assertThat(all.receiveMessage()).isEqualTo(new PeerConnection.Opened(connection));
+    assertThat(all.receiveMessage()).isInstanceOf(Peer.Route.class);
   }
 
   private PeerConnection connection(Scope scope) {
@@ -99,8 +84,7 @@ class PeersTest {
   @Test
   void chainLearnsOfAConnectionBeforeItsMessages() {
     serve();
-    PeerConnection connection = established();
-    hearsOf(connection);
+    hearsOf(established());
   }
 
   @Test
@@ -111,7 +95,7 @@ class PeersTest {
     serve();
     TestProbe<Peers.Connections> answer = life.probe();
     peers.tell(new Peers.Connected(answer.getRef()));
-    assertThat(answer.receiveMessage(Life.PATIENCE).all()).containsExactly(connection);
+    assertThat(answer.receiveMessage().all()).containsExactly(connection);
     hearsOf(connection);
     all.expectNoMessage(Life.SILENCE);
   }
@@ -119,7 +103,7 @@ class PeersTest {
   @Test
   void chainServedLaterLearnsOfExistingConnections() {
     PeerConnection connection = established();
-    assertThat(all.receiveMessage(Life.PATIENCE)).isInstanceOf(Peer.Route.class);
+    assertThat(all.receiveMessage()).isInstanceOf(Peer.Route.class);
     serve();
     hearsOf(connection);
   }
@@ -131,9 +115,8 @@ class PeersTest {
     hearsOf(connection);
     TestProbe<PeerConnection.Event> delta = life.probe();
     serve(List.of(all.getRef().narrow(), delta.getRef()));
-    assertThat(delta.receiveMessage(Life.PATIENCE))
-        .isEqualTo(new PeerConnection.Opened(connection));
-    assertThat(all.receiveMessage(Life.PATIENCE))
+    assertThat(delta.receiveMessage()).isEqualTo(new PeerConnection.Opened(connection));
+    assertThat(all.receiveMessage())
         .isInstanceOfSatisfying(
             Peer.Route.class, route -> assertThat(route.recipients()).hasSize(4));
   }

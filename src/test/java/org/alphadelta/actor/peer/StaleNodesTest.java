@@ -2,44 +2,30 @@ package org.alphadelta.actor.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.PeerClass;
-import org.alphadelta.wire.Scope;
-import org.alphadelta.wire.Wanted;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class StaleNodesTest {
-  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1000);
+  private static final GenesisPair PAIR = Pairs.testnet(4);
   private static final PublicKey SELF = Actors.v(9);
   private static final long LATER = StaleNodes.GRACE_MILLIS;
-  private static final ActorTestKit KIT = ActorTestKit.create();
 
   private final PeerConnection member = peer(1, PeerClass.MEMBER);
   private final PeerConnection stranger = peer(8, PeerClass.STRANGER);
   private final StaleNodes log = new StaleNodes(SELF);
 
-  @AfterAll
-  static void end() {
-    KIT.shutdownTestKit();
-  }
-
   private static PeerConnection peer(int key, PeerClass peerClass) {
-    return new PeerConnection(
-        KIT.<Peer.Command>createTestProbe().getRef(),
-        Actors.v(key),
-        Optional.of(Actors.v(key)),
-        new Wanted.Pair(PAIR.id()),
-        Scope.FULL,
-        true,
-        "peer-" + key,
-        new PeerClassification(peerClass, Optional.empty()));
+    PeerConnection member = Caller.ofMember(TestInbox.<Peer.Command>create().getRef(), key, PAIR);
+    return Records.with(member, "standing", new PeerClassification(peerClass, Optional.empty()));
   }
 
   private List<String> look(long nowMillis) {
@@ -53,7 +39,7 @@ class StaleNodesTest {
     assertThat(look(0)).isEmpty();
     assertThat(look(LATER - 1)).isEmpty();
     assertThat(look(LATER))
-        .containsExactly("peer-1 is stale: it does not know of the upgrade at height 120");
+        .containsExactly("member 1 is stale: it does not know of the upgrade at height 120");
     assertThat(look(2 * LATER)).isEmpty();
   }
 

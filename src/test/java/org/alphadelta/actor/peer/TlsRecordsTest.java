@@ -68,8 +68,7 @@ class TlsRecordsTest {
   @Tag("slow")
   @Test
   void throttlesOneByteRecordsToTheUntrustedBudget(@TempDir Path home) throws Exception {
-    HeapShare memory = new HeapShare(150L << 20, 40, 64);
-    try (ListeningNode node = new ListeningNode(home, memory, ListeningNode.Patience.USUAL);
+    try (ListeningNode node = new ListeningNode(home, ListeningNode.Patience.USUAL);
         Dialer stranger = Dialer.established("127.0.0.1", node.port, Optional.empty())) {
       byte[] ping = Frames.encode(new PeerMessage.Ping(1)).toArray();
       int pings = 2_000 / ping.length;

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
-import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -40,21 +38,13 @@ class UnpaidWorkTest {
 
   @BeforeEach
   void connect() throws IOException {
-    Duration endless = Duration.ofMinutes(10);
-    node =
-        new ListeningNode(
-            home, new HeapShare(150L << 20, 40, 64), new ListeningNode.Patience(endless, endless));
-    stranger = dial();
+    node = new ListeningNode(home, ListeningNode.Patience.ENDLESS);
+    stranger = node.stranger("127.0.1.1");
     connection = node.next(PeerConnection.Opened.class).connection();
-  }
-
-  private Dialer dial() throws IOException {
-    return Dialer.established("127.0.1.1", node.port, Optional.empty());
   }
 
   @AfterEach
   void end() throws IOException {
-    stranger.close();
     node.close();
   }
 
@@ -106,7 +96,7 @@ class UnpaidWorkTest {
     if (malformed) {
       stranger.read(PeerMessage.Goodbye.class);
       stranger.close();
-      stranger = dial();
+      stranger = node.stranger("127.0.1.1");
     }
 
     isReadAfter(start, bytes * Cost.BYTE.toNanos());

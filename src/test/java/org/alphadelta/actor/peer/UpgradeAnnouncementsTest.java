@@ -32,17 +32,13 @@ class UpgradeAnnouncementsTest {
 
   @BeforeEach
   void begin() {
-    node = new ListeningNode(home, new HeapShare(150L << 20, 40, 64), ListeningNode.Patience.USUAL);
+    node = new ListeningNode(home, ListeningNode.Patience.USUAL);
     node.peers.tell(new Peers.Run(ListeningNode.PAIR.id()));
   }
 
   @AfterEach
-  void end() {
+  void end() throws IOException {
     node.close();
-  }
-
-  private Dialer member(int validator) throws IOException {
-    return Dialer.established(HERE, node.port, Optional.of(Actors.pair(validator)));
   }
 
   private Peers.Connections connections() {
@@ -66,8 +62,8 @@ class UpgradeAnnouncementsTest {
 
   @Test
   void announcesAnUpgradeAndMarksUnawarePeersAsStale() throws IOException {
-    try (Dialer knowing = member(1);
-        Dialer behind = member(2)) {
+    try (Dialer knowing = node.member(1);
+        Dialer behind = node.member(2)) {
       await(() -> connections().all().size() == 2);
       assertThat(stale()).as("before anything is certain").isZero();
       node.peers.tell(new Peers.Schedule(ListeningNode.PAIR.id(), ACTIVATION));
@@ -89,10 +85,10 @@ class UpgradeAnnouncementsTest {
   @Test
   void aNodeThatDoesNotKnowAnUpgradeIsStaleOnceMoreThanAThirdOfTheWeightAnnouncesIt()
       throws IOException {
-    try (Dialer liar = member(1);
-        Dialer again = member(1);
+    try (Dialer liar = node.member(1);
+        Dialer again = node.member(1);
         Dialer stranger = Dialer.established(HERE, node.port, Optional.of(Actors.pair(9)));
-        Dialer honest = member(2)) {
+        Dialer honest = node.member(2)) {
       for (Dialer one : java.util.List.of(liar, again, stranger)) {
         one.send(new UpgradeScheduled(ACTIVATION));
       }

@@ -75,9 +75,8 @@ class HttpServerTest {
       strings = {
         "GET /small HTTP/1.1\r\nHost: x\r\nX: ",
         "GET /small",
-        "POST /body HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\nContent-Length: 100\r\n\r\n",
-        "POST /body HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\nTransfer-Encoding:"
-            + " chunked\r\n\r\n50\r\n"
+        POST + "Content-Length: 100\r\n\r\n",
+        POST + "Transfer-Encoding: chunked\r\n\r\n50\r\n"
       })
   void tricklingBytesDoesNotExtendADeadline(String beginning) throws IOException {
     Socket client = client("127.0.0.1", beginning);
@@ -93,14 +92,7 @@ class HttpServerTest {
   @Test
   void respondsWith408ToALateHeadOrBody() throws IOException {
     Socket head = client("127.0.0.1", "GET /small HTTP/1.1\r\n");
-    Socket body =
-        client(
-            "127.0.0.1",
-            "POST /body HTTP/1.1\r\n"
-                + "Host: x\r\n"
-                + "Content-Type: text/plain\r\n"
-                + "Content-Length: 9\r\n\r\n"
-                + "12");
+    Socket body = client("127.0.0.1", POST + "Content-Length: 9\r\n\r\n12");
 
     assertThat(all(head)).startsWith("HTTP/1.1 408 ").contains("malformed-request");
     assertThat(all(body)).startsWith("HTTP/1.1 408 ").contains("body-too-slow");
@@ -122,11 +114,8 @@ class HttpServerTest {
     int refused = 0;
     for (int i = 0; i < 12; i++) {
       Socket client = client("127.0.0.1", "GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
-      refused +=
-          new String(client.getInputStream().readNBytes(12), StandardCharsets.US_ASCII)
-                  .endsWith("503")
-              ? 1
-              : 0;
+      String status = new String(client.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
+      refused += status.endsWith("503") ? 1 : 0;
     }
     // The first four responses keep their slots for now, and the others get a 503.
     assertThat(refused).isPositive();
@@ -159,12 +148,7 @@ class HttpServerTest {
   @Test
   void respondsWith429WhenAnAddressHasTooManyPendingRequests() throws IOException {
     String post =
-        "POST /never HTTP/1.1\r\n"
-            + "Host: x\r\n"
-            + "Connection: close\r\n"
-            + "Content-Type: text/plain\r\n"
-            + "Content-Length: 1\r\n\r\n"
-            + "1";
+        POST.replace("/body", "/never") + "Connection: close\r\nContent-Length: 1\r\n\r\n1";
     try (HttpServer roomy =
         HttpServer.listen("127.0.0.1", 0, gateway, new ConnectionEviction(100, 100), DEADLINES)
             .serve()) {

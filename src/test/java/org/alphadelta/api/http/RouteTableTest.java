@@ -37,31 +37,26 @@ class RouteTableTest {
   })
   void findsTheRouteOfAPath(String path, String template) {
     String method = template.endsWith("broadcast") ? "POST" : "GET";
-    assertThat(routes.find(method, List.of(path.substring(1).split("/"))))
-        .isInstanceOfSatisfying(
-            RouteTable.Found.Route.class,
-            route -> assertThat(route.operation().template()).isEqualTo(template));
+    assertThat(route(method, List.of(path.substring(1).split("/"))).operation().template())
+        .isEqualTo(template);
   }
 
   @Test
   void extractsPathParameters() {
-    assertThat(routes.find("GET", List.of("network", "delta", "block", "7")))
-        .isInstanceOfSatisfying(
-            RouteTable.Found.Route.class,
-            route ->
-                assertThat(route.parameters())
-                    .isEqualTo(Map.of("network", "network", "chain", "delta", "block", "7")));
+    assertThat(route("GET", List.of("network", "delta", "block", "7")).parameters())
+        .isEqualTo(Map.of("network", "network", "chain", "delta", "block", "7"));
   }
 
   @Test
   void noRouteHidesAnother() {
-    assertThat(operations)
-        .allSatisfy(
-            operation ->
-                assertThat(routes.find(operation.method().name(), operation.templateSegments()))
-                    .isInstanceOfSatisfying(
-                        RouteTable.Found.Route.class,
-                        route -> assertThat(route.operation()).isEqualTo(operation)));
+    for (Operation operation : operations) {
+      assertThat(route(operation.method().name(), operation.templateSegments()).operation())
+          .isEqualTo(operation);
+    }
+  }
+
+  private RouteTable.Found.Route route(String method, List<String> segments) {
+    return (RouteTable.Found.Route) routes.find(method, segments);
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -12,11 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.config.BuildInfo;
-import org.alphadelta.crypto.QuickKeys;
+import org.alphadelta.core.Hash;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,32 +37,16 @@ class HomeCommandsTest {
   private final Cli cli = new Cli();
 
   @BeforeAll
-  static void makesAHome() {
-    Path home = template.resolve("home");
-    assertThat(new Cli().run("init", "--home", home, "--network", "testnet").exitCode()).isZero();
-    QuickKeys.in(home);
+  static void makesAHome() throws IOException {
+    Cli.init(template.resolve("home"), "testnet");
   }
 
   @Test
   void initMakesAHomeWithKeysOnlyTheOwnerCanRead() throws Exception {
     Path home = directory.resolve("new/home");
 
-    Cli.Outcome made =
-        cli.run(
-            "init",
-            "--home",
-            home,
-            "--network",
-            "testnet",
-            "--peer",
-            "10.0.0.1:4130",
-            "--rest-port",
-            "7001",
-            "-o",
-            "json");
-
-    assertThat(made.exitCode()).describedAs(made.err()).isZero();
-    JsonNode json = new JsonMapper().readTree(made.out());
+    String line = "init --home %s --network testnet --peer 10.0.0.1:4130 --rest-port 7001 -o json";
+    JsonNode json = cli.type(line, home).json();
     assertThat(json.path("validator").path("address").asText()).startsWith("axtest1");
     assertThat(json.path("node_key").asText()).hasSize(64);
     for (String secret : List.of("keys/node.key", "keys/validator.key", "keys/passphrase")) {
@@ -85,10 +68,8 @@ class HomeCommandsTest {
     Path home = directory.resolve("home");
 
     Cli.Outcome made =
-        cli.run("init", "--home", home, "--network", "devnet", "--observer", "-o", "json");
-
-    assertThat(made.exitCode()).isZero();
-    assertThat(new JsonMapper().readTree(made.out()).path("validator").isNull()).isTrue();
+        cli.type("init --home %s --network devnet --observer -o json", home).exitsWith(0);
+    assertThat(made.json().path("validator").isNull()).isTrue();
     assertThat(home.resolve("keys/validator.key")).doesNotExist();
     assertThat(cli.run("keys", "list", "--home", home).out().lines()).hasSize(1);
   }
@@ -96,24 +77,21 @@ class HomeCommandsTest {
   @Test
   void initTouchesNothingInAnExistingHome() throws Exception {
     Path home = home();
-    Map<String, String> before = content(home);
+    Map<String, Hash> before = TestFiles.contents(home);
 
-    Cli.Outcome again = cli.run("init", "--home", home, "--network", "testnet");
-
-    refused(again, 2, "already a node's home");
-    assertThat(content(home)).isEqualTo(before);
+    cli.run("init", "--home", home, "--network", "testnet").isRefused(2, "already a node's home");
+    assertThat(TestFiles.contents(home)).isEqualTo(before);
   }
 
   @Test
   void initTouchesNothingInADirectoryWithContent() throws Exception {
     Files.writeString(directory.resolve("letter"), "dear");
 
-    refused(cli.run("init", "--home", directory, "--network", "testnet"), 2, "not empty");
-    refused(
-        cli.run("init", "--home", directory.resolve("letter"), "--network", "testnet"),
-        2,
-        "is a file");
-    assertThat(content(directory)).hasSize(1);
+    cli.run("init", "--home", directory, "--network", "testnet").isRefused(2, "not empty");
+
+    cli.type("init --home %s --network testnet", directory.resolve("letter"))
+        .isRefused(2, "is a file");
+    assertThat(TestFiles.contents(directory)).hasSize(1);
   }
 
   @ParameterizedTest
@@ -133,12 +111,7 @@ class HomeCommandsTest {
   void initChecksEverythingBeforeItWritesAnything(String options, String says) throws Exception {
     Path home = directory.resolve("home");
 
-    Cli.Outcome outcome =
-        cli.run(
-            Stream.concat(Stream.of("init", "--home", home), Stream.of(options.split(" ")))
-                .toArray());
-
-    refused(outcome, 2, says);
+    cli.type("init --home %s " + options, home).isRefused(2, says);
     assertThat(home).doesNotExist();
   }
 
@@ -149,19 +122,16 @@ class HomeCommandsTest {
             directory.resolve("pins.json"),
             "{\"network\":\"testnet\",\"generation\":0,\"governors\":[]}");
 
-    refused(
-        cli.run(
-            "init", "--home", directory.resolve("home"), "--network", "testnet", "--pins", pins),
-        2,
-        "governors");
+    cli.type("init --home %s --network testnet --pins %s", directory.resolve("home"), pins)
+        .isRefused(2, "governors");
   }
 
   @Test
   void pinsOfAnotherNetworkAreAUsageError() throws Exception {
     Path home = home();
     String address =
-        new JsonMapper()
-            .readTree(cli.run("keys", "list", "--home", home, "-o", "json").out())
+        cli.run("keys", "list", "--home", home, "-o", "json")
+            .json()
             .path("keys")
             .path(1)
             .path("address")
@@ -171,23 +141,12 @@ class HomeCommandsTest {
             directory.resolve("pins.json"),
             "{\"network\":\"testnet\",\"generation\":0,\"governors\":[\"" + address + "\"]}");
 
-    refused(
-        cli.run(
-            "init", "--home", directory.resolve("other"), "--network", "devnet", "--pins", pins),
-        2,
-        "pin file for testnet");
-    assertThat(
-            cli.run(
-                    "init",
-                    "--home",
-                    directory.resolve("third"),
-                    "--network",
-                    "testnet",
-                    "--pins",
-                    pins)
-                .exitCode())
-        .isZero();
-    assertThat(cli.run("config", "validate", "--home", directory.resolve("third")).out())
+    cli.type("init --home %s --network devnet --pins %s", directory.resolve("other"), pins)
+        .isRefused(2, "pin file for testnet");
+
+    cli.type("init --home %s --network testnet --pins %s", directory.resolve("third"), pins)
+        .exitsWith(0);
+    assertThat(cli.type("config validate --home %s", directory.resolve("third")).out())
         .contains("testnet g0, 1 pinned governors");
   }
 
@@ -198,9 +157,7 @@ class HomeCommandsTest {
         home.resolve("config/adn.conf"),
         "adn.network = testnet\nadn.rest.prot = 1\nadn.p2p.port = x\n");
 
-    Cli.Outcome outcome = cli.run("config", "validate", "--home", home);
-
-    assertThat(outcome.exitCode()).isEqualTo(2);
+    Cli.Outcome outcome = cli.run("config", "validate", "--home", home).exitsWith(2);
     assertThat(outcome.errLines())
         .hasSize(2)
         .anyMatch(l -> l.startsWith("adn: adn.rest.prot") && l.endsWith("adn.conf:2)"))
@@ -211,8 +168,9 @@ class HomeCommandsTest {
   void anInvalidEnvironmentVariableIsAUsageError() throws Exception {
     Path home = home();
 
-    refused(
-        cli.with("ADN_REST_PORT", "x").run("config", "show", "--home", home), 2, "ADN_REST_PORT");
+    cli.with("ADN_REST_PORT", "x")
+        .run("config", "show", "--home", home)
+        .isRefused(2, "ADN_REST_PORT");
   }
 
   @Test
@@ -221,7 +179,7 @@ class HomeCommandsTest {
         System.getProperty("sun.jnu.encoding", "").equals("UTF-8"),
         "UTF-8 can encode every file name");
 
-    refused(cli.run("status", "--home", "B\u00fccher"), 2, "LC_ALL");
+    cli.run("status", "--home", "B\u00fccher").isRefused(2, "LC_ALL");
   }
 
   @Test
@@ -229,12 +187,10 @@ class HomeCommandsTest {
     Path home = home();
     Path wrong = secret("wrong", "something else\n");
 
-    refused(
-        cli.run("keys", "show", home.resolve("keys/node.key"), "--passphrase-file", wrong),
-        2,
-        "passphrase");
+    cli.type("keys show %s --passphrase-file %s", home.resolve("keys/node.key"), wrong)
+        .isRefused(2, "passphrase");
     Files.writeString(home.resolve("keys/passphrase"), "something else\n");
-    refused(cli.run("keys", "list", "--home", home), 2, "passphrase");
+    cli.run("keys", "list", "--home", home).isRefused(2, "passphrase");
   }
 
   @Test
@@ -243,21 +199,11 @@ class HomeCommandsTest {
     Path file = directory.resolve("validator.key");
 
     Cli.Outcome first =
-        cli.run(
-            "keys",
-            "generate",
-            file,
-            "--passphrase-file",
-            secret,
-            "--network",
-            "mainnet",
-            "-o",
-            "json");
+        cli.type("keys generate %s --passphrase-file %s --network mainnet -o json", file, secret);
     Cli.Outcome second = cli.run("keys", "generate", file, "--passphrase-file", secret);
 
-    assertThat(first.exitCode()).describedAs(first.err()).isZero();
-    String key = new JsonMapper().readTree(first.out()).path("key").asText();
-    refused(second, 2, file.toString());
+    String key = first.json().path("key").asText();
+    second.isRefused(2, file.toString());
     assertThat(cli.run("keys", "show", file, "--passphrase-file", secret).out())
         .contains(key, "ax1", "axtest1", "axdev1");
   }
@@ -265,11 +211,7 @@ class HomeCommandsTest {
   @ParameterizedTest
   @ValueSource(strings = {"config show", "config validate", "keys list", "status"})
   void aDirectoryThatIsNotAHomeIsAUsageError(String command) {
-    refused(
-        cli.run(
-            Stream.concat(Stream.of(command.split(" ")), Stream.of("--home", directory)).toArray()),
-        2,
-        "config/adn.conf");
+    cli.type(command + " --home %s", directory).isRefused(2, "config/adn.conf");
   }
 
   @Test
@@ -285,17 +227,16 @@ class HomeCommandsTest {
 
   @Test
   void statusRequiresExactlyOneOfNodeAndHome() throws Exception {
-    refused(cli.run("status"), 2, "--node and --home");
-    refused(
-        cli.run("status", "--node", "http://127.0.0.1:1", "--home", home()),
-        2,
-        "--node and --home");
-    refused(cli.run("status", "--node", "nonsense"), 2, "'nonsense'");
+    cli.run("status").isRefused(2, "--node and --home");
+
+    cli.type("status --node http://127.0.0.1:1 --home %s", home())
+        .isRefused(2, "--node and --home");
+    cli.run("status", "--node", "nonsense").isRefused(2, "'nonsense'");
   }
 
   @Test
   void anUnreachableNodeIsExitCodeFive() {
-    refused(cli.run("status", "--node", "http://127.0.0.1:1"), 5, "http://127.0.0.1:1");
+    cli.run("status", "--node", "http://127.0.0.1:1").isRefused(5, "http://127.0.0.1:1");
   }
 
   @Test
@@ -307,9 +248,9 @@ class HomeCommandsTest {
 
   @Test
   void aMistypedCommandIsAUsageError() {
-    refused(cli.run("statsu"), 2, "statsu");
-    refused(cli.run("keys", "shwo"), 2, "shwo");
-    refused(cli.run("keys"), 2, "Missing required subcommand");
+    cli.run("statsu").isRefused(2, "statsu");
+    cli.run("keys", "shwo").isRefused(2, "shwo");
+    cli.run("keys").isRefused(2, "Missing required subcommand");
   }
 
   @Test
@@ -323,25 +264,8 @@ class HomeCommandsTest {
   }
 
   private Path home() throws IOException {
-    Cli.copy(template, directory);
+    VictimHome.copy(template, directory);
     return directory.resolve("home");
-  }
-
-  private static void refused(Cli.Outcome outcome, int exitCode, String says) {
-    assertThat(outcome.exitCode()).describedAs(outcome.toString()).isEqualTo(exitCode);
-    assertThat(outcome.errLines()).hasSize(1);
-    assertThat(outcome.err()).startsWith("adn: ").contains(says);
-    assertThat(outcome.out()).isEmpty();
-  }
-
-  private static Map<String, String> content(Path root) throws Exception {
-    Map<String, String> content = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(root)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        content.put(file.toString(), Files.readString(file));
-      }
-    }
-    return content;
   }
 
   private Path secret(String name, String text) throws IOException {

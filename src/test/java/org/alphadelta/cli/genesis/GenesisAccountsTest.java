@@ -2,9 +2,7 @@ package org.alphadelta.cli.genesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,13 +12,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.QuickKeys;
+import org.alphadelta.harness.VictimHome;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,10 +40,11 @@ class GenesisAccountsTest {
 
   @BeforeAll
   static void makesAHome() throws IOException {
-    Path home = template.resolve("home");
-    String made = new Cli().run("init", "--home", home, "--network", "testnet", "-o", "json").out();
-    QuickKeys.in(home);
-    governor = new JsonMapper().readTree(made).path("validator").path("address").asText();
+    governor = Cli.init(template.resolve("home"), "testnet");
+  }
+
+  private Cli.Outcome verify(Path pair) {
+    return cli.type("genesis verify %s --pins %s", pair, directory.resolve("genesis/pins.json"));
   }
 
   private static List<String> lines(int count) {
@@ -72,52 +72,31 @@ class GenesisAccountsTest {
   void theSameAccountsMakeTheSameGenesisInAnyOrder() throws IOException {
     List<String> shuffled = new ArrayList<>(lines(ACCOUNTS));
     Collections.shuffle(shuffled, new Random(1));
-    assertThat(create("one", lines(ACCOUNTS)).exitCode()).isZero();
-    assertThat(create("other", shuffled).exitCode()).isZero();
+    create("one", lines(ACCOUNTS)).exitsWith(0);
+    create("other", shuffled).exitsWith(0);
     assertThat(Files.readAllBytes(directory.resolve("one/genesis.pair")))
         .isEqualTo(Files.readAllBytes(directory.resolve("other/genesis.pair")))
         .hasSizeLessThan(1_000);
-    assertThat(cli.run("genesis", "show", directory.resolve("one/genesis.pair")).out())
+    assertThat(cli.type("genesis show %s", directory.resolve("one/genesis.pair")).out())
         .containsPattern("alpha.accounts_count +" + ACCOUNTS);
   }
 
   @Test
   void theAccountsGoIntoAHomeAndOutOfItWithTheGenesis() throws IOException {
-    Cli.copy(template, directory);
+    VictimHome.copy(template, directory);
     Path home = directory.resolve("home");
     create("genesis", lines(ACCOUNTS), "--account", governor + "=1000");
     Path pins = directory.resolve("genesis/pins.json");
     Files.copy(pins, home.resolve("config/pins.json"));
     Path pair = directory.resolve("genesis/genesis.pair");
     Path out = Files.createDirectory(directory.resolve("out"));
-    assertThat(cli.run("genesis", "import", pair, "--home", home).exitCode()).isZero();
-    assertThat(cli.run("genesis", "export", out.resolve("pair"), "--home", home).exitCode())
-        .isZero();
-    Cli.Outcome verified = cli.run("genesis", "verify", out.resolve("pair"), "--pins", pins);
-    assertThat(verified.exitCode()).isZero();
+    cli.run("genesis", "import", pair, "--home", home).exitsWith(0);
+    cli.type("genesis export %s --home %s", out.resolve("pair"), home).exitsWith(0);
+    Cli.Outcome verified = verify(out.resolve("pair")).exitsWith(0);
     assertThat(verified.err()).isEmpty();
-    assertThat(content(out.resolve("state")))
-        .isEqualTo(content(home.resolve("state")))
-        .isEqualTo(content(directory.resolve("genesis/state")));
-  }
-
-  private static void refused(Cli.Outcome outcome, int exitCode, String says) {
-    assertThat(outcome.exitCode()).describedAs(outcome.toString()).isEqualTo(exitCode);
-    assertThat(outcome.errLines()).singleElement().asString().contains(says);
-  }
-
-  private static List<String> content(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.map(file -> file.getFileName() + " " + hash(file)).sorted().toList();
-    }
-  }
-
-  private static String hash(Path file) {
-    try {
-      return Sha256.plain(Bytes.of(Files.readAllBytes(file))).hex();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    assertThat(TestFiles.contents(out.resolve("state")))
+        .isEqualTo(TestFiles.contents(home.resolve("state")))
+        .isEqualTo(TestFiles.contents(directory.resolve("genesis/state")));
   }
 
   /** Flips a bit in one chunk, and returns that chunk's file. */
@@ -126,16 +105,14 @@ class GenesisAccountsTest {
     try (Stream<Path> files = Files.list(state)) {
       chunk = files.filter(file -> file.getFileName().toString().length() == 64).findAny().get();
     }
-    byte[] flipped = Files.readAllBytes(chunk);
-    flipped[flipped.length / 2] ^= 1;
-    Files.write(chunk, flipped);
+    TestFiles.flipBit(chunk, Files.size(chunk) / 2);
     return chunk;
   }
 
   /** A governor can attest only one genesis, so a bad import must not use up the attestation. */
   @Test
   void aGenesisWithWrongAccountsIsNotAttested() throws IOException {
-    Cli.copy(template, directory);
+    VictimHome.copy(template, directory);
     Path home = directory.resolve("home");
     create("wrong", lines(ACCOUNTS));
     damage(directory.resolve("wrong/state"));
@@ -143,23 +120,16 @@ class GenesisAccountsTest {
     Files.copy(directory.resolve("right/pins.json"), home.resolve("config/pins.json"));
     Path wrong = directory.resolve("wrong/genesis.pair");
     Path right = directory.resolve("right/genesis.pair");
-    assertThat(cli.run("genesis", "import", wrong, "--home", home).exitCode()).isEqualTo(3);
-    assertThat(cli.run("genesis", "import", right, "--home", home).exitCode()).isZero();
+    cli.run("genesis", "import", wrong, "--home", home).exitsWith(3);
+    cli.run("genesis", "import", right, "--home", home).exitsWith(0);
   }
 
   @Test
   void oneFlippedBitInTheAccountsIsFound() throws IOException {
     create("genesis", lines(ACCOUNTS));
     Path chunk = damage(directory.resolve("genesis/state"));
-    refused(
-        cli.run(
-            "genesis",
-            "verify",
-            directory.resolve("genesis/genesis.pair"),
-            "--pins",
-            directory.resolve("genesis/pins.json")),
-        3,
-        "chunk " + chunk.getFileName());
+
+    verify(directory.resolve("genesis/genesis.pair")).isRefused(3, "chunk " + chunk.getFileName());
   }
 
   @Test
@@ -167,10 +137,7 @@ class GenesisAccountsTest {
     create("genesis", lines(10));
     Path alone = Files.copy(directory.resolve("genesis/genesis.pair"), directory.resolve("alone"));
 
-    refused(
-        cli.run("genesis", "verify", alone, "--pins", directory.resolve("genesis/pins.json")),
-        4,
-        "state directory");
+    verify(alone).isRefused(4, "state directory");
   }
 
   @Test
@@ -179,8 +146,8 @@ class GenesisAccountsTest {
         Files.writeString(directory.resolve("wide"), lines(1).getFirst(), StandardCharsets.UTF_16);
     Path out = Files.createDirectory(directory.resolve("out"));
 
-    refused(create(out, wide), 2, "wide line 1:");
-    refused(create(out, directory), 2, "is a directory");
+    create(out, wide).isRefused(2, "wide line 1:");
+    create(out, directory).isRefused(2, "is a directory");
     assertThat(out).isEmptyDirectory();
   }
 
@@ -188,11 +155,11 @@ class GenesisAccountsTest {
   void aBadLineIsNamedAndNothingIsLeftBehind() throws IOException {
     List<String> none = new ArrayList<>(lines(20));
     none.set(16, "somebody");
-    refused(create("bad", none), 2, "accounts.txt line 17: 'somebody'");
+    create("bad", none).isRefused(2, "accounts.txt line 17: 'somebody'");
     List<String> twice = new ArrayList<>(lines(20));
     twice.set(16, twice.get(3));
-    refused(create("bad", twice), 2, "accounts.txt line 4");
-    refused(create("bad", List.of()), 2, "no accounts");
+    create("bad", twice).isRefused(2, "accounts.txt line 4");
+    create("bad", List.of()).isRefused(2, "no accounts");
     try (Stream<Path> files = Files.list(directory)) {
       assertThat(files).containsExactly(directory.resolve("accounts.txt"));
     }

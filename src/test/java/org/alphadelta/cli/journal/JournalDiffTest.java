@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.Records;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -23,8 +24,6 @@ import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,21 +33,19 @@ class JournalDiffTest {
   @TempDir private Path directory;
 
   private Path export(String name, List<GovernorEvent> events, long timeMillis) throws IOException {
-    List<String> lines = new ArrayList<>();
-    LinkChain at = LinkChain.start(Streams.GOVERNOR);
-    for (GovernorEvent event : events) {
-      Linked<GovernorEvent> next = at.next(event, Histories.CODECS, timeMillis);
-      lines.add(CanonicalJson.of(RecordJson.exported(next.record())));
-      at = at.after(next);
-    }
+    List<String> lines =
+        Histories.linked(Streams.GOVERNOR, events, timeMillis).stream()
+            .map(linked -> CanonicalJson.of(RecordJson.exported(linked.record())))
+            .toList();
     return Files.write(directory.resolve(name), lines);
   }
 
   private String diff(int exitCode, List<GovernorEvent> one, List<GovernorEvent> other)
       throws IOException {
     Cli.Outcome outcome =
-        new Cli().run("journal", "diff", export("a", one, 1), export("b", other, 2));
-    assertThat(outcome.exitCode()).as(outcome.toString()).isEqualTo(exitCode);
+        new Cli()
+            .run("journal", "diff", export("a", one, 1), export("b", other, 2))
+            .exitsWith(exitCode);
     return outcome.out().replace(directory + "/", "");
   }
 
@@ -79,10 +76,7 @@ class JournalDiffTest {
   void theVoteThatDiffersIsNamedAlsoOfARejectedProposal() throws IOException {
     List<GovernorEvent> other = new ArrayList<>(Histories.rejected());
     GovernorEvent.VoteRecorded vote = (GovernorEvent.VoteRecorded) other.get(3);
-    other.set(
-        3,
-        new GovernorEvent.VoteRecorded(
-            vote.chain(), vote.proposal(), vote.voter(), Role.PUBLIC, vote.cast()));
+    other.set(3, Records.with(vote, "role", Role.PUBLIC));
     assertThat(diff(3, Histories.rejected(), other))
         .startsWith("first difference: vote of ")
         .contains("[governor 4]");

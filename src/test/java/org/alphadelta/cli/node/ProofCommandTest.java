@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProofCommandTest {
-  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1_000);
+  private static final GenesisPair PAIR = Pairs.testnet(4);
 
   @TempDir private Path directory;
   private final TestChains chains = Pairs.chains(PAIR);
@@ -96,8 +95,7 @@ class ProofCommandTest {
   void rejectsInvalidProofs() throws IOException {
     StateProof other = Records.with(proof(1), "at", account(2));
     CertifiedBlock early = chains.alphaBlocks.getFirst();
-    chains.alphaBlock(
-        TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
+    Pairs.include(chains, 1, TestChains.pay(Actors.v(2), 1));
     CertifiedBlock uncertified = new CertifiedBlock(newest().block(), early.certificate());
     for (String wrong :
         List.of(
@@ -144,13 +142,12 @@ class ProofCommandTest {
     StateProof first = chains.delta.state().prove(key).orElseThrow();
     assertThat(verify(answer.formatted(first.canonical().hex())).out()).contains("after block 0");
 
-    chains.alphaBlock(
-        TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
+    Pairs.include(chains, 1, TestChains.pay(Actors.v(2), 1));
     assertThat(verify(answer.formatted(proof(1).canonical().hex())).exitCode()).isEqualTo(3);
   }
 
   private void split() {
-    GenesisPair next = Pairs.pair(1, Actors.committee(3, 0), 1, Optional.of(PAIR.id().alpha()));
+    GenesisPair next = Pairs.successor(PAIR, 3, 1);
     chains.upgrade(
         Records.with(Pairs.terms(PAIR, next, 40), "readinessRequired", false), List.of(1, 2, 3));
     chains.alphaTo(42);

@@ -3,17 +3,16 @@ package org.alphadelta.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
@@ -29,7 +28,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.QuickKeys;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -59,15 +58,13 @@ class SignerCommandTest {
   private Path home = Path.of("");
 
   @BeforeAll
-  static void makesAHome() {
-    Path home = template.resolve("home");
-    assertThat(new Cli().run("init", "--home", home, "--network", "devnet").exitCode()).isZero();
-    QuickKeys.in(home);
+  static void makesAHome() throws IOException {
+    Cli.init(template.resolve("home"), "devnet");
   }
 
   @BeforeEach
   void initialize() throws IOException {
-    Cli.copy(template, directory);
+    VictimHome.copy(template, directory);
     home = directory.resolve("home");
     state(ALPHA).create();
     state(DELTA).create();
@@ -107,40 +104,33 @@ class SignerCommandTest {
     return record(chain).judge(vote(chain, height, round, type)) instanceof SigningVerdict.Fresh;
   }
 
-  private Cli.Outcome raise(Object... more) {
-    Object[] first = {"signer", "watermark", "raise", "--home", home};
-    return cli.run(Stream.concat(Arrays.stream(first), Arrays.stream(more)).toArray());
+  private Cli.Outcome raise(String options, Object... values) {
+    Stream<String> command = Stream.of(Typed.words("signer watermark raise --home %s", home));
+    return cli.run(Stream.concat(command, Stream.of(Typed.words(options, values))).toArray());
   }
 
-  private Map<String, Bytes> signing() throws IOException {
-    Map<String, Bytes> files = new TreeMap<>();
-    try (Stream<Path> all = Files.list(new HomeLayout(home).signing())) {
-      for (Path file : all.toList()) {
-        files.put(file.toString(), Bytes.of(Files.readAllBytes(file)));
-      }
-    }
-    return files;
+  private Map<String, Hash> signing() {
+    return TestFiles.contents(new HomeLayout(home).signing());
   }
 
   @Test
   void showsWhatWasSignedWhileTheNodeHoldsItsHomeAndWritesNothing() throws Exception {
-    Map<String, Bytes> before = signing();
+    Map<String, Hash> before = signing();
     for (String name : before.keySet()) {
-      assertThat(Path.of(name).toFile().setReadOnly()).isTrue();
+      assertThat(new HomeLayout(home).signing().resolve(name).toFile().setReadOnly()).isTrue();
     }
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
       Cli.Outcome text = cli.run("signer", "status", "--home", home);
       Cli.Outcome json = cli.run("signer", "status", "--home", home, "-o", "json");
-      Cli.Outcome shown =
-          cli.run("signer", "watermark", "show", "--home", home, "--chain", "alpha");
+      Cli.Outcome shown = cli.type("signer watermark show --home %s --chain alpha", home);
 
-      assertThat(text.exitCode()).describedAs(text.err()).isZero();
+      text.exitsWith(0);
       assertThat(text.out())
           .contains("chain       " + ALPHA)
           .contains("height 12, round 1, prevote for " + VALUE.brief())
           .contains("nothing yet")
           .contains("mark      none");
-      JsonNode states = new JsonMapper().readTree(json.out()).path("sign_states");
+      JsonNode states = json.json().path("sign_states");
       assertThat(states).hasSize(2);
       JsonNode alpha =
           states.get(0).path("chain").asText().equals("alpha") ? states.get(0) : states.get(1);
@@ -158,10 +148,8 @@ class SignerCommandTest {
     FileSignState state = state(ALPHA);
     state.change(record -> record.stoppedAfter(40));
     state.close();
-    assertThat(
-            raise("--chain", "alpha", "--genesis", ALPHA.genesis().hex(), "--height", 30, "--yes")
-                .exitCode())
-        .isZero();
+
+    raise("--chain alpha --genesis %s --height 30 --yes", ALPHA.genesis().hex()).exitsWith(0);
     assertThat(cli.run("signer", "status", "--home", home).out())
         .contains("signs nothing above height 40")
         .contains("up to height 30, every round");
@@ -169,10 +157,8 @@ class SignerCommandTest {
 
   @Test
   void aRaisedHeightIsNeverSignedInAnyRound() throws Exception {
-    Cli.Outcome raised = raise("--chain", "alpha", "--height", 20, "--yes", "-o", "json");
-    assertThat(raised.exitCode()).describedAs(raised.err()).isZero();
-    assertThat(new JsonMapper().readTree(raised.out()).path("watermark").path("height").asText())
-        .isEqualTo("20");
+    Cli.Outcome raised = raise("--chain alpha --height 20 --yes -o json").exitsWith(0);
+    assertThat(raised.json().path("watermark").path("height").asText()).isEqualTo("20");
     assertThat(maySign(ALPHA, 20, 900, VoteType.PRECOMMIT)).isFalse();
     assertThat(maySign(ALPHA, 12, 1, VoteType.PREVOTE)).isFalse();
     assertThat(maySign(ALPHA, 21, 0, VoteType.PREVOTE)).isTrue();
@@ -181,10 +167,7 @@ class SignerCommandTest {
 
   @Test
   void canBeRaisedWithinAHeight() throws Exception {
-    assertThat(
-            raise("--chain", "alpha", "--height", 12, "--round", 3, "--step", "prevote", "--yes")
-                .exitCode())
-        .isZero();
+    raise("--chain alpha --height 12 --round 3 --step prevote --yes").exitsWith(0);
     assertThat(maySign(ALPHA, 12, 3, VoteType.PREVOTE)).isFalse();
     assertThat(maySign(ALPHA, 12, 3, VoteType.PRECOMMIT)).isTrue();
     assertThat(record(ALPHA).ordinal()).as("messages at that height").isEqualTo(1);
@@ -193,10 +176,10 @@ class SignerCommandTest {
   @ParameterizedTest(name = "{0} {1} {2}")
   @CsvSource({"11,9,precommit", "12,0,precommit", "12,1,proposal", "12,1,prevote"})
   void neverLowersTheWatermark(long height, int round, String step) throws Exception {
-    Map<String, Bytes> before = signing();
+    Map<String, Hash> before = signing();
     Cli.Outcome refused =
-        raise("--chain", "alpha", "--height", height, "--round", round, "--step", step, "--yes");
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.NO);
+        raise("--chain alpha --height %s --round %s --step %s --yes", height, round, step)
+            .exitsWith(ExitCode.NO);
     assertThat(refused.errLines())
         .singleElement()
         .asString()
@@ -206,25 +189,22 @@ class SignerCommandTest {
 
   @Test
   void raiseNeedsConfirmation() throws Exception {
-    Map<String, Bytes> before = signing();
-    assertThat(raise("--chain", "alpha", "--height", 20).exitCode())
-        .isEqualTo(ExitCode.NOT_CONFIRMED);
+    Map<String, Hash> before = signing();
+    raise("--chain alpha --height 20").exitsWith(ExitCode.NOT_CONFIRMED);
     cli.answering("n");
-    assertThat(raise("--chain", "alpha", "--height", 20).exitCode())
-        .isEqualTo(ExitCode.NOT_CONFIRMED);
+    raise("--chain alpha --height 20").exitsWith(ExitCode.NOT_CONFIRMED);
     assertThat(signing()).isEqualTo(before);
     cli.answering("y");
-    Cli.Outcome agreed = raise("--chain", "alpha", "--height", 20);
-    assertThat(agreed.exitCode()).isZero();
+    Cli.Outcome agreed = raise("--chain alpha --height 20").exitsWith(0);
     assertThat(agreed.err()).contains("cannot be undone");
   }
 
   @Test
   void isRefusedWhileTheHomeIsInUse() throws Exception {
-    Map<String, Bytes> before = signing();
+    Map<String, Hash> before = signing();
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
-      Cli.Outcome refused = raise("--chain", "alpha", "--height", 20, "--yes");
-      assertThat(refused.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+      Cli.Outcome refused =
+          raise("--chain alpha --height 20 --yes").exitsWith(ExitCode.SAFETY_STOP);
       assertThat(refused.err()).contains("home-in-use");
     }
     assertThat(signing()).isEqualTo(before);
@@ -233,12 +213,11 @@ class SignerCommandTest {
   @Test
   void raiseRequiresExactlyOneMatchingChain() throws Exception {
     state(chain(ChainKind.ALPHA, 1)).create();
-    Cli.Outcome several = raise("--chain", "alpha", "--height", 20, "--yes");
-    Cli.Outcome none =
-        raise("--chain", "alpha", "--genesis", DELTA.genesis().hex(), "--height", 20, "--yes");
-    assertThat(several.exitCode()).isEqualTo(ExitCode.NO);
+    Cli.Outcome several = raise("--chain alpha --height 20 --yes");
+    Cli.Outcome none = raise("--chain alpha --genesis %s --height 20 --yes", DELTA.genesis().hex());
+    several.exitsWith(ExitCode.NO);
     assertThat(several.err()).contains("2 signing states");
-    assertThat(none.exitCode()).isEqualTo(ExitCode.NO);
+    none.exitsWith(ExitCode.NO);
     assertThat(none.err()).contains("0 signing states for alpha " + DELTA.genesis().brief());
   }
 
@@ -251,26 +230,22 @@ class SignerCommandTest {
     "--height five,--height"
   })
   void usageErrorsNameTheOption(String arguments, String complaint) {
-    Object[] more = (arguments + " --chain alpha --yes").split(" ", -1);
-    Cli.Outcome refused = raise(more);
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
+    Cli.Outcome refused = raise(arguments + " --chain alpha --yes").exitsWith(ExitCode.USAGE);
     assertThat(refused.err()).contains(complaint);
   }
 
   @Test
   void aDamagedStateIsShownAndEndsInASafetyStop() throws Exception {
     Path file = state(ALPHA).path();
-    byte[] content = Files.readAllBytes(file);
-    content[4096 + 20] ^= 1;
-    content[20] ^= 1;
-    Files.write(file, content);
-    Cli.Outcome status = cli.run("signer", "status", "--home", home);
-    assertThat(status.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    TestFiles.flipBit(file, 20);
+    TestFiles.flipBit(file, 4096 + 20);
+    Map<String, Hash> before = signing();
+    Cli.Outcome status =
+        cli.run("signer", "status", "--home", home).exitsWith(ExitCode.SAFETY_STOP);
     assertThat(status.out())
         .contains("damaged     ", file.getFileName().toString(), "chain       " + DELTA);
-    Cli.Outcome raised = raise("--chain", "alpha", "--height", 20, "--yes");
-    assertThat(raised.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    assertThat(Bytes.of(Files.readAllBytes(file))).isEqualTo(Bytes.of(content));
+    raise("--chain alpha --height 20 --yes").exitsWith(ExitCode.SAFETY_STOP);
+    assertThat(signing()).isEqualTo(before);
   }
 
   @Test
@@ -281,8 +256,8 @@ class SignerCommandTest {
     Path delta = state(DELTA).path();
     Files.delete(delta);
     Files.createDirectory(delta);
-    Cli.Outcome status = cli.run("signer", "status", "--home", home);
-    assertThat(status.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    Cli.Outcome status =
+        cli.run("signer", "status", "--home", home).exitsWith(ExitCode.SAFETY_STOP);
     assertThat(status.err()).isEmpty();
     assertThat(status.out().lines())
         .satisfiesExactlyInAnyOrder(
@@ -291,7 +266,7 @@ class SignerCommandTest {
                 assertThat(line)
                     .startsWith("damaged")
                     .contains(delta.toString(), "Is a directory"));
-    assertThat(raise("--chain", "alpha", "--height", 20, "--yes").errLines())
+    assertThat(raise("--chain alpha --height 20 --yes").errLines())
         .singleElement()
         .asString()
         .startsWith("adn: safety stop: ")
@@ -304,15 +279,11 @@ class SignerCommandTest {
     new ChainPointer(new FileDisk(), new HomeLayout(home)).pointAt(pair);
     Files.writeString(
         new HomeLayout(home).validatorKey(), "Ed25519 public key: " + KEY.publicKey().hex());
-    assertThat(cli.run("signer", "status", "--home", home).exitCode()).isZero();
+    cli.run("signer", "status", "--home", home).exitsWith(0);
     Files.delete(state(DELTA).path());
     for (String command : List.of("status", "watermark show")) {
       Cli.Outcome shown =
-          cli.run(
-              Stream.of("signer", command, "--home", home.toString())
-                  .flatMap(words -> Stream.of(words.split(" ", -1)))
-                  .toArray());
-      assertThat(shown.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+          cli.type("signer " + command + " --home %s", home).exitsWith(ExitCode.SAFETY_STOP);
       assertThat(shown.out()).containsPattern("damaged .*" + DELTA).contains(ALPHA.toString());
     }
   }

@@ -42,7 +42,6 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.AfterEach;
@@ -55,9 +54,8 @@ import org.junit.jupiter.api.io.TempDir;
  * of it at a time.
  */
 class ProposalVerifyTest {
-  private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
-  private static final GenesisPair TARGET =
-      Pairs.pair(1, Actors.committee(3, 0), 1000, Optional.of(SOURCE.alpha().hash()));
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final GenesisPair TARGET = Pairs.successor(SOURCE, 3, 1000);
 
   private static final int ACTIVATION = 40;
 
@@ -86,8 +84,7 @@ class ProposalVerifyTest {
 
   @Test
   void rebuildsBothGenesisBlocks() {
-    Cli.Outcome verified = verify(serve(propose(terms)));
-    assertThat(verified.exitCode()).describedAs(verified.err()).isZero();
+    Cli.Outcome verified = verify(serve(propose(terms))).exitsWith(0);
     assertThat(verified.out()).contains("verified", terms.alphaExpectedHash().hex());
     assertThat(verified.err()).contains("--pins");
   }
@@ -110,7 +107,7 @@ class ProposalVerifyTest {
 
     ProposalTerms onlyDelta =
         Pairs.terms(SOURCE, TARGET, ACTIVATION, TARGET.alpha().header(), withOtherState(delta));
-    refused(serve(propose(2, onlyDelta)), 3, "delta state_root");
+    refused(serve(Pairs.propose(chains, 2, onlyDelta)), 3, "delta state_root");
   }
 
   @Test
@@ -137,7 +134,7 @@ class ProposalVerifyTest {
     serveBlock(honest.block().height(), honest, chains.alphaBlocks.get(0));
     refused(id, 3, "certificate is for block " + chains.alphaBlocks.get(0).block().hash());
     serveBlock(honest);
-    assertThat(verify(id).exitCode()).isZero();
+    verify(id).exitsWith(0);
   }
 
   @Test
@@ -156,7 +153,7 @@ class ProposalVerifyTest {
     serve(id);
     serveBlock(chains.alphaBlocks.get(ACTIVATION - 1));
     serveUpgrade(id, "approved", chains.alpha.committee());
-    assertThat(verify(id).exitCode()).describedAs(verify(id).err()).isZero();
+    verify(id).exitsWith(0);
 
     serveUpgrade(id, "open", chains.alpha.committee());
     refused(id, 3, "no approved upgrade");
@@ -176,7 +173,7 @@ class ProposalVerifyTest {
     serveAttestations(Pairs.attestations(SOURCE, 1, 2));
     assertThat(verify(id, "--pins", pins).err()).contains("2 of 3");
     serveAttestations(Pairs.attestations(SOURCE, 1, 3));
-    assertThat(verify(id, "--pins", pins).exitCode()).isZero();
+    verify(id, "--pins", pins).exitsWith(0);
   }
 
   private static GenesisHeader withOtherState(GenesisHeader header) {
@@ -192,13 +189,7 @@ class ProposalVerifyTest {
   }
 
   private Hash propose(ProposalTerms proposed) {
-    return propose(1, proposed);
-  }
-
-  private Hash propose(int proposer, ProposalTerms proposed) {
-    chains.alphaBlock(
-        TestChains.sign(chains.alpha, Actors.pair(proposer), new Payload.SubmitProposal(proposed)));
-    return chains.alpha.state().governance().openOf(Actors.v(proposer)).orElseThrow().id();
+    return Pairs.propose(chains, 1, proposed);
   }
 
   /** Serves the newest state and its block. */
@@ -291,8 +282,7 @@ class ProposalVerifyTest {
   }
 
   private void refused(Hash id, int exitCode, String says) {
-    Cli.Outcome outcome = verify(id);
-    assertThat(outcome.exitCode()).describedAs(outcome.toString()).isEqualTo(exitCode);
+    Cli.Outcome outcome = verify(id).exitsWith(exitCode);
     assertThat(outcome.err()).contains(says);
   }
 }

@@ -27,15 +27,7 @@ class ProposalStoryTest {
     "REJECTED, ' as rejected with these votes: governors 3 yes, 1 no, 0 abstain;'",
   })
   void aClosedProposalSaysWhy(ProposalStatus status, String last) {
-    RatifierEvent closed =
-        new RatifierEvent.ProposalClosed(
-            Histories.CHAIN,
-            Histories.PROPOSAL,
-            40,
-            Histories.hash("block"),
-            Histories.GOVERNORS,
-            Histories.PUBLICS,
-            status);
+    RatifierEvent closed = Histories.closed(Histories.PROPOSAL, 40, status);
     assertThat(last(story(Histories.governor().subList(0, 13), List.of(closed)))).contains(last);
   }
 
@@ -65,8 +57,7 @@ class ProposalStoryTest {
   }
 
   private static Story story(List<GovernorEvent> governor, List<RatifierEvent> ratifier) {
-    List<JournalRecord> records = new ArrayList<>();
-    Histories.linked("governor", governor).forEach(linked -> records.add(linked.record()));
+    List<JournalRecord> records = new ArrayList<>(Histories.stream("governor", governor));
     Histories.linked("ratifier", ratifier, 2_000).forEach(linked -> records.add(linked.record()));
     return ProposalStory.of(
         Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS, BlockTimes.UNKNOWN);

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -35,7 +34,7 @@ public final class Forgery {
     RecordSource source = StoppedJournal.of(journal).source();
     List<JournalRecord> records = new ArrayList<>();
     for (String stream : source.streams()) {
-      source.entries(stream).forEach(entry -> records.add(((StoredEntry.Recorded) entry).record()));
+      records.addAll(records(source, stream));
     }
     return records;
   }
@@ -45,15 +44,10 @@ public final class Forgery {
    */
   public static void rewrite(Path journal, Consumer<List<JournalRecord>> change) {
     RecordSource before = RecordSource.of(read(journal));
-    for (String name : new FileDisk().list(journal)) {
-      new FileDisk().delete(journal.resolve(name));
-    }
+    clear(journal);
     List<JournalRecord> all = new ArrayList<>();
     for (String stream : before.streams()) {
-      List<JournalRecord> records = new ArrayList<>();
-      for (StoredEntry entry : before.entries(stream)) {
-        records.add(((StoredEntry.Recorded) entry).record());
-      }
+      List<JournalRecord> records = records(before, stream);
       change.accept(records);
       all.addAll(relinked(records));
     }
@@ -120,19 +114,20 @@ public final class Forgery {
     return linked;
   }
 
-  /** Copies the journal's files, so that they can be restored later. */
-  public static void copy(Path journal, Path to) {
-    try {
-      Files.createDirectories(to);
-      for (String name : new FileDisk().list(journal)) {
-        Files.copy(journal.resolve(name), to.resolve(name));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   static byte[] key(int stream, long sequence, int mapping) {
     return ByteBuffer.allocate(20).putInt(stream).putLong(sequence).putInt(mapping).array();
+  }
+
+  /** Returns the records of one stream, all of which must be readable. */
+  static List<JournalRecord> records(RecordSource source, String stream) {
+    List<JournalRecord> records = new ArrayList<>();
+    source.entries(stream).forEach(entry -> records.add(((StoredEntry.Recorded) entry).record()));
+    return records;
+  }
+
+  /** Deletes all files of a journal. */
+  public static void clear(Path journal) {
+    FileDisk disk = new FileDisk();
+    disk.list(journal).forEach(name -> disk.delete(journal.resolve(name)));
   }
 }

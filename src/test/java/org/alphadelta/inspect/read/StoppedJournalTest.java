@@ -19,14 +19,14 @@ import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
 import org.alphadelta.actor.Life;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
@@ -48,7 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 public class StoppedJournalTest {
   private static final JournalVerifier VERIFIER =
       new JournalVerifier(Histories.CODECS, Ed25519.verifier(), List.of());
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @TempDir static Path directory;
 
@@ -59,7 +58,7 @@ public class StoppedJournalTest {
 
   @BeforeAll
   static void writeAJournal() throws IOException {
-    written = new HomeLayout(Files.createDirectory(directory.resolve("written")));
+    written = home("written");
     HomeLock lock = ((HomeLock.Taken) HomeLock.take(written)).lock();
     try {
       Map<String, List<? extends Canonical>> first = new LinkedHashMap<>();
@@ -81,13 +80,13 @@ public class StoppedJournalTest {
 
   @Test
   void readsWhatTheActorsPersisted() throws IOException {
-    Map<Path, String> before = contents(written.home());
+    Map<String, Object> before = contents(written.home());
     StoppedJournal copy = read(written);
     assertThat(contents(written.home())).isEqualTo(before);
     assertThat(copy.files().damages()).isEmpty();
     assertThat(copy.source().streams())
         .containsExactly("evidence-alpha", "genesis", "governor", "ratifier");
-    assertThat(records(copy, "governor"))
+    assertThat(Forgery.records(copy.source(), "governor"))
         .extracting(JournalRecord::payload)
         .containsExactlyElementsOf(
             Histories.governor().stream().map(Canonical::canonical).toList());
@@ -124,11 +123,7 @@ public class StoppedJournalTest {
   /** The footer has no checksum, and a varint that runs into the zero padding keeps its value. */
   @Test
   void findsEachChangedBitInTheFooterOfATable() throws IOException {
-    Path table =
-        dataFiles(written).stream()
-            .filter(f -> f.toString().endsWith(".sst"))
-            .findFirst()
-            .orElseThrow();
+    Path table = TestFiles.first(written.journal(), ".sst");
     int footer = (int) Files.size(table) - 48;
     for (int bit = 0; bit < 10 * Byte.SIZE; bit++) {
       int at = footer + bit / Byte.SIZE;
@@ -142,11 +137,7 @@ public class StoppedJournalTest {
 
   @Test
   void namesATornLastRecordAndDoesNotCallItCorruption() throws IOException {
-    Path log =
-        dataFiles(written).stream()
-            .filter(f -> f.toString().endsWith(".log"))
-            .findFirst()
-            .orElseThrow();
+    Path log = TestFiles.first(written.journal(), ".log");
     int size = (int) Files.size(log);
     for (int cut = 1; cut <= 60; cut += 7) {
       int length = size - cut;
@@ -163,7 +154,7 @@ public class StoppedJournalTest {
 
   @Test
   void findsAnEventThatAnotherSerializerWrote() throws IOException {
-    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("foreign")));
+    HomeLayout home = home("foreign");
     ActorTestKit kit = ActorTestKit.create("foreign", config(home));
     TestProbe<Long> probe = kit.createTestProbe(Long.class);
     ActorRef<Persist> actor = kit.spawn(strings());
@@ -181,7 +172,7 @@ public class StoppedJournalTest {
   @Test
   void findsWhatWasDeleted() throws IOException {
     for (boolean marked : List.of(true, false)) {
-      HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("gone" + marked)));
+      HomeLayout home = home("gone" + marked);
       Forgery.write(home.journal(), Histories.records());
       assertThat(verify(home).verdict()).isEqualTo(VerificationReport.Verdict.OK);
       try (DB db = LevelEngine.NATIVE.open(home.journal())) {
@@ -197,16 +188,14 @@ public class StoppedJournalTest {
 
   @Test
   void reportsAnUnknownStream() throws IOException {
-    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("stranger")));
-    List<JournalRecord> records = new ArrayList<>();
-    Histories.linked("stranger", Histories.genesis()).forEach(l -> records.add(l.record()));
-    Forgery.write(home.journal(), records);
+    HomeLayout home = home("stranger");
+    Forgery.write(home.journal(), Histories.stream("stranger", Histories.genesis()));
     assertThat(verify(home).verdict()).isEqualTo(VerificationReport.Verdict.WRONG);
   }
 
   @Test
   void saysThatThereIsNoJournal() throws IOException {
-    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("empty")));
+    HomeLayout home = home("empty");
     assertThat(StoppedJournal.read(home)).isEqualTo(new StoppedJournal.Missing(home.journal()));
     Files.createDirectory(home.journal());
     StoppedJournal.Outcome outcome = StoppedJournal.read(home);
@@ -226,7 +215,7 @@ public class StoppedJournalTest {
           (stream, events) -> {
             ActorRef<Persist> actor = kit.spawn(stream(stream));
             events.forEach(event -> actor.tell(new Persist(event, probe.getRef())));
-            events.forEach(event -> probe.expectMessageClass(Long.class, PATIENCE));
+            events.forEach(event -> probe.expectMessageClass(Long.class, Life.PATIENCE));
           });
     } finally {
       kit.shutdownTestKit();
@@ -291,21 +280,18 @@ public class StoppedJournalTest {
         .resolve();
   }
 
-  private interface Spoiling {
-    void spoil(byte[] bytes);
-  }
-
-  private static HomeLayout spoiled(String name, Path file, Spoiling spoiling) throws IOException {
+  private static HomeLayout spoiled(String name, Path file, Consumer<byte[]> spoiling)
+      throws IOException {
     HomeLayout home = copied(name);
     Path path = home.journal().resolve(file.getFileName());
     byte[] bytes = Files.readAllBytes(path);
-    spoiling.spoil(bytes);
+    spoiling.accept(bytes);
     Files.write(path, bytes);
     return home;
   }
 
   private static HomeLayout copied(String name) throws IOException {
-    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve(name)));
+    HomeLayout home = home(name);
     Files.createDirectory(home.journal());
     for (Path file : dataFiles(written)) {
       Files.copy(file, home.journal().resolve(file.getFileName()));
@@ -336,25 +322,16 @@ public class StoppedJournalTest {
         journal.findings(home).stream().filter(f -> f.kind() != Finding.Kind.UNKNOWN).toList());
   }
 
-  private static List<JournalRecord> records(StoppedJournal copy, String stream) {
-    List<JournalRecord> records = new ArrayList<>();
-    for (StoredEntry entry : copy.source().entries(stream)) {
-      records.add(((StoredEntry.Recorded) entry).record());
-    }
-    return records;
+  private static Map<String, Object> contents(Path home) {
+    Map<String, Object> contents = new TreeMap<>();
+    TestFiles.contents(home)
+        .forEach(
+            (name, hash) ->
+                contents.put(name, List.of(hash, home.resolve(name).toFile().lastModified())));
+    return contents;
   }
 
-  private static Map<Path, String> contents(Path home) throws IOException {
-    Map<Path, String> contents = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(home)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        contents.put(
-            file,
-            Files.getLastModifiedTime(file)
-                + " "
-                + java.util.Arrays.hashCode(Files.readAllBytes(file)));
-      }
-    }
-    return contents;
+  private static HomeLayout home(String name) throws IOException {
+    return new HomeLayout(Files.createDirectory(directory.resolve(name)));
   }
 }

@@ -48,9 +48,8 @@ import org.junit.jupiter.api.io.TempDir;
  * certificate and the pin file must each expose the forgery.
  */
 class HomeComparisonTest {
-  private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 0), 1000);
-  private static final GenesisPair TARGET =
-      Pairs.pair(1, Actors.committee(3, 0), 1000, Optional.of(SOURCE.alpha().hash()));
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final GenesisPair TARGET = Pairs.successor(SOURCE, 3, 1000);
   private static final Hash CHAIN = SOURCE.alpha().hash();
   private static final int ACTIVATION = 40;
   private static final List<Integer> YES = List.of(1, 2, 3);
@@ -149,8 +148,7 @@ class HomeComparisonTest {
       String stream,
       List<? extends Canonical> events,
       List<String> found) {
-    List<JournalRecord> records =
-        Histories.linked(stream, events).stream().map(linked -> linked.record()).toList();
+    List<JournalRecord> records = Histories.stream(stream, events);
     for (int i = 0; i < events.size(); i++) {
       comparison.see(records.get(i), events.get(i), found::add);
     }

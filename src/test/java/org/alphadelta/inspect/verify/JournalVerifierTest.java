@@ -1,15 +1,26 @@
 package org.alphadelta.inspect.verify;
 
+import static org.alphadelta.inspect.Histories.CHAIN;
+import static org.alphadelta.inspect.Histories.GOVERNORS;
+import static org.alphadelta.inspect.Histories.PAIR;
+import static org.alphadelta.inspect.Histories.PROPOSAL;
+import static org.alphadelta.inspect.Histories.STAYERS;
+import static org.alphadelta.inspect.Histories.approved;
+import static org.alphadelta.inspect.Histories.attestation;
+import static org.alphadelta.inspect.Histories.closed;
+import static org.alphadelta.inspect.Histories.hash;
+import static org.alphadelta.inspect.Histories.tally;
+import static org.alphadelta.inspect.Histories.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
@@ -22,7 +33,6 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.BallotCount;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordJson;
@@ -48,12 +58,17 @@ class JournalVerifierTest {
     final List<Canonical> ratifier = new ArrayList<>(Histories.ratifier());
     final List<Canonical> evidence = new ArrayList<>(Histories.evidence());
 
+    List<Canonical> events(String stream) {
+      return Map.of("genesis", genesis, "governor", governor, "ratifier", ratifier)
+          .getOrDefault(stream, evidence);
+    }
+
     List<JournalRecord> records() {
       List<JournalRecord> records = new ArrayList<>();
-      Histories.linked("evidence-alpha", evidence).forEach(l -> records.add(l.record()));
-      Histories.linked("genesis", genesis).forEach(l -> records.add(l.record()));
-      Histories.linked("governor", governor).forEach(l -> records.add(l.record()));
-      Histories.linked("ratifier", ratifier).forEach(l -> records.add(l.record()));
+      records.addAll(Histories.stream("evidence-alpha", evidence));
+      records.addAll(Histories.stream("genesis", genesis));
+      records.addAll(Histories.stream("governor", governor));
+      records.addAll(Histories.stream("ratifier", ratifier));
       return records;
     }
   }
@@ -71,151 +86,97 @@ class JournalVerifierTest {
   static Stream<Arguments> impossibleHistories() {
     return Stream.of(
         told("a second decision", "ratifier", h -> h.ratifier.add(h.ratifier.get(0))),
-        told(
+        appended(
             "a second upgrade is approved",
             "ratifier",
-            h ->
-                h.ratifier.add(
-                    new RatifierEvent.ProposalApproved(
-                        Histories.CHAIN,
-                        Histories.hash("another"),
-                        60,
-                        Histories.hash("block"),
-                        Histories.GOVERNORS,
-                        Histories.PUBLICS,
-                        Histories.STAYERS))),
-        told(
+            approved(hash("another"), 60, GOVERNORS, STAYERS)),
+        replaced(
             "the last tally in stream governor",
             "ratifier",
-            h ->
-                h.ratifier.set(0, approved(50, Histories.hash("block"), new BallotCount(4, 0, 0)))),
-        told(
+            0,
+            approved(PROPOSAL, 50, new BallotCount(4, 0, 0), STAYERS)),
+        replaced(
             "but stream governor records",
             "ratifier",
-            h ->
-                h.ratifier.set(
-                    0,
-                    new RatifierEvent.ProposalClosed(
-                        Histories.CHAIN,
-                        Histories.PROPOSAL,
-                        50,
-                        Histories.hash("block"),
-                        Histories.GOVERNORS,
-                        Histories.PUBLICS,
-                        ProposalStatus.REJECTED))),
+            0,
+            closed(PROPOSAL, 50, ProposalStatus.REJECTED)),
         told(
             "governors_yes counted 2 and needs 3",
             "ratifier",
             h -> {
-              h.governor.set(5, Histories.vote(3, Role.GOVERNOR, Ballot.NO, 12));
-              h.governor.set(9, Histories.tally(13, new BallotCount(2, 2, 0), Histories.PUBLICS));
+              h.governor.set(5, vote(3, Role.GOVERNOR, Ballot.NO, 12));
+              h.governor.set(9, tally(13, new BallotCount(2, 2, 0), Histories.PUBLICS));
               h.ratifier.set(
                   0,
-                  new RatifierEvent.ProposalApproved(
-                      Histories.CHAIN,
-                      Histories.PROPOSAL,
+                  approved(
+                      PROPOSAL,
                       50,
-                      Histories.hash("block 50"),
                       new BallotCount(2, 2, 0),
-                      Histories.PUBLICS,
                       Actors.committee(List.of(3, 4), List.of())));
             }),
-        told(
+        replaced(
             "among the remaining validators",
             "governor",
-            h -> h.governor.set(6, Histories.vote(4, Role.GOVERNOR, Ballot.YES, 12))),
+            6,
+            vote(4, Role.GOVERNOR, Ballot.YES, 12)),
         told(
             "not a governor member",
             "governor",
-            h -> h.governor.add(7, Histories.vote(6, Role.GOVERNOR, Ballot.ABSTAIN, 12))),
-        told(
+            h -> h.governor.add(7, vote(6, Role.GOVERNOR, Ballot.ABSTAIN, 12))),
+        replaced(
             "approved at height 49, expected 50",
             "ratifier",
-            h -> h.ratifier.set(0, approved(49, Histories.hash("block 50"), Histories.GOVERNORS))),
-        told(
-            "follows a Yes",
-            "governor",
-            h -> h.governor.add(Histories.vote(1, Role.GOVERNOR, Ballot.NO, 20))),
-        told(
+            0,
+            approved(PROPOSAL, 49, GOVERNORS, STAYERS)),
+        appended("follows a Yes", "governor", vote(1, Role.GOVERNOR, Ballot.NO, 20)),
+        appended(
             "a vote at height 36, expected 10 to 35",
             "governor",
-            h -> h.governor.add(Histories.vote(6, Role.PUBLIC, Ballot.NO, 36))),
-        told(
+            vote(6, Role.PUBLIC, Ballot.NO, 36)),
+        replaced(
             "the preceding votes add up to",
             "governor",
-            h ->
-                h.governor.set(3, Histories.tally(11, new BallotCount(2, 0, 0), BallotCount.NONE))),
+            3,
+            tally(11, new BallotCount(2, 0, 0), BallotCount.NONE)),
         told("which was not recorded before", "governor", h -> h.governor.remove(0)),
         told("is recorded a second time", "governor", h -> h.governor.add(h.governor.get(0))),
         told("is closed a second time", "governor", h -> h.governor.add(h.governor.get(13))),
         told("the readiness of", "governor", h -> h.governor.add(h.governor.get(8))),
-        told(
-            "after voting Yes",
-            "governor",
-            h ->
-                h.governor.add(
-                    new GovernorEvent.VoteCast(Histories.CHAIN, Histories.PROPOSAL, Ballot.NO))),
-        told(
+        appended(
+            "after voting Yes", "governor", new GovernorEvent.VoteCast(CHAIN, PROPOSAL, Ballot.NO)),
+        replaced(
             "the event says matches=",
             "governor",
-            h ->
-                h.governor.set(
-                    11,
-                    new GovernorEvent.GenesisRebuilt(
-                        Histories.CHAIN,
-                        Histories.PROPOSAL,
-                        Histories.hash("x"),
-                        Histories.hash("y"),
-                        true))),
-        told(
+            11,
+            new GovernorEvent.GenesisRebuilt(CHAIN, PROPOSAL, hash("x"), hash("y"), true)),
+        replaced(
             "only 2 of 4 governors",
             "genesis",
-            h ->
-                h.genesis.set(
-                    0,
-                    new GenesisEvent.GenesisAccepted(
-                        Histories.PAIR,
-                        4,
-                        List.of(
-                            Histories.attestation(1),
-                            Histories.attestation(2),
-                            Histories.attestation(2))))),
-        told(
+            0,
+            new GenesisEvent.GenesisAccepted(
+                PAIR, 4, List.of(attestation(1), attestation(2), attestation(2)))),
+        replaced(
             "invalid signature",
             "genesis",
-            h ->
-                h.genesis.set(
-                    1,
-                    new GenesisEvent.GenesisAttested(
-                        Histories.PAIR,
-                        new SignedAttestation(
-                            Histories.attestation(4).attestation(),
-                            Histories.attestation(1).signature())))),
-        told(
+            1,
+            new GenesisEvent.GenesisAttested(
+                PAIR,
+                new SignedAttestation(attestation(4).attestation(), attestation(1).signature()))),
+        replaced(
             "two attestations in the evidence do not contradict",
             "genesis",
-            h ->
-                h.genesis.set(
-                    3,
-                    new GenesisEvent.AttestedTwice(
-                        new DoubleAttestation(
-                            Histories.attestation(1), Histories.attestation(1))))),
+            3,
+            twice(attestation(1), attestation(1))),
         told("known to have attested two", "genesis", h -> h.genesis.add(0, h.genesis.remove(3))),
-        told(
+        appended(
             "double attestation is recorded twice",
             "genesis",
-            h ->
-                h.genesis.add(
-                    new GenesisEvent.AttestedTwice(
-                        new DoubleAttestation(
-                            Histories.attestation(1, Histories.OTHER_PAIR),
-                            Histories.attestation(1))))),
-        told(
+            twice(attestation(1, Histories.OTHER_PAIR), attestation(1))),
+        replaced(
             "do not contradict each other",
             "evidence-alpha",
-            h ->
-                h.evidence.set(
-                    0, Histories.offence(Histories.signed("one"), Histories.signed("one")))),
+            0,
+            Histories.offence(Histories.signed("one"), Histories.signed("one"))),
         told(
             "the same evidence is recorded twice",
             "evidence-alpha",
@@ -246,22 +207,9 @@ class JournalVerifierTest {
     List<List<JournalRecord>> spoiled =
         List.of(
             without(records, at),
-            with(
-                records,
-                at,
-                changed(
-                    record,
-                    Bytes.of(record.payload().slice(0, 3).toArray()),
-                    record.timeMillis(),
-                    record.previous())),
-            with(
-                records,
-                at,
-                changed(record, record.payload(), record.timeMillis() + 1, record.previous())),
-            with(
-                records,
-                at,
-                changed(record, record.payload(), record.timeMillis(), Histories.CHAIN)),
+            with(records, at, Records.with(record, "payload", record.payload().slice(0, 3))),
+            with(records, at, Records.with(record, "timeMillis", record.timeMillis() + 1)),
+            with(records, at, Records.with(record, "previous", CHAIN)),
             with(records, at, records.get(at + 1)),
             with(records, at, records.get(indexOf(records, "genesis", 2))));
     for (List<JournalRecord> list : spoiled) {
@@ -278,7 +226,7 @@ class JournalVerifierTest {
   void findsARecordThatWasRewrittenWithAllThatFollow() {
     History history = new History();
     List<JournalRecord> before = history.records();
-    history.governor.set(1, Histories.vote(1, Role.GOVERNOR, Ballot.YES, 12));
+    history.governor.set(1, vote(1, Role.GOVERNOR, Ballot.YES, 12));
     List<JournalRecord> rewritten = history.records();
     assertThat(VERIFIER.verify(RecordSource.of(rewritten)).verdict())
         .isEqualTo(VerificationReport.Verdict.OK);
@@ -326,20 +274,19 @@ class JournalVerifierTest {
       assertThat(RecordJson.read(mapper.readTree(json.toString()))).isEqualTo(record);
       assertThat(json.get("sentence").asText()).endsWith(".");
     }
+    List<JournalRecord> records = new History().records();
     ObjectNode vote =
-        RecordJson.write(
-            new History().records().get(indexOf(new History().records(), "governor", 2)),
-            Histories.CODECS);
+        RecordJson.write(records.get(indexOf(records, "governor", 2)), Histories.CODECS);
     assertThat(vote.get("event").toString())
         .isEqualTo(
             "{\"type\":\"VoteRecorded\",\"chain\":\""
-                + Histories.CHAIN
+                + CHAIN
                 + "\",\"proposal\":\""
-                + Histories.PROPOSAL
+                + PROPOSAL
                 + "\",\"voter\":\""
                 + Actors.v(1)
                 + "\",\"role\":\"governor\",\"cast\":{\"ballot\":\"yes\",\"height\":\"11\",\"transaction\":\""
-                + Histories.hash("transaction 111")
+                + hash("transaction 111")
                 + "\"}}");
   }
 
@@ -359,6 +306,14 @@ class JournalVerifierTest {
     return Arguments.of(sentence, stream, spoil);
   }
 
+  private static Arguments replaced(String sentence, String stream, int index, Canonical event) {
+    return told(sentence, stream, history -> history.events(stream).set(index, event));
+  }
+
+  private static Arguments appended(String sentence, String stream, Canonical event) {
+    return told(sentence, stream, history -> history.events(stream).add(event));
+  }
+
   private static Hash lastLink(List<JournalRecord> records) {
     return records.get(indexOf(records, "governor", 14)).link();
   }
@@ -370,13 +325,6 @@ class JournalVerifierTest {
       }
     }
     throw new AssertionError("no record " + stream + " " + sequence);
-  }
-
-  private static JournalRecord changed(JournalRecord r, Bytes payload, long time, Hash previous) {
-    return Records.with(
-        Records.with(Records.with(r, "payload", payload), "timeMillis", time),
-        "previous",
-        previous);
   }
 
   private static List<JournalRecord> without(List<JournalRecord> records, int at) {
@@ -392,14 +340,7 @@ class JournalVerifierTest {
     return list;
   }
 
-  private static RatifierEvent approved(long height, Hash block, BallotCount governors) {
-    return new RatifierEvent.ProposalApproved(
-        Histories.CHAIN,
-        Histories.PROPOSAL,
-        height,
-        block,
-        governors,
-        Histories.PUBLICS,
-        Histories.STAYERS);
+  private static GenesisEvent twice(SignedAttestation one, SignedAttestation other) {
+    return new GenesisEvent.AttestedTwice(new DoubleAttestation(one, other));
   }
 }

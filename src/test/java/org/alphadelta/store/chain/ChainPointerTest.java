@@ -3,13 +3,12 @@ package org.alphadelta.store.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.alphadelta.actor.genesis.Generations;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Faults;
 import org.alphadelta.store.disk.FileDisk;
@@ -19,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ChainPointerTest {
-  private static final GenesisPairId OLD = pair(0);
-  private static final GenesisPairId NEW = pair(1);
+  private static final GenesisPairId OLD = Generations.FIRST.id();
+  private static final GenesisPairId NEW = Generations.SECOND.id();
 
   @Test
   void isEmptyBeforeTheFirstGenesis(@TempDir Path home) {
@@ -36,7 +35,7 @@ class ChainPointerTest {
   }
 
   @Test
-  void isOldOrNewAfterAnyCrashAndNewOnceAcknowledged() {
+  void isOldOrNewAfterAnyCrashAndNewOnceAcknowledged() throws IOException {
     boolean[] said = new boolean[1];
     int checks =
         Faults.everywhere(
@@ -64,11 +63,5 @@ class ChainPointerTest {
     assertThatThrownBy(() -> new ChainPointer(disk, Faults.HOME).read())
         .isInstanceOf(StoreDamage.class)
         .hasMessageContaining("testnet 0 abc def");
-  }
-
-  private static GenesisPairId pair(int generation) {
-    Hash alpha = Sha256.plain(Bytes.utf8("alpha " + generation));
-    return new GenesisPairId(
-        NetworkId.TESTNET, generation, alpha, Sha256.plain(Bytes.utf8("delta " + generation)));
   }
 }

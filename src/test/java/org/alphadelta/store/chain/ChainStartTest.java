@@ -20,7 +20,6 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ChainStartTest {
   private static final int ACCOUNTS = 10_000;
-  private static final GenesisPairId PAIR = Pairs.testnet(Actors.committee(4, 0), 1_000).id();
+  private static final GenesisPairId PAIR = Pairs.testnet(4).id();
 
   @TempDir private Path directory;
 
@@ -69,7 +68,7 @@ class ChainStartTest {
   }
 
   private static Genesis genesis(StateOutline accounts) {
-    GenesisPair small = Pairs.testnet(Actors.committee(4, 0), 1_000);
+    GenesisPair small = Pairs.testnet(4);
     return GenesisGenerator.alpha(
         small.alpha().parameters().with(new AccountsRoot(accounts.root(), accounts.entries())),
         Optional.empty());

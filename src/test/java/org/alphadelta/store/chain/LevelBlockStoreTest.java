@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Ledger;
@@ -90,16 +92,17 @@ class LevelBlockStoreTest {
     try (LevelBlockStore store = open("running")) {
       grow(store, 3);
       Path copy = copy("running", "before");
-      long before = Files.size(log(copy));
+      long before = Files.size(TestFiles.first(copy, ".log"));
       grow(store, 4);
       copy = copy("running", "after");
-      byte[] log = Files.readAllBytes(log(copy));
+      byte[] log = Files.readAllBytes(TestFiles.first(copy, ".log"));
       int end = endOf(log);
-      for (int cut = endOf(Files.readAllBytes(log(directory.resolve("before")))) + 1;
+      for (int cut =
+              endOf(Files.readAllBytes(TestFiles.first(directory.resolve("before"), ".log"))) + 1;
           cut < end;
           cut += 97) {
         Path torn = copy("running", "torn-" + cut);
-        Files.write(log(torn), java.util.Arrays.copyOf(log, cut));
+        Files.write(TestFiles.first(torn, ".log"), java.util.Arrays.copyOf(log, cut));
         assertThat(LevelFiles.checkBeforeOpening(torn).torn()).as("cut at " + cut).hasSize(1);
         try (LevelBlockStore found = LevelBlockStore.open(torn)) {
           assertThat(found.height()).as("cut at " + cut).isEqualTo(3);
@@ -116,7 +119,7 @@ class LevelBlockStoreTest {
     try (LevelBlockStore store = open("running")) {
       grow(store, 3);
     }
-    Path log = log(directory.resolve("running"));
+    Path log = TestFiles.first(directory.resolve("running"), ".log");
     byte[] bytes = Files.readAllBytes(log);
     bytes[bytes.length / 2] ^= 16;
     Files.write(log, bytes);
@@ -224,9 +227,7 @@ class LevelBlockStoreTest {
   private void append(LevelBlockStore store) {
     int next = (int) store.height() + 1;
     if (chains.alphaBlocks.size() < next) {
-      chains.alphaBlock(
-          TestChains.sign(
-              chains.alpha, Actors.pair(1 + next % 2), TestChains.pay(Actors.v(2 - next % 2), 1)));
+      Pairs.include(chains, 1 + next % 2, TestChains.pay(Actors.v(2 - next % 2), 1));
     }
     ChainHead head = ChainHead.restore(chains.alpha.origin(), store);
     LedgerStep step =
@@ -254,22 +255,9 @@ class LevelBlockStoreTest {
     assertThat(new StoredAlphaView(head.origin(), store).newest().hash()).isEqualTo(head.hash());
   }
 
-  private Path copy(String from, String to) throws IOException {
-    Path target = Files.createDirectory(directory.resolve(to));
-    try (Stream<Path> files = Files.list(directory.resolve(from))) {
-      for (Path file : files.toList()) {
-        if (!file.endsWith("LOCK")) {
-          Files.copy(file, target.resolve(file.getFileName()));
-        }
-      }
-    }
-    return target;
-  }
-
-  private static Path log(Path database) throws IOException {
-    try (Stream<Path> files = Files.list(database)) {
-      return files.filter(f -> f.toString().endsWith(".log")).findFirst().orElseThrow();
-    }
+  private Path copy(String from, String to) {
+    VictimHome.copy(directory.resolve(from), directory.resolve(to));
+    return directory.resolve(to);
   }
 
   /** Returns the offset at which the preallocated zeros begin. */

@@ -3,13 +3,10 @@ package org.alphadelta.store.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Hash;
@@ -19,6 +16,7 @@ import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.harness.VictimHome;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.TestChains;
@@ -29,8 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RetentionTest {
   private static final Retention SHORT = new Retention(3, 5, 0);
   private static final GenesisPair SOURCE = Pairs.testnet(Actors.committee(4, 1), 1_000);
-  private static final GenesisPair TARGET =
-      Pairs.pair(1, Actors.committee(3, 0), 1_000, Optional.of(SOURCE.id().alpha()));
+  private static final GenesisPair TARGET = Pairs.successor(SOURCE, 3, 1_000);
   private static final int ACTIVATION = 40;
 
   @TempDir private Path directory;
@@ -100,7 +97,7 @@ class RetentionTest {
       for (int height = 1; height <= chains.alpha.height(); height++) {
         append(store, height);
         if (height % 7 == 0) {
-          copy(running, directory.resolve("killed-" + height));
+          VictimHome.copy(running, directory.resolve("killed-" + height));
         }
       }
       expected = kept(store);
@@ -121,15 +118,6 @@ class RetentionTest {
   private void append(LevelBlockStore store, int height) {
     ChainHead after = chains.alphaHeads.get(height);
     store.append(chains.alphaBlocks.get(height - 1), after.committee(), after.state());
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    Files.createDirectory(to);
-    try (Stream<Path> files = Files.list(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(file.getFileName()));
-      }
-    }
   }
 
   @Test

@@ -1,25 +1,24 @@
 package org.alphadelta.store.disk;
 
+import static org.alphadelta.actor.Pairs.attestation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
@@ -34,9 +33,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CachesTest {
-  private static final GenesisPair PAIR = pair(0);
+  private static final GenesisPair PAIR = pair(1);
   private static final CachedGenesis CACHED =
       new CachedGenesis(PAIR, List.of(attestation(PAIR, 1), attestation(PAIR, 2)));
+
+  private final FaultyDisk disk = new FaultyDisk();
 
   @Test
   void genesisCacheGivesBackWhatWasCached(@TempDir Path home) {
@@ -69,9 +70,7 @@ class CachesTest {
 
   @Test
   void genesisCacheQuarantinesAGenesisThatFailsItsCheck() {
-    FaultyDisk disk = new FaultyDisk();
-    SignedAttestation forged =
-        new SignedAttestation(attestation(PAIR, 1).attestation(), attestation(PAIR, 2).signature());
+    SignedAttestation forged = Pairs.forged(PAIR, 1);
     for (int i = 1; i <= 3; i++) {
       cache(disk).write(new CachedGenesis(PAIR, List.of(forged)));
       GenesisCache.Reading reading = cache(disk).read();
@@ -82,7 +81,7 @@ class CachesTest {
   }
 
   @Test
-  void genesisCacheIsOldOrNewAtEachCrashPoint() {
+  void genesisCacheIsOldOrNewAtEachCrashPoint() throws IOException {
     CachedGenesis old = new CachedGenesis(PAIR, List.of());
     Faults.everywhere(
         disk -> cache(disk).write(old),
@@ -95,7 +94,6 @@ class CachesTest {
 
   @Test
   void parametersAreFoundByTheirContentIdAndCheckedOnEveryRead() {
-    FaultyDisk disk = new FaultyDisk();
     ParameterStore store = new ParameterStore(disk, Faults.HOME);
     Bytes content = PAIR.alpha().parameters().canonical();
     Cid cid = store.write(content);
@@ -116,7 +114,7 @@ class CachesTest {
   }
 
   @Test
-  void parametersAreWholeOrAbsentAtEachCrashPoint() {
+  void parametersAreWholeOrAbsentAtEachCrashPoint() throws IOException {
     Bytes content = PAIR.alpha().parameters().canonical();
     Cid cid = Cid.ofContent(content);
     Faults.everywhere(
@@ -133,7 +131,6 @@ class CachesTest {
 
   @Test
   void aKeyAttestsOnePairPerNetworkAndGeneration() {
-    FaultyDisk disk = new FaultyDisk();
     SignedAttestation first = attestation(PAIR, 1);
     SignedAttestation other = attestation(pair(1_000), 1);
     assertThat(slot(disk).read()).isEmpty();
@@ -146,7 +143,7 @@ class CachesTest {
   }
 
   @Test
-  void anAttestationIsNeverForgottenOnceItMayBeReleased() {
+  void anAttestationIsNeverForgottenOnceItMayBeReleased() throws IOException {
     SignedAttestation first = attestation(PAIR, 1);
     boolean[] released = new boolean[1];
     Faults.everywhere(
@@ -165,7 +162,6 @@ class CachesTest {
 
   @Test
   void aDamagedAttestationSlotStops() {
-    FaultyDisk disk = new FaultyDisk();
     slot(disk).record(attestation(PAIR, 1));
     Path file = Faults.HOME.attestation(1, 0, Actors.v(1));
     disk.flip(file, 100, 0);
@@ -176,7 +172,6 @@ class CachesTest {
 
   @Test
   void certificatesAreKeptForEverAndContradictionsBothKept() {
-    FaultyDisk disk = new FaultyDisk();
     CertificateStore store = new CertificateStore(disk, Faults.HOME);
     Samples samples = new Samples(5);
     UpgradeCertificate one = samples.of(UpgradeCertificate.class);
@@ -195,7 +190,7 @@ class CachesTest {
   }
 
   @Test
-  void chainDirectoryIsMadeRepeatablyAndKeepsItsGenesis() {
+  void chainDirectoryIsMadeRepeatablyAndKeepsItsGenesis() throws IOException {
     boolean[] said = new boolean[1];
     Faults.everywhere(
         disk -> {},
@@ -231,18 +226,7 @@ class CachesTest {
         : Optional.of(Rejection.of("bad-signature", "one", "none"));
   }
 
-  private static GenesisPair pair(long extraHorizon) {
-    Committee committee = Actors.committee(3, 1);
-    ChainParameters chain = new ChainParameters(400, 25, 12, 5, 1000 + extraHorizon, 0, 1);
-    return GenesisGenerator.pair(
-        GenesisParameters.of(NetworkId.TESTNET, 0, ChainKind.ALPHA, chain, 3, committee, List.of()),
-        GenesisParameters.of(NetworkId.TESTNET, 0, ChainKind.DELTA, chain, 3, committee, List.of()),
-        Optional.empty());
-  }
-
-  private static SignedAttestation attestation(GenesisPair pair, int governor) {
-    Attestation attestation = Attestation.of(pair, Actors.v(governor));
-    return new SignedAttestation(
-        attestation, Actors.pair(governor).sign(attestation.signingBytes()));
+  private static GenesisPair pair(long balance) {
+    return Pairs.pair(0, Actors.committee(3, 1), balance, Optional.empty());
   }
 }

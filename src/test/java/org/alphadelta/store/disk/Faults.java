@@ -2,10 +2,10 @@ package org.alphadelta.store.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Consumer;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.chaos.sim.FaultyDisk.Fault;
 
@@ -24,21 +24,21 @@ public final class Faults {
 
   public interface Work {
     /** Does the work on a fresh disk and remembers which writes were acknowledged. */
-    void run(FaultyDisk disk);
+    void run(FaultyDisk disk) throws IOException;
   }
 
   /** Checks the disk after the work was interrupted. */
   public interface Check {
-    void found(String how, FaultyDisk disk);
+    void found(String how, FaultyDisk disk) throws IOException;
   }
 
   /**
    * Runs {@code prepare} without faults, then interrupts {@code work} at each operation with each
    * kind of crash.
    */
-  public static int everywhere(Consumer<FaultyDisk> prepare, Work work, Check check) {
+  public static int everywhere(Work prepare, Work work, Check check) throws IOException {
     FaultyDisk whole = new FaultyDisk();
-    prepare.accept(whole);
+    prepare.run(whole);
     long first = whole.operations() + 1;
     work.run(whole);
     long last = whole.operations();
@@ -48,7 +48,7 @@ public final class Faults {
       for (Fault crash : CRASHES) {
         for (int seed = -1; seed < POWER_LOSSES; seed++) {
           FaultyDisk disk = new FaultyDisk();
-          prepare.accept(disk);
+          prepare.run(disk);
           disk.strike(at, crash);
           String how =
               crash
@@ -65,7 +65,7 @@ public final class Faults {
     return checks;
   }
 
-  private static void cutOff(String how, Work work, FaultyDisk disk) {
+  private static void cutOff(String how, Work work, FaultyDisk disk) throws IOException {
     try {
       work.run(disk);
     } catch (FaultyDisk.Crash expected) {

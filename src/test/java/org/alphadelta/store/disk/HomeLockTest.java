@@ -3,12 +3,10 @@ package org.alphadelta.store.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
-import java.io.File;
-import java.io.InputStreamReader;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.OptionalLong;
+import org.alphadelta.TestJvm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,18 +28,10 @@ class HomeLockTest {
   @Test
   void isHeldByAnotherProcessUntilItEnds() throws Exception {
     HomeLayout home = new HomeLayout(directory);
-    Process holder =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                place(HomeLockTest.class) + File.pathSeparator + place(HomeLock.class),
-                Holder.class.getName(),
-                directory.toString())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    try (BufferedReader says =
-        new BufferedReader(
-            new InputStreamReader(holder.getInputStream(), StandardCharsets.UTF_8))) {
+    ProcessBuilder java = TestJvm.of(Holder.class);
+    java.command().add(directory.toString());
+    Process holder = java.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    try (BufferedReader says = holder.inputReader(StandardCharsets.UTF_8)) {
       assertThat(says.readLine()).isEqualTo("taken");
       HomeLock.InUse inUse = new HomeLock.InUse(home.home(), OptionalLong.of(holder.pid()));
       assertThat(HomeLock.take(home)).isEqualTo(inUse);
@@ -60,10 +50,6 @@ class HomeLockTest {
   void isNotHeldWhereItWasNeverTaken() {
     assertThat(HomeLock.heldBy(new HomeLayout(directory))).isEmpty();
     assertThat(directory).isEmptyDirectory();
-  }
-
-  private static String place(Class<?> type) throws URISyntaxException {
-    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
   }
 
   /** Takes the lock in a process of its own and waits to be killed. */

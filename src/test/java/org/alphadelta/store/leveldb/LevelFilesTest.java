@@ -10,9 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.TestJvm;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.WriteBatch;
@@ -44,8 +47,7 @@ class LevelFilesTest {
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
   void locatesAFlippedBitInEveryLiveFile(LevelEngine engine) throws IOException {
-    write(engine, directory, 0, 300);
-    write(engine, directory, 300, 330);
+    writeTableAndLog(engine);
     Random random = new Random(SEED);
     int flips = 0;
     for (String suffix : List.of(".log", ".sst", "")) {
@@ -79,8 +81,7 @@ class LevelFilesTest {
       byte[] changed = bytes.clone();
       changed[at] ^= 4;
       Files.write(log, changed);
-      assertThat(LevelFiles.look(directory).damages())
-          .containsExactly(new LevelFiles.Damage(log, at, "one bit is flipped"));
+      assertThat(damages()).containsExactly(new LevelFiles.Damage(log, at, "one bit is flipped"));
       assertThatThrownBy(() -> LevelFiles.checkBeforeOpening(directory).requireUndamaged())
           .isInstanceOf(StoreDamage.class)
           .hasMessageContaining("at byte " + at);
@@ -94,8 +95,7 @@ class LevelFilesTest {
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
   void reportsTheOffsetOfAFlippedBitInATable(LevelEngine engine) throws IOException {
-    write(engine, directory, 0, 300);
-    write(engine, directory, 300, 330);
+    writeTableAndLog(engine);
     Path table = names(".sst").get(0);
     byte[] bytes = Files.readAllBytes(table);
     int footer = bytes.length - 48;
@@ -104,7 +104,7 @@ class LevelFilesTest {
       changed[at] ^= 1;
       Files.write(table, changed);
       long expected = at < footer ? at : at < bytes.length - 8 ? footer : bytes.length - 8;
-      assertThat(LevelFiles.look(directory).damages())
+      assertThat(damages())
           .as("byte %d of %d", at, bytes.length)
           .singleElement()
           .extracting(LevelFiles.Damage::offset)
@@ -121,12 +121,12 @@ class LevelFilesTest {
     int last = lastRecord(whole);
     assertThat(last).isPositive();
     for (int cut = last + 1; cut < whole.length; cut += 3) {
-      Files.write(log, java.util.Arrays.copyOf(whole, cut));
+      Files.write(log, Arrays.copyOf(whole, cut));
       assertThat(LevelFiles.look(directory))
           .as("cut at " + cut)
           .isEqualTo(new LevelFiles.Report(List.of(), List.of(new LevelFiles.Torn(log, last))));
     }
-    Files.write(log, java.util.Arrays.copyOf(whole, last));
+    Files.write(log, Arrays.copyOf(whole, last));
     assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
   }
 
@@ -140,19 +140,18 @@ class LevelFilesTest {
     byte[] bytes = Files.readAllBytes(log);
     bytes[bytes.length - 12_345] = 8;
     Files.write(log, bytes);
-    assertThat(LevelFiles.look(directory).damages())
+    assertThat(damages())
         .containsExactly(new LevelFiles.Damage(log, bytes.length - 12_345, "one bit is flipped"));
   }
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
   void reportsAMissingFileThatTheManifestLists(LevelEngine engine) throws IOException {
-    write(engine, directory, 0, 300);
-    write(engine, directory, 300, 330);
+    writeTableAndLog(engine);
     Path table = names(".sst").get(0);
     Files.delete(table);
-    assertThat(LevelFiles.look(directory).damages()).hasSize(1);
-    assertThat(LevelFiles.look(directory).damages().get(0).what()).contains("the file is missing");
+    assertThat(damages()).hasSize(1);
+    assertThat(damages().get(0).what()).contains("the file is missing");
   }
 
   @ParameterizedTest
@@ -173,7 +172,7 @@ class LevelFilesTest {
           what = "two bits";
         }
         case 1 -> {
-          java.util.Arrays.fill(changed, at, Math.min(last, at + 512), (byte) 0);
+          Arrays.fill(changed, at, Math.min(last, at + 512), (byte) 0);
           what = "zeros";
         }
         case 2 -> {
@@ -201,13 +200,12 @@ class LevelFilesTest {
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
   void findsABatchThatWasTakenOutWhole(LevelEngine engine) throws IOException {
-    write(engine, directory, 0, 300);
-    write(engine, directory, 300, 330);
+    writeTableAndLog(engine);
     Path log = names(".log").get(0);
     byte[] whole = Files.readAllBytes(log);
     int second = 7 + ((whole[4] & 0xff) | (whole[5] & 0xff) << 8);
     Files.write(log, without(whole, 0, second));
-    assertThat(LevelFiles.look(directory).damages().get(0).what())
+    assertThat(damages().get(0).what())
         .as("the log begins where the tables end")
         .contains("number 603, expected 601");
     Files.write(log, new byte[0]);
@@ -215,7 +213,7 @@ class LevelFilesTest {
         .as("as a database that was just opened")
         .isEqualTo(SOUND);
     Files.delete(log);
-    assertThat(LevelFiles.look(directory).damages().get(0).what()).contains("the file is missing");
+    assertThat(damages().get(0).what()).contains("the file is missing");
     assertThat(LevelFiles.checkBeforeOpening(directory).damages()).hasSize(1);
   }
 
@@ -229,18 +227,18 @@ class LevelFilesTest {
     for (Path file : List.of(current(), manifest(), names(".sst").get(0))) {
       byte[] sound = Files.readAllBytes(file);
       Files.write(file, new byte[0]);
-      assertThat(LevelFiles.look(directory).damages()).as(file + " emptied").isNotEmpty();
+      assertThat(damages()).as(file + " emptied").isNotEmpty();
       Files.delete(file);
-      assertThat(LevelFiles.look(directory).damages()).as(file + " deleted").isNotEmpty();
+      assertThat(damages()).as(file + " deleted").isNotEmpty();
       Files.write(file, sound);
     }
     byte[] manifest = Files.readAllBytes(manifest());
     Files.write(manifest(), olderManifest);
-    assertThat(LevelFiles.look(directory).damages()).as("an older manifest").isNotEmpty();
+    assertThat(damages()).as("an older manifest").isNotEmpty();
     Files.write(manifest(), manifest);
     byte[] current = Files.readAllBytes(current());
     Files.write(current(), olderCurrent);
-    assertThat(LevelFiles.look(directory).damages()).as("an older CURRENT").isNotEmpty();
+    assertThat(damages()).as("an older CURRENT").isNotEmpty();
     Files.write(current(), current);
     assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
   }
@@ -256,10 +254,7 @@ class LevelFilesTest {
         for (int i = 0; ; i++) {
           byte[] value = new byte[random.nextInt(60_000)];
           random.nextBytes(value);
-          db.put(
-              ("key " + i % 500).getBytes(StandardCharsets.UTF_8),
-              value,
-              new WriteOptions().sync(true));
+          db.put(key("key " + i % 500), value, new WriteOptions().sync(true));
           System.out.println(i);
         }
       } catch (IOException e) {
@@ -272,18 +267,10 @@ class LevelFilesTest {
   @EnumSource(LevelEngine.class)
   void reportsNoDamageAfterAWriterIsKilled(LevelEngine engine) throws Exception {
     Random random = new Random(SEED);
+    ProcessBuilder java = TestJvm.of(Writer.class, "-XX:TieredStopAtLevel=1");
+    java.command().addAll(List.of(engine.name(), directory.toString()));
     for (int round = 0; round < 12; round++) {
-      Process writer =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-XX:TieredStopAtLevel=1",
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  Writer.class.getName(),
-                  engine.name(),
-                  directory.toString())
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
+      Process writer = java.redirectError(ProcessBuilder.Redirect.DISCARD).start();
       try (BufferedReader out = writer.inputReader()) {
         int writes = 1 + random.nextInt(400);
         for (int i = 0; i < writes; i++) {
@@ -305,10 +292,10 @@ class LevelFilesTest {
   void reportsALastBatchWithLostSectorsAsTorn() throws IOException {
     write(LevelEngine.NATIVE, directory, 0, 20);
     try (DB db = LevelEngine.NATIVE.open(directory)) {
-      db.put("small".getBytes(StandardCharsets.UTF_8), new byte[] {1});
+      db.put(key("small"), new byte[] {1});
       byte[] large = new byte[90_000];
       new Random(SEED).nextBytes(large);
-      db.put("large".getBytes(StandardCharsets.UTF_8), large);
+      db.put(key("large"), large);
     }
     Path log = names(".log").get(0);
     byte[] whole = Files.readAllBytes(log);
@@ -321,25 +308,17 @@ class LevelFilesTest {
         if (random.nextInt(1 + i % 40) == 0) {
           int from = Math.max(last, sector * 512);
           int to = Math.min(torn.length, sector * 512 + 512);
-          java.util.Arrays.fill(torn, from, to, (byte) 0);
+          Arrays.fill(torn, from, to, (byte) 0);
           lost++;
         }
       }
       Files.write(log, torn);
       LevelFiles.Report report = LevelFiles.look(directory);
       assertThat(report.damages()).as(lost + " sectors lost in round " + i).isEmpty();
-      boolean nothingCame = last == whole.length || isZero(torn, last);
+      boolean nothingCame =
+          last == whole.length || IntStream.range(last, torn.length).allMatch(at -> torn[at] == 0);
       assertThat(report.torn()).hasSize(lost == 0 || nothingCame ? 0 : 1);
     }
-  }
-
-  private static boolean isZero(byte[] bytes, int from) {
-    for (int i = from; i < bytes.length; i++) {
-      if (bytes[i] != 0) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private static byte[] without(byte[] bytes, int from, int length) {
@@ -361,8 +340,8 @@ class LevelFilesTest {
         byte[] value = new byte[random.nextInt(1200)];
         random.nextBytes(value);
         try (WriteBatch batch = db.createWriteBatch()) {
-          batch.put(("key " + i).getBytes(StandardCharsets.UTF_8), value);
-          batch.put(("other " + i).getBytes(StandardCharsets.UTF_8), new byte[] {1, 2, 3, 0, 5});
+          batch.put(key("key " + i), value);
+          batch.put(key("other " + i), new byte[] {1, 2, 3, 0, 5});
           db.write(batch);
         }
       }
@@ -401,5 +380,18 @@ class LevelFilesTest {
     try (Stream<Path> files = Files.list(directory)) {
       return files.filter(f -> f.toString().endsWith(suffix)).sorted().toList();
     }
+  }
+
+  private void writeTableAndLog(LevelEngine engine) throws IOException {
+    write(engine, directory, 0, 300);
+    write(engine, directory, 300, 330);
+  }
+
+  private List<LevelFiles.Damage> damages() {
+    return LevelFiles.look(directory).damages();
+  }
+
+  private static byte[] key(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

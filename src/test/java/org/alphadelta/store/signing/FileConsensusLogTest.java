@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FileConsensusLogTest {
   private static final Path LOG = Path.of("/home/chains/x/alpha/consensus.log");
+
+  private final FaultyDisk disk = new FaultyDisk();
 
   @Test
   void keepsEveryKindOfEntryOnARealDisk(@TempDir Path home) throws IOException {
@@ -59,18 +60,18 @@ class FileConsensusLogTest {
   }
 
   @Test
-  void keepsAllThatWasSyncedAndNothingThatWasNotAppendedAtAnyCrash() {
+  void keepsAllThatWasSyncedAndNothingThatWasNotAppendedAtAnyCrash() throws IOException {
     List<String> told = new ArrayList<>();
     List<String> tried = new ArrayList<>();
     int checks =
         Faults.everywhere(
             disk -> {
               FileConsensusLog log = open(disk);
-              run(() -> log.startHeight(1));
+              log.startHeight(1);
               for (int i = 0; i < 3; i++) {
-                append(log, 1, i);
+                log.append(entry(1, i));
               }
-              run(log::sync);
+              log.sync();
             },
             disk -> {
               told.clear();
@@ -79,16 +80,16 @@ class FileConsensusLogTest {
               FileConsensusLog log = open(disk);
               for (int i = 3; i < 6; i++) {
                 tried.add("1/" + (i + 1));
-                append(log, 1, i);
+                log.append(entry(1, i));
               }
-              run(log::sync);
+              log.sync();
               tell(told, tried, 1, 6);
               tried.add("2/0");
-              run(() -> log.startHeight(2));
+              log.startHeight(2);
               for (int i = 0; i < 3; i++) {
                 tried.add("2/" + (i + 1));
-                append(log, 2, i);
-                run(log::sync);
+                log.append(entry(2, i));
+                log.sync();
                 tell(told, tried, 2, i + 1);
               }
             },
@@ -102,9 +103,9 @@ class FileConsensusLogTest {
               List<String> allowed = new ArrayList<>(tried);
               allowed.add(told.get(told.size() - 1));
               assertThat(state).as(how).isIn(allowed);
-              run(() -> log.startHeight(3));
-              append(log, 3, 0);
-              run(log::sync);
+              log.startHeight(3);
+              log.append(entry(3, 0));
+              log.sync();
               assertThat(entries(open(disk))).as(how).containsExactly(entry(3, 0));
             });
     assertThat(checks).isGreaterThan(300);
@@ -112,10 +113,9 @@ class FileConsensusLogTest {
 
   @Test
   void cutsAndReportsATornTail() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     FileConsensusLog log = withOneEntry(disk);
     long end = disk.open(LOG).size();
-    append(log, 1, 1);
+    log.append(entry(1, 1));
     try (DiskFile file = disk.open(LOG)) {
       file.truncate(file.size() - 3);
     }
@@ -134,7 +134,7 @@ class FileConsensusLogTest {
     log.startHeight(9);
     List<LogEntry> entries = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      append(log, 9, i);
+      log.append(entry(9, i));
       entries.add(entry(9, i));
       log.sync();
     }
@@ -143,13 +143,15 @@ class FileConsensusLogTest {
     for (int bit = 0; bit < size * 8; bit++) {
       FaultyDisk disk = written.copy();
       disk.flip(LOG, bit / 8, bit % 8);
+      FileConsensusLog read;
       try {
-        FileConsensusLog read = FileConsensusLog.open(disk, LOG);
-        assertThat(read.height()).as("bit " + bit).isEqualTo(9);
-        assertThat(entries(read)).as("bit " + bit).isEqualTo(entries);
+        read = open(disk);
       } catch (IOException damage) {
         refused++;
+        continue;
       }
+      assertThat(read.height()).as("bit " + bit).isEqualTo(9);
+      assertThat(entries(read)).as("bit " + bit).isEqualTo(entries);
     }
     // The only tolerated flips are in the trailing checksums, because the leading ones still prove
     // the records intact.
@@ -159,7 +161,6 @@ class FileConsensusLogTest {
   /** A power loss may keep the last sector of a record and lose one in its middle. */
   @Test
   void callsALongRecordWithAMissingSectorTorn() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     FileConsensusLog log = withOneEntry(disk);
     long end = disk.open(LOG).size();
     log.append(body(Bytes.of(filled(3_000, 7))));
@@ -174,7 +175,6 @@ class FileConsensusLogTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void ignoresARecordEmbeddedInAPeersData(boolean salted) throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     FileConsensusLog log = withOneEntry(disk);
     long end = disk.open(LOG).size();
     LogRecords plain = LogRecords.unsalted(LOG, disk.open(LOG));
@@ -190,7 +190,6 @@ class FileConsensusLogTest {
   /** Logs written before files had a salt. */
   @Test
   void readsALogWithoutSaltAndBeginsASaltedOneWithTheNextHeight() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     disk.create(LOG).close();
     try (DiskFile file = disk.open(LOG)) {
       LogRecords plain = LogRecords.unsalted(LOG, file);
@@ -201,11 +200,11 @@ class FileConsensusLogTest {
     }
     FileConsensusLog log = open(disk);
     assertThat(log.height()).isEqualTo(3);
-    append(log, 3, 1);
+    log.append(entry(3, 1));
     log.sync();
     assertThat(entries(open(disk))).containsExactly(entry(3, 0), entry(3, 1));
     log.startHeight(4);
-    append(log, 4, 0);
+    log.append(entry(4, 0));
     log.sync();
     assertThat(entries(open(disk))).containsExactly(entry(4, 0));
     assertThat(LogRecords.unsalted(LOG, disk.open(LOG)).at(0).orElseThrow().content().length())
@@ -219,14 +218,13 @@ class FileConsensusLogTest {
 
   @Test
   void stopsWhenARecordInTheMiddleIsOverwritten() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     FileConsensusLog log = open(disk);
     log.startHeight(9);
-    append(log, 9, 0);
+    log.append(entry(9, 0));
     long first = disk.open(LOG).size();
-    append(log, 9, 1);
+    log.append(entry(9, 1));
     log.sync();
-    append(log, 9, 2);
+    log.append(entry(9, 2));
     log.sync();
     try (DiskFile file = disk.open(LOG)) {
       file.write(first, Bytes.of(new byte[12]));
@@ -238,7 +236,6 @@ class FileConsensusLogTest {
 
   @Test
   void beginsANewFileWhenTheOldOneIsLarge() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     FileConsensusLog log = open(disk);
     log.startHeight(1);
     Bytes body = Bytes.of(new byte[4 * 1024 * 1024 - 100]);
@@ -248,7 +245,7 @@ class FileConsensusLogTest {
     log.sync();
     assertThat(disk.open(LOG).size()).isGreaterThan(FileConsensusLog.COMPACT_BYTES);
     log.startHeight(2);
-    append(log, 2, 0);
+    log.append(entry(2, 0));
     log.sync();
     assertThat(disk.open(LOG).size()).isLessThan(1000);
     assertThat(open(disk).height()).isEqualTo(2);
@@ -260,7 +257,6 @@ class FileConsensusLogTest {
   @Tag("slow")
   void aMillionHeightsLeaveASmallFile() throws IOException {
     List<LogEntry> natural = naturalHeight();
-    FaultyDisk disk = new FaultyDisk();
     FileConsensusLog log = open(disk);
     long largest = 0;
     for (long height = 1; height <= 1_000_000; height++) {
@@ -295,10 +291,9 @@ class FileConsensusLogTest {
 
   @Test
   void refusesAccessAfterAFailedSync() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     FileConsensusLog log = open(disk);
     log.startHeight(1);
-    append(log, 1, 0);
+    log.append(entry(1, 0));
     disk.strike(disk.operations() + 1, FaultyDisk.Fault.IO_ERROR);
     assertThatThrownBy(log::sync).isInstanceOf(IOException.class);
     assertThatThrownBy(log::sync)
@@ -329,53 +324,30 @@ class FileConsensusLogTest {
         : new LogEntry.Acting(index % 4 == 1);
   }
 
-  private static void tornAfterTheFirstEntry(FaultyDisk disk, long end) {
+  private static void tornAfterTheFirstEntry(FaultyDisk disk, long end) throws IOException {
     FileConsensusLog log = open(disk);
     assertThat(entries(log)).containsExactly(entry(1, 0));
     assertThat(log.torn().orElseThrow().offset()).isEqualTo(end);
   }
 
-  private static FileConsensusLog withOneEntry(FaultyDisk disk) {
+  private static FileConsensusLog withOneEntry(FaultyDisk disk) throws IOException {
     FileConsensusLog log = open(disk);
-    run(() -> log.startHeight(1));
-    append(log, 1, 0);
-    run(log::sync);
+    log.startHeight(1);
+    log.append(entry(1, 0));
+    log.sync();
     return log;
   }
 
-  private static FileConsensusLog open(FaultyDisk disk) {
-    try {
-      return FileConsensusLog.open(disk, LOG);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static List<LogEntry> entries(FileConsensusLog log) {
+  private static List<LogEntry> entries(FileConsensusLog log) throws IOException {
     List<LogEntry> all = new ArrayList<>();
     ConsensusLog.Entries entries = log.entries();
-    run(
-        () -> {
-          for (Optional<LogEntry> next = entries.next(); next.isPresent(); next = entries.next()) {
-            all.add(next.get());
-          }
-        });
+    for (Optional<LogEntry> next = entries.next(); next.isPresent(); next = entries.next()) {
+      all.add(next.get());
+    }
     return all;
   }
 
-  private static void append(FileConsensusLog log, long height, int index) {
-    run(() -> log.append(entry(height, index)));
-  }
-
-  private interface Action {
-    void run() throws IOException;
-  }
-
-  private static void run(Action action) {
-    try {
-      action.run();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static FileConsensusLog open(FaultyDisk disk) throws IOException {
+    return FileConsensusLog.open(disk, LOG);
   }
 }

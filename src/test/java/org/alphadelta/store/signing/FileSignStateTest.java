@@ -1,10 +1,10 @@
 package org.alphadelta.store.signing;
 
+import static org.alphadelta.inspect.Histories.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +19,7 @@ import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -36,6 +34,8 @@ class FileSignStateTest {
   private static final ChainId CHAIN =
       new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, hash("genesis"));
   private static final PublicKey KEY = new PublicKey(hash("key").bytes());
+
+  private final FaultyDisk disk = new FaultyDisk();
 
   @Test
   void keepsTheWholeSignedMessageOnARealDisk(@TempDir Path home) throws IOException {
@@ -60,7 +60,6 @@ class FileSignStateTest {
 
   @Test
   void isCreatedOnceAndNeverByStoring() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     assertThatThrownBy(() -> state(disk).store(signed(1).get(0)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("is missing");
@@ -71,22 +70,22 @@ class FileSignStateTest {
   }
 
   @Test
-  void neverLosesAReleasedSignatureAtAnyCrash() {
+  void neverLosesAReleasedSignatureAtAnyCrash() throws IOException {
     List<SignRecord> records = signed(5);
     List<SignRecord> released = new ArrayList<>();
     int checks =
         Faults.everywhere(
-            disk -> run(() -> state(disk).create()),
+            disk -> state(disk).create(),
             disk -> {
               released.clear();
               FileSignState state = state(disk);
               for (SignRecord record : records) {
-                run(() -> state.store(record));
+                state.store(record);
                 released.add(record);
               }
             },
             (how, disk) -> {
-              SignRecord found = call(() -> state(disk).load()).orElseThrow();
+              SignRecord found = state(disk).load().orElseThrow();
               int told = released.size();
               List<SignRecord> allowed = new ArrayList<>();
               allowed.add(told == 0 ? SignRecord.fresh(CHAIN, KEY) : released.get(told - 1));
@@ -99,13 +98,13 @@ class FileSignStateTest {
   }
 
   @Test
-  void isAbsentOrFreshWhenItsCreationIsCutOff() {
+  void isAbsentOrFreshWhenItsCreationIsCutOff() throws IOException {
     Faults.everywhere(
         disk -> {},
-        disk -> run(() -> state(disk).create()),
+        disk -> state(disk).create(),
         (how, disk) -> {
-          run(() -> state(disk).ensure());
-          assertThat(call(() -> state(disk).load())).as(how).contains(SignRecord.fresh(CHAIN, KEY));
+          state(disk).ensure();
+          assertThat(state(disk).load()).as(how).contains(SignRecord.fresh(CHAIN, KEY));
         });
   }
 
@@ -134,7 +133,6 @@ class FileSignStateTest {
 
   @Test
   void refusesAccessAfterAFailedSync() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     state(disk).create();
     FileSignState state = state(disk);
     state.store(signed(1).get(0));
@@ -150,7 +148,6 @@ class FileSignStateTest {
 
   @Test
   void refusesAccessAfterAFullDisk() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     state(disk).create();
     FileSignState state = state(disk);
     disk.fill(10);
@@ -162,7 +159,6 @@ class FileSignStateTest {
 
   @Test
   void refusesARecordThatMovesBackwards() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     state(disk).create();
     FileSignState state = state(disk);
     List<SignRecord> records = signed(3);
@@ -176,7 +172,6 @@ class FileSignStateTest {
 
   @Test
   void raisesTheWatermarkAndNeverLowersIt() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     state(disk).create();
     SignRecord raised =
         state(disk).change(r -> r.raisedTo(new Position(100, 0, SigningStep.PROPOSAL)));
@@ -189,7 +184,6 @@ class FileSignStateTest {
 
   @Test
   void refusesTheFileOfAnotherChain() throws IOException {
-    FaultyDisk disk = new FaultyDisk();
     state(disk).create();
     ChainId other = new ChainId(NetworkId.TESTNET, 1, ChainKind.ALPHA, hash("other"));
     FileSignState otherState = new FileSignState(disk, Faults.HOME, other, KEY);
@@ -228,33 +222,5 @@ class FileSignStateTest {
 
   private static FileSignState state(FaultyDisk disk) {
     return new FileSignState(disk, Faults.HOME, CHAIN, KEY);
-  }
-
-  private static Hash hash(String text) {
-    return Sha256.plain(Bytes.utf8(text));
-  }
-
-  private interface Action {
-    void run() throws IOException;
-  }
-
-  private static void run(Action action) {
-    call(
-        () -> {
-          action.run();
-          return true;
-        });
-  }
-
-  private interface Throwing<T> {
-    T call() throws IOException;
-  }
-
-  private static <T> T call(Throwing<T> body) {
-    try {
-      return body.call();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

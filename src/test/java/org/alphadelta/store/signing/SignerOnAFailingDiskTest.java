@@ -34,11 +34,10 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,11 +50,11 @@ import org.junit.jupiter.params.provider.EnumSource;
  * after a restart.
  */
 class SignerOnAFailingDiskTest {
-  private static final KeyPair KEY = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH]));
+  private static final KeyPair KEY = Actors.pair(1);
   private static final Hash GENESIS = Sha256.plain(Bytes.utf8("genesis"));
   private static final ChainId CHAIN = new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, GENESIS);
-  private static final Committee COMMITTEE =
-      Committee.of(List.of(new Member(KEY.publicKey(), Role.GOVERNOR)));
+  private static final Committee COMMITTEE = Actors.committee(1, 0);
+  private static final Committee FOUR = Actors.committee(4, 0);
   private static final HomeLayout HOME = new HomeLayout(Path.of("/home"));
   private static final Path LOG = Path.of("/home/consensus.log");
   private static final long LAST_HEIGHT = 3;
@@ -178,14 +177,10 @@ class SignerOnAFailingDiskTest {
         .isEqualTo(message);
   }
 
-  private static FaultyDisk prepared() {
+  private static FaultyDisk prepared() throws IOException {
     FaultyDisk disk = new FaultyDisk();
     disk.mkdirs(HOME.signing());
-    try {
-      new FileSignState(disk, HOME, CHAIN, KEY.publicKey()).create();
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
-    }
+    new FileSignState(disk, HOME, CHAIN, KEY.publicKey()).create();
     return disk;
   }
 
@@ -202,7 +197,7 @@ class SignerOnAFailingDiskTest {
   }
 
   @Test
-  void decidesBlocksOnAHealthyDisk() {
+  void decidesBlocksOnAHealthyDisk() throws IOException {
     Life life = lives(prepared(), "first").orElseThrow();
     assertThat(life.stopped).isEmpty();
     assertThat(decided).isEqualTo(LAST_HEIGHT);
@@ -212,7 +207,7 @@ class SignerOnAFailingDiskTest {
   @ParameterizedTest
   @EnumSource(names = {"FULL", "IO_ERROR"})
   @Tag("slow")
-  void stopsAtEveryFailureAndSignsNothingAfterIt(Fault fault) {
+  void stopsAtEveryFailureAndSignsNothingAfterIt(Fault fault) throws IOException {
     FaultyDisk whole = prepared();
     long first = whole.operations() + 1;
     lives(whole, "first");
@@ -239,7 +234,7 @@ class SignerOnAFailingDiskTest {
   }
 
   @Test
-  void aDiskThatFillsUpStopsItWhereverThatHappens() {
+  void aDiskThatFillsUpStopsItWhereverThatHappens() throws IOException {
     for (long free = 0; free < 4_000; free += 37) {
       said.clear();
       decided = 0;
@@ -256,11 +251,11 @@ class SignerOnAFailingDiskTest {
   }
 
   @Test
-  void anOldCopyOfLogAndSignStateStopsAtItsOwnNewerSignature() {
+  void anOldCopyOfLogAndSignStateStopsAtItsOwnNewerSignature() throws IOException {
     FaultyDisk disk = prepared();
     FaultyDisk old = disk.copy();
     lives(disk, "first");
-    PeerIdentity peer = new PeerIdentity("peer", Optional.of(FOUR.keys().get(0)));
+    PeerIdentity peer = new PeerIdentity("peer", Optional.of(Actors.v(2)));
     List<SignedVote> own =
         said.values().stream()
             .filter(OwnMessage.OfVote.class::isInstance)
@@ -269,7 +264,7 @@ class SignerOnAFailingDiskTest {
             .toList();
     assertThat(own).hasSize(2);
     decided = 0;
-    Life restored = restored(old);
+    Life restored = new Life(old, "second");
     List<Effect> effects = new ArrayList<>();
     effects.addAll(restored.engine.handle(new EngineInput.StartHeight(1, FOUR)));
     effects.addAll(
@@ -282,25 +277,5 @@ class SignerOnAFailingDiskTest {
         .contains("this node did not create", "restored");
     assertThat(restored.signer.signatures).isZero();
     restored.staysSilent();
-  }
-
-  private static final Committee FOUR = four();
-
-  private static Committee four() {
-    List<Member> members = new ArrayList<>(COMMITTEE.members());
-    for (int i = 1; i < 4; i++) {
-      byte[] seed = new byte[KeyPair.SEED_LENGTH];
-      seed[0] = (byte) i;
-      members.add(new Member(KeyPair.ofSeed(Bytes.of(seed)).publicKey(), Role.GOVERNOR));
-    }
-    return Committee.of(members);
-  }
-
-  private Life restored(FaultyDisk old) {
-    try {
-      return new Life(old, "second");
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

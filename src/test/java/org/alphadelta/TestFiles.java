@@ -1,0 +1,49 @@
+package org.alphadelta;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+
+/** Reads, compares and damages files on a real disk. */
+public final class TestFiles {
+  private TestFiles() {}
+
+  /** Returns the hash of every file under a directory, by its relative path. */
+  public static Map<String, Hash> contents(Path root) {
+    Map<String, Hash> contents = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        contents.put(
+            root.relativize(file).toString(), Sha256.plain(Bytes.of(Files.readAllBytes(file))));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return contents;
+  }
+
+  /** Returns the first file of a directory whose name has this suffix. */
+  public static Path first(Path directory, String suffix) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> file.toString().endsWith(suffix))
+          .sorted()
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  /** Flips the lowest bit of the byte at this offset. */
+  public static void flipBit(Path file, long offset) throws IOException {
+    byte[] content = Files.readAllBytes(file);
+    content[Math.toIntExact(offset)] ^= 1;
+    Files.write(file, content);
+  }
+}
