@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The base class for tests with a home and an actor system, which it shuts down afterwards. */
 public abstract class ActorSystemTest {
   @TempDir protected Path home;
-  protected Life life;
+  protected ActorSystemRun life;
   private Optional<LevelBlockStore> opened = Optional.empty();
 
   /** Opens a block store that is closed after the actors have stopped. */

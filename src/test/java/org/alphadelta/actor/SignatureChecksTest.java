@@ -50,7 +50,7 @@ class SignatureChecksTest {
       throws InterruptedException {
     checks.check(PeerClass.STRANGER, "peer", List.of(claims), SignedTransaction::verify, told::add);
     SignatureChecks.Checked<SignedTransaction> result =
-        told.poll(Life.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        told.poll(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS);
     assertThat(result).isNotNull();
     return result;
   }
@@ -86,7 +86,7 @@ class SignatureChecksTest {
     CountDownLatch done = new CountDownLatch(1);
     long start = System.nanoTime();
     slow.check(PeerClass.STRANGER, "peer", claims, costly, result -> done.countDown());
-    assertThat(done.await(Life.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(done.await(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(System.nanoTime() - start).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(900));
   }
 
@@ -107,6 +107,6 @@ class SignatureChecksTest {
         result -> {});
     checks.check(PeerClass.STRANGER, "p", List.of(pay(0)), SignedTransaction::verify, told::add);
     waiting.countDown();
-    assertThat(told.poll(Life.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isNotNull();
+    assertThat(told.poll(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isNotNull();
   }
 }

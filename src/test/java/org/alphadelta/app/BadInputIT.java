@@ -25,8 +25,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.ledger.SignedTransaction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,7 +56,7 @@ class BadInputIT {
   static void runOneNode() {
     SoleValidator validator = SoleValidator.onDemand(directory.resolve("network"));
     founded = Optional.of(validator);
-    VictimHome.copy(validator.home(), directory.resolve("untouched"));
+    Directories.copy(validator.home(), directory.resolve("untouched"));
     validator.start();
     validator.startDelta();
   }
@@ -73,7 +73,7 @@ class BadInputIT {
   /** Returns a new copy of the validator's home as it was before the first start. */
   private static Path home(String name) {
     Path home = directory.resolve(name);
-    VictimHome.copy(directory.resolve("untouched"), home);
+    Directories.copy(directory.resolve("untouched"), home);
     return home;
   }
 

@@ -18,10 +18,10 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,7 +76,7 @@ class ClusteredValidatorIT extends OnPostgres {
           "/network/program/credits.alpha/mapping/account/" + sole.address(),
           account -> account.body().at("/value/next_sequence").asLong() > 0);
 
-      wakesJustAfterItWasPutOut(sole, first, second);
+      resumesJustAfterItWasRemoved(sole, first, second);
 
       long later = height(sole, second);
       second.kill();
@@ -98,7 +98,7 @@ class ClusteredValidatorIT extends OnPostgres {
    * Suspends the first machine until the second starts to remove it from the cluster, and resumes
    * it at once. The chain must continue and keep its blocks.
    */
-  private static void wakesJustAfterItWasPutOut(
+  private static void resumesJustAfterItWasRemoved(
       SoleValidator sole, Adn.RunningNode first, Adn.RunningNode second) {
     long height = height(sole, first);
     String block = "/network/alpha/block/" + height;
@@ -138,7 +138,7 @@ class ClusteredValidatorIT extends OnPostgres {
         sql("ALTER DATABASE adn SET synchronous_commit = off");
         until(() -> node.log().contains("could not take the seat: synchronous_commit: found off"));
         server().save();
-        VictimHome.copy(sole.home().resolve("signing"), directory.resolve("signing"));
+        Directories.copy(sole.home().resolve("signing"), directory.resolve("signing"));
         sql(MENDED);
         signsOn(sole, node);
       }

@@ -20,7 +20,7 @@ import org.alphadelta.cli.Typed;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -227,7 +227,7 @@ class DamageTableIT {
     verdicts.append("| ").append(kind.label).append(" |");
     for (Damage damage : Damage.values()) {
       Path copy = Files.createTempDirectory(directory, "damaged").resolve("v1");
-      VictimHome.copy(home, copy);
+      Directories.copy(home, copy);
       Path file = kind.in(copy).orElseThrow();
       Path before = older.resolve(copy.relativize(file).toString());
       if (damage == Damage.OLDER && !Files.exists(before)) {

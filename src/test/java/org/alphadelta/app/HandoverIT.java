@@ -36,9 +36,9 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Postgres;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.home.Takeover;
 import org.alphadelta.inspect.read.StoredAnchor;
@@ -108,7 +108,7 @@ class HandoverIT {
 
   private static Path copy(String name) {
     Path home = directory.resolve(name);
-    VictimHome.copy(handedOver, home);
+    Directories.copy(handedOver, home);
     return home;
   }
 

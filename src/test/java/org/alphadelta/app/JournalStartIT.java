@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalRecord;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class JournalStartIT {
       refused(
           home,
           "rolled back: stream genesis ends at 0",
-          h -> VictimHome.delete(h.resolve("journal")));
+          h -> Directories.delete(h.resolve("journal")));
       refused(home, "the journal was rolled back", h -> older(h, young));
       refused(home, "CURRENT at byte 0", h -> Files.delete(h.resolve("journal/CURRENT")));
       refused(home, "journal was rewritten", h -> Forgery.rewrite(journal(h), this::otherTime));
@@ -115,7 +115,7 @@ class JournalStartIT {
 
   private Path copy(Path home) throws IOException {
     Path copy = Files.createTempDirectory(directory, "home").resolve("v1");
-    VictimHome.copy(home, copy);
+    Directories.copy(home, copy);
     return copy;
   }
 
@@ -124,8 +124,8 @@ class JournalStartIT {
   }
 
   private static void older(Path home, Path young) throws IOException {
-    VictimHome.delete(journal(home));
-    VictimHome.copy(journal(young), journal(home));
+    Directories.delete(journal(home));
+    Directories.copy(journal(young), journal(home));
   }
 
   private static void cutLastRecords(Path log) throws IOException {

@@ -22,7 +22,7 @@ import org.alphadelta.core.Vectors;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
@@ -223,7 +223,7 @@ class SecondVerifierIT {
 
   static Path copyOf(Path home, Path directory) throws IOException {
     Path copy = Files.createTempDirectory(directory, "damaged").resolve("v1");
-    VictimHome.copy(home, copy);
+    Directories.copy(home, copy);
     return copy;
   }
 

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningFolder;
@@ -139,8 +139,8 @@ class SignStateIT {
   }
 
   private static void replace(Path old, Path with) {
-    VictimHome.delete(old);
-    VictimHome.copy(with, old);
+    Directories.delete(old);
+    Directories.copy(with, old);
   }
 
   @Test
@@ -153,7 +153,7 @@ class SignStateIT {
     reaches(node, 5);
     stop(node);
     Path old = directory.resolve("old");
-    VictimHome.copy(first, old);
+    Directories.copy(first, old);
     List<Position> before = watermarks(old);
 
     node = start(first);
@@ -163,7 +163,7 @@ class SignStateIT {
     await().atMost(PATIENCE).until(() -> height(other, "delta") >= delta + 2);
     stop(node);
     Path newest = directory.resolve("newest");
-    VictimHome.copy(first, newest);
+    Directories.copy(first, newest);
 
     replace(first, old);
     assertThat(startsAndStops(first))
@@ -202,7 +202,7 @@ class SignStateIT {
     assertThat(other.isAlive()).isTrue();
     stop(node);
 
-    VictimHome.delete(first.resolve("signing"));
+    Directories.delete(first.resolve("signing"));
     assertThat(startsAndStops(first)).contains(".state at byte 0", "signing state is missing");
     assertThat(other.isAlive()).isTrue();
   }
@@ -213,7 +213,7 @@ class SignStateIT {
     Path disk = directory.resolve("disk");
     assumeTrue(mount(disk), "a file system of its own needs root");
     Path there = disk.resolve("v1");
-    VictimHome.copy(home, there);
+    Directories.copy(home, there);
     Adn.RunningNode node = start(there);
     long before = reaches(node, 3);
     assertThat(ask(node, "/v1/node/status")).as("long before it is full").contains("is filling up");
@@ -230,7 +230,7 @@ class SignStateIT {
     assertThat(full.exitCode()).as(full.err()).isEqualTo(NO_ROOM);
     assertThat(full.complaints()).singleElement().asString().contains("is full");
     List<Position> stopped = watermarks(there);
-    VictimHome.delete(ballast);
+    Directories.delete(ballast);
     Adn.RunningNode again = start(there);
     reaches(again, before + 5);
     stop(again);

@@ -41,13 +41,13 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Pacemaker;
 import org.alphadelta.harness.PreparedHomes;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -117,7 +117,7 @@ final class SoleValidator implements AutoCloseable {
       sole.start();
       sole.awaitAlphaBlocks(TABLE_BLOCKS);
       sole.stop();
-      VictimHome.copy(sole.home(), sole.older());
+      Directories.copy(sole.home(), sole.older());
       sole.start();
       sole.vote(sole.propose(sole.draft("terms", FAR)).path("proposal_id").asText(), "no");
       sole.until(
@@ -307,7 +307,7 @@ final class SoleValidator implements AutoCloseable {
   }
 
   /** Sends a POST request to the admin port. */
-  Answer wish(String path, String contentType, BodyPublisher body) {
+  Answer postAsAdmin(String path, String contentType, BodyPublisher body) {
     return send(
         HttpRequest.newBuilder(admin().resolve(path))
             .header("Authorization", "Bearer " + token())
@@ -316,7 +316,7 @@ final class SoleValidator implements AutoCloseable {
   }
 
   Answer vote(String proposal, String ballot) {
-    return wish(
+    return postAsAdmin(
         "/v1/admin/votes",
         "application/json",
         BodyPublishers.ofString(

@@ -14,7 +14,7 @@ import org.alphadelta.cli.Typed;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalRecord;
@@ -193,7 +193,7 @@ class VerifiedHomeIT {
 
   private Path copy(Path home) throws IOException {
     Path copy = Files.createTempDirectory(directory, "home").resolve("v1");
-    VictimHome.copy(home, copy);
+    Directories.copy(home, copy);
     return copy;
   }
 

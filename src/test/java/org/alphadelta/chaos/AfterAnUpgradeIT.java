@@ -13,11 +13,11 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,7 +89,7 @@ class AfterAnUpgradeIT {
       await("deleted blocks", () -> keepsUp(governor, 1, 210));
 
       for (ChainKind kind : ChainKind.values()) {
-        VictimHome.delete(new HomeLayout(behind.home()).chain(upgrade.target(), kind));
+        Directories.delete(new HomeLayout(behind.home()).chain(upgrade.target(), kind));
       }
       network.start(behind, fewBlocks);
 

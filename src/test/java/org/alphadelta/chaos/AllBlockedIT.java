@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
@@ -37,8 +37,8 @@ class AllBlockedIT {
 
       all.forEach(network::kill); // otherwise they would fetch the files from each other
       Path saved = directory.resolve("saved");
-      VictimHome.copy(parameters(first), saved);
-      all.forEach(member -> VictimHome.delete(parameters(member)));
+      Directories.copy(parameters(first), saved);
+      all.forEach(member -> Directories.delete(parameters(member)));
       all.forEach(network::start);
       upgrade.activate();
       all.forEach(member -> await("a blocked upgrade after D", () -> isBlockedAfterD(member)));

@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.harness.Waiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,12 +37,12 @@ class CatchUpIT {
       LiveMember lost = network.members().get(0);
       LiveMember still = network.members().get(1);
       Path fresh = directory.resolve("fresh");
-      VictimHome.copy(lost.home(), fresh);
+      Directories.copy(lost.home(), fresh);
       network.members().forEach(network::start);
       assertThat(Waiting.until(PATIENCE, () -> still.height(ChainKind.ALPHA) >= FAR)).isTrue();
       network.stop(List.of(lost));
-      VictimHome.delete(lost.home());
-      VictimHome.copy(fresh, lost.home());
+      Directories.delete(lost.home());
+      Directories.copy(fresh, lost.home());
       for (ChainKind kind : ChainKind.values()) {
         OperatorCommands.run(
             List.of(

@@ -32,7 +32,6 @@ import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.harness.GenesisPeer;
 import org.alphadelta.harness.JoinerProcess;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.FileDisk;

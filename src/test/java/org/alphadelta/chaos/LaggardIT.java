@@ -17,10 +17,10 @@ import org.alphadelta.chaos.upgrade.InjectedFault;
 import org.alphadelta.chaos.upgrade.UpgradeGoal;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,7 +84,7 @@ class LaggardIT {
       UpgradeGoal goal =
           new UpgradeGoal(laggard, network.pair(), upgrade.target(), directory.resolve("scratch"));
 
-      whoIsBlockedAfterDDialsForTheFilesThatItLacks(network, laggard, others);
+      aValidatorBlockedAfterTheClosingBlockDialsForItsMissingFiles(network, laggard, others);
 
       ProposedUpgrade.await("upgrade of the laggard", goal::isReached);
       assertThat(goal.wrong()).isEmpty();
@@ -116,7 +116,7 @@ class LaggardIT {
    * peers for missing parameter files. Its old connections are gone, and the peers dial only for
    * the target chains.
    */
-  private void whoIsBlockedAfterDDialsForTheFilesThatItLacks(
+  private void aValidatorBlockedAfterTheClosingBlockDialsForItsMissingFiles(
       LiveNetwork network, LiveMember laggard, List<LiveMember> others) throws IOException {
     Path fullDisk = directory.resolve("full");
     FaultPoint pointer = new FaultPoint("ChainSwap", "create", "chains/current.new", 1);
@@ -127,7 +127,7 @@ class LaggardIT {
         () ->
             laggard.upgradeStep().equals("blocked") && laggard.has("succession", "source-closed"));
     others.forEach(network::kill);
-    VictimHome.delete(new HomeLayout(laggard.home()).parameters());
+    Directories.delete(new HomeLayout(laggard.home()).parameters());
     ProposedUpgrade.adn("upgrade", "retry", "--home", laggard.home());
     ProposedUpgrade.await(
         "lack of parameters", () -> laggard.status().toString().contains("parameters-missing"));

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
@@ -43,7 +43,7 @@ public final class SocketJoiner implements AutoCloseable {
 
   /** Starts a joiner. {@code snapshots} selects whether it starts from a peer's state snapshot. */
   SocketJoiner(Path home, Pins pins, List<ListenAddress> peers, boolean snapshots) {
-    this.kit = Life.inRealTime(home);
+    this.kit = ActorSystemRun.inRealTime(home);
     this.node = kit.createTestProbe();
     NodeEnvironment environment = Pairs.machine(home, pins, Optional.empty());
     ActorRef<Peers.Command> connections =
@@ -62,7 +62,7 @@ public final class SocketJoiner implements AutoCloseable {
                 new FollowRule(true, Optional.empty(), network -> true),
                 snapshots,
                 true),
-            Life.JOURNALING,
+            ActorSystemRun.JOURNALING,
             new GenesisFetcher.Links(node.getRef(), connections, store)),
         "genesis");
   }

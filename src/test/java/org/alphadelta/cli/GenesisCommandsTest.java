@@ -17,7 +17,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -60,7 +60,7 @@ class GenesisCommandsTest {
 
   @BeforeEach
   void makesAHomeAndAGenesisOfItsGovernor() throws IOException {
-    VictimHome.copy(template, directory);
+    Directories.copy(template, directory);
     home = directory.resolve("home");
     create("genesis", "testnet", governor);
     pair = directory.resolve("genesis/genesis.pair");

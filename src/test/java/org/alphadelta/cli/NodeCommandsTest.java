@@ -30,7 +30,7 @@ import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.ledger.TestChains;
@@ -77,7 +77,7 @@ class NodeCommandsTest {
     node = new FakeNode();
     home = directory.resolve("home");
 
-    VictimHome.copy(template, home);
+    Directories.copy(template, home);
     Files.writeString(
         home.resolve("config/adn.conf"),
         "adn.rest.port = " + node.port() + "\n",

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SeededSeatBugsTest extends OnPostgres {
   private static final String WAITS = "aTakeOverWaitsForAWriteThatHasBegun";
   private static final String AROUND = "theRoleOfTheNodesCannotGetAroundTheSeat";
-  private static final String SEAT = "cluster.SeatTest#";
+  private static final String SEAT = "cluster.SeatIT#";
   private static final String HEIGHTS = "actor.chain.MemberHeightsTest#";
   private static final String SIMULATION =
       "chaos.ClusterSimulationTest#noFaultOfMachinesOrDatabaseMakesAValidatorSignTwice";
@@ -117,7 +117,7 @@ class SeededSeatBugsTest extends OnPostgres {
         "adn",
         "filesystem:" + directory);
     new Machine(directory, "m0", server().port()).fill();
-    SeatTest story = new SeatTest();
+    SeatIT story = new SeatIT();
     story.useMachinesIn(directory);
     fails(story, test);
   }

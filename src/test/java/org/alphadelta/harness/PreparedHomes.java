@@ -27,7 +27,7 @@ public final class PreparedHomes {
         PREPARED.computeIfAbsent(name, key -> new FutureTask<>(() -> create(prepare)));
     task.run();
     try {
-      VictimHome.copy(task.get(), target);
+      Directories.copy(task.get(), target);
     } catch (ExecutionException | InterruptedException e) {
       throw new IllegalStateException("cannot prepare '" + name + "'", e);
     }
@@ -35,7 +35,7 @@ public final class PreparedHomes {
 
   private static Path create(Consumer<Path> prepare) throws IOException {
     Path directory = Files.createTempDirectory("adn-prepared");
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> VictimHome.delete(directory)));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> Directories.delete(directory)));
     prepare.accept(directory);
     return directory;
   }

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.InterceptedDisk;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.Forgery;
@@ -188,7 +188,7 @@ class JournalPruningTest {
   void leavesACompleteJournalAfterAnyInterruption() throws IOException {
     int before = governor().size();
     Path kept = directory.resolve("kept");
-    VictimHome.copy(home.journal(), kept);
+    Directories.copy(home.journal(), kept);
     boolean isDone = false;
     int finished = 0;
     for (int operation = 1; !isDone; operation++) {
@@ -204,8 +204,8 @@ class JournalPruningTest {
       assertThat(new FileDisk().list(directory)).containsExactly("journal", "kept", "signing");
       if (governor().size() != before) {
         finished++;
-        VictimHome.delete(home.journal());
-        VictimHome.copy(kept, home.journal());
+        Directories.delete(home.journal());
+        Directories.copy(kept, home.journal());
         Files.delete(home.journalAnchor());
         AnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
       }

@@ -53,7 +53,7 @@ public record ProposedUpgrade(
       List<LiveMember> governors,
       List<String> options) {
     Path parameters = network.directory().resolve("successor");
-    VictimHome.delete(parameters);
+    Directories.delete(parameters);
     Generation next = successor(source);
     List<String> all = new ArrayList<>(options);
     governors.forEach(

@@ -97,7 +97,7 @@ public final class WireClient implements AutoCloseable {
    *
    * @throws IOException if the joiner rejects the handshake or disconnects
    */
-  static WireClient accept(Socket plain, Wanted network, KeyPair nodeKey, NodeTls tls)
+  public static WireClient accept(Socket plain, Wanted network, KeyPair nodeKey, NodeTls tls)
       throws IOException {
     try {
       plain.setTcpNoDelay(true);

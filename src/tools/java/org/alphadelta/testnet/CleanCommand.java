@@ -14,7 +14,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,7 +61,7 @@ final class CleanCommand extends AdnCommand {
                   + ", including their home directories and keys.",
               confirmed);
       for (RunDirectory run : runs) {
-        VictimHome.delete(run.root());
+        Directories.delete(run.root());
       }
       Files.deleteIfExists(where.base().resolve("latest"));
     }

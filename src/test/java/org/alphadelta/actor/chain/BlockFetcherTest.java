@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
-import org.alphadelta.actor.Caller;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
@@ -46,7 +46,7 @@ class BlockFetcherTest extends ActorSystemTest {
 
   @BeforeEach
   void follow() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     pair = life.probe();
     ChainEnvironment environment =
         new ChainEnvironment(
@@ -65,12 +65,12 @@ class BlockFetcherTest extends ActorSystemTest {
   }
 
   /** Connects, and claims a height. */
-  private Caller peer(String name, long height) {
+  private FakePeer peer(String name, long height) {
     return peer(name, PeerClass.STRANGER, height);
   }
 
-  private Caller peer(String name, PeerClass peerClass, long height) {
-    return new Caller(life, name, peerClass, event -> fetcher.tell(new BlockFetcher.Event(event)))
+  private FakePeer peer(String name, PeerClass peerClass, long height) {
+    return new FakePeer(life, name, peerClass, event -> fetcher.tell(new BlockFetcher.Event(event)))
         .connects()
         .says(new ChainStatus(ChainKind.ALPHA, height, chains.alpha.hash()));
   }
@@ -85,12 +85,12 @@ class BlockFetcherTest extends ActorSystemTest {
   }
 
   private void reaches(long height) {
-    pair.awaitAssert(Life.PATIENCE, () -> assertThat(store.height()).isEqualTo(height));
+    pair.awaitAssert(ActorSystemRun.PATIENCE, () -> assertThat(store.height()).isEqualTo(height));
   }
 
   @Test
   void requestsMoreImmediatelyAfterAPartialResponse() {
-    Caller peer = peer("peer", Long.MAX_VALUE);
+    FakePeer peer = peer("peer", Long.MAX_VALUE);
     for (int height = 1; height <= 4; height++) {
       assertThat(peer.hears(BlocksRequest.class).from()).isEqualTo(height);
       peer.says(answer(block(height)));
@@ -103,7 +103,7 @@ class BlockFetcherTest extends ActorSystemTest {
    */
   @Test
   void idleChainRepeatsItsHeight() {
-    Caller peer = peer("peer", 0);
+    FakePeer peer = peer("peer", 0);
     ChainStatus first = peer.hears(ChainStatus.class);
 
     for (int i = 0; i < 2; i++) {
@@ -115,8 +115,8 @@ class BlockFetcherTest extends ActorSystemTest {
 
   @Test
   void announcesABlockToObserversAtOnceAndToMembersAtTheNextPoll() {
-    Caller follower = peer("follower", 0);
-    Caller member = peer("member", PeerClass.MEMBER, 0);
+    FakePeer follower = peer("follower", 0);
+    FakePeer member = peer("member", PeerClass.MEMBER, 0);
     follower.hears(ChainStatus.class);
     member.hears(ChainStatus.class);
 
@@ -131,7 +131,7 @@ class BlockFetcherTest extends ActorSystemTest {
 
   @Test
   void ignoresUnrequestedBlocks() {
-    Caller peer = peer("peer", 0);
+    FakePeer peer = peer("peer", 0);
     peer.says(new BlocksResponse(ChainKind.ALPHA, List.of(Bytes.utf8("no block"))));
     peer.says(answer(block(1)));
     peer.says(new ChainStatus(ChainKind.ALPHA, 4, chains.alpha.hash()));
@@ -140,13 +140,13 @@ class BlockFetcherTest extends ActorSystemTest {
 
   @Test
   void dropsAPeerThatSendsNoOrUncertifiedBlocksAndAsksAnother() {
-    Caller malformed = peer("malformed", Long.MAX_VALUE);
+    FakePeer malformed = peer("malformed", Long.MAX_VALUE);
     malformed.hears(BlocksRequest.class);
-    Caller liar = peer("liar", Long.MAX_VALUE);
+    FakePeer liar = peer("liar", Long.MAX_VALUE);
     malformed.says(new BlocksResponse(ChainKind.ALPHA, List.of(Bytes.utf8("no block"))));
     malformed.isClosed(GoodbyeReason.MALFORMED);
     liar.hears(BlocksRequest.class);
-    Caller honest = peer("honest", 4);
+    FakePeer honest = peer("honest", 4);
     liar.says(answer(new CertifiedBlock(block(1).block(), block(2).certificate()), block(2)));
     liar.isClosed(GoodbyeReason.MISBEHAVED);
     life.time.timePasses(Duration.ofSeconds(1));
@@ -157,9 +157,9 @@ class BlockFetcherTest extends ActorSystemTest {
 
   @Test
   void aSilentPeerCostsOneTimeOut() {
-    Caller silent = peer("silent", Long.MAX_VALUE);
+    FakePeer silent = peer("silent", Long.MAX_VALUE);
     silent.hears(BlocksRequest.class);
-    Caller honest = peer("honest", 4);
+    FakePeer honest = peer("honest", 4);
     nanos.addAndGet(Duration.ofSeconds(3).toNanos());
     life.time.timePasses(Duration.ofSeconds(1));
     honest.hears(BlocksRequest.class);
@@ -172,7 +172,7 @@ class BlockFetcherTest extends ActorSystemTest {
     for (int i = 0; i < 20; i++) {
       peer("silent " + i, Long.MAX_VALUE);
     }
-    Caller member = peer("member", PeerClass.MEMBER, 4);
+    FakePeer member = peer("member", PeerClass.MEMBER, 4);
 
     member.hears(BlocksRequest.class);
     member.says(answer(block(1), block(2)));
@@ -184,7 +184,7 @@ class BlockFetcherTest extends ActorSystemTest {
 
   @Test
   void warnsWhenAMemberHasPrunedTheNeededBlock() {
-    Caller peer = peer("member", PeerClass.MEMBER, 4);
+    FakePeer peer = peer("member", PeerClass.MEMBER, 4);
     peer.hears(BlocksRequest.class);
 
     LoggingTestKit.warn("does not keep block 1 of")

@@ -6,9 +6,9 @@ import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
-import org.alphadelta.actor.Caller;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
@@ -31,14 +31,14 @@ class BlockServerTest extends ActorSystemTest {
 
   @BeforeEach
   void serve() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     store = openBlockStore();
     chains.storeAlpha(store);
     server = life.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, nanos::get));
   }
 
-  private Caller peer(String name) {
-    return new Caller(life, name, event -> server.tell(new BlockServer.Event(event))).connects();
+  private FakePeer peer(String name) {
+    return new FakePeer(life, name, event -> server.tell(new BlockServer.Event(event))).connects();
   }
 
   /** Advances time until the server's CPU budget is refilled. */
@@ -56,27 +56,27 @@ class BlockServerTest extends ActorSystemTest {
 
   @Test
   void answersWithTheBlocksThatItHas() {
-    Caller peer = peer("peer");
+    FakePeer peer = peer("peer");
     peer.says(request(2));
     assertThat(peer.hears(BlocksResponse.class).decode().orThrow()).isEqualTo(blocks(2));
   }
 
   @Test
   void aRequestBeyondTheEndIsAnsweredWithNothing() {
-    Caller peer = peer("peer");
+    FakePeer peer = peer("peer");
     peer.says(request(Long.MAX_VALUE));
     assertThat(peer.hears(BlocksResponse.class).blocks()).isEmpty();
   }
 
   @Test
   void readsNothingMoreForAPeerThatDoesNotTakeItsAnswer() {
-    Caller silent = peer("does not read");
+    FakePeer silent = peer("does not read");
     for (int i = 0; i < 1000; i++) {
       silent.says(request(1));
     }
     Runnable first = silent.takesLater(BlocksResponse.class);
     rest();
-    Caller honest = peer("honest");
+    FakePeer honest = peer("honest");
     honest.says(request(3));
     assertThat(honest.hears(BlocksResponse.class).decode().orThrow()).isEqualTo(blocks(3));
     silent.isHandled(0); // no request is acknowledged yet
@@ -88,12 +88,12 @@ class BlockServerTest extends ActorSystemTest {
 
   @Test
   void untrustedPeersShareOneCpuBudget() {
-    Caller first = peer("first");
+    FakePeer first = peer("first");
     first.says(request(1));
     first.hears(BlocksResponse.class);
-    Caller second = peer("second");
+    FakePeer second = peer("second");
     second.says(request(1));
-    new Caller(life, "unknown", event -> server.tell(new BlockServer.Event(event)))
+    new FakePeer(life, "unknown", event -> server.tell(new BlockServer.Event(event)))
         .says(request(1))
         .isHandled(1); // so the one before waits for its timer
     second.hearsNothing();
@@ -104,7 +104,7 @@ class BlockServerTest extends ActorSystemTest {
 
   @Test
   void aPeerThatHangsUpIsForgotten() {
-    Caller gone = peer("gone");
+    FakePeer gone = peer("gone");
     gone.says(request(1));
     Runnable taken = gone.takesLater(BlocksResponse.class);
     gone.says(request(1));

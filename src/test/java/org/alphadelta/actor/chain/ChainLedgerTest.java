@@ -14,9 +14,9 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
-import org.alphadelta.actor.Caller;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
@@ -72,7 +72,7 @@ class ChainLedgerTest extends ActorSystemTest {
 
   @BeforeEach
   void open() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     pair = life.probe();
     agreement = life.probe();
     gathered = life.probe();
@@ -148,15 +148,15 @@ class ChainLedgerTest extends ActorSystemTest {
 
   @Test
   void noSignatureIsCheckedTwiceFromGossipToTheDisk() {
-    Caller one = peer("one");
-    Caller other = peer("other");
+    FakePeer one = peer("one");
+    FakePeer other = peer("other");
     for (int round = 0; round < 3; round++) {
       long first = round * 20L;
       TransactionGossip gossip =
           new TransactionGossip(LongStream.range(first, first + 20).mapToObj(this::pay).toList());
       one.says(gossip);
       other.says(gossip);
-      gathered.awaitAssert(Life.PATIENCE, () -> assertThat(candidates()).hasSize(20));
+      gathered.awaitAssert(ActorSystemRun.PATIENCE, () -> assertThat(candidates()).hasSize(20));
       ChainLedger.Built built = build();
       assertThat(judge(built.id(), built.body()).refusal()).isEmpty();
       assertThat(judge(built.id(), built.body()).refusal()).as("in another round").isEmpty();
@@ -172,14 +172,14 @@ class ChainLedgerTest extends ActorSystemTest {
     Block foreign = foreignBlock(System.currentTimeMillis() - behind, List.of());
     ledger.tell(decided(new ChainLedger.Built(1, 0, foreign.hash(), foreign.canonical())));
     assertThat(pair.expectMessageClass(ChainLedger.ClockCompared.class).aheadMillis())
-        .isBetween(behind, behind + Life.PATIENCE.toMillis());
+        .isBetween(behind, behind + ActorSystemRun.PATIENCE.toMillis());
     advanced();
     ledger.tell(decided(build()));
     pair.expectMessageClass(ChainLedger.Advanced.class);
   }
 
-  private Caller peer(String name) {
-    return new Caller(life, name, event -> relay.tell(new TransactionRelay.Event(event)))
+  private FakePeer peer(String name) {
+    return new FakePeer(life, name, event -> relay.tell(new TransactionRelay.Event(event)))
         .connects();
   }
 
@@ -241,7 +241,7 @@ class ChainLedgerTest extends ActorSystemTest {
       assertThat(head.hash()).isEqualTo(block.block().hash());
     }
     taken.receiveSeveralMessages(2 * blocks.size());
-    pair.expectNoMessage(Life.SILENCE);
+    pair.expectNoMessage(ActorSystemRun.SILENCE);
     assertThat(store.height()).isEqualTo(blocks.size());
     allAnswers()
         .forEach(

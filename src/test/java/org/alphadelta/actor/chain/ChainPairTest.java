@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peers;
@@ -47,7 +47,7 @@ class ChainPairTest extends ActorSystemTest {
 
   @BeforeEach
   void open() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     node = life.probe();
     peers = life.probe();
     governance = life.probe();
@@ -98,13 +98,13 @@ class ChainPairTest extends ActorSystemTest {
   /** Delta's first state may have millions of accounts. */
   @Test
   void alphaGoesOnWhileDeltaIsLoaded() {
-    await().atMost(Life.PATIENCE).until(() -> look(ChainKind.ALPHA).isPresent());
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> look(ChainKind.ALPHA).isPresent());
     disk.acquireUninterruptibly();
     pair.tell(new ChainPair.StartDelta());
     assertThat(look(ChainKind.ALPHA)).isPresent();
     assertThat(look(ChainKind.DELTA)).isEmpty();
     disk.release();
-    await().atMost(Life.PATIENCE).until(() -> look(ChainKind.DELTA).isPresent());
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> look(ChainKind.DELTA).isPresent());
   }
 
   @Test
@@ -136,7 +136,7 @@ class ChainPairTest extends ActorSystemTest {
     commands.forEach(pair::tell);
     results.receiveSeveralMessages(2);
     views.receiveSeveralMessages(2);
-    await().atMost(Life.PATIENCE).until(() -> look(ChainKind.DELTA).isPresent());
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> look(ChainKind.DELTA).isPresent());
     assertThat(recipients()).as("alpha alone, then both").hasSize(2).isSorted();
     Set<ChainKind> opened = EnumSet.noneOf(ChainKind.class);
     while (opened.size() < 2) {
@@ -157,7 +157,7 @@ class ChainPairTest extends ActorSystemTest {
     while (announced.size() < 2) {
       announced.add(peers.expectMessageClass(Peers.Serve.class).recipients().size());
     }
-    peers.expectNoMessage(Life.SILENCE);
+    peers.expectNoMessage(ActorSystemRun.SILENCE);
     return announced;
   }
 

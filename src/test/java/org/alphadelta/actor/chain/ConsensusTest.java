@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
-import org.alphadelta.actor.Caller;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.consensus.engine.Engine;
@@ -57,7 +57,7 @@ class ConsensusTest extends ActorSystemTest {
 
   @BeforeEach
   void begin() throws Exception {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     ledger = life.probe();
     mempool = life.probe();
     pair = life.probe();
@@ -85,18 +85,18 @@ class ConsensusTest extends ActorSystemTest {
   @Test
   void aForgedVoteClosesTheConnectionAndNothingElse() {
     member(2).connects();
-    Caller liar = member(3).connects();
+    FakePeer liar = member(3).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
     SignedVote vote = vote(2, Optional.empty());
     liar.says(frame(new SignedVote(vote(3, Optional.empty()).vote(), vote.signature())));
     liar.isClosed(GoodbyeReason.MISBEHAVED);
     assertThat(standing().heard()).contains(Actors.v(3));
-    pair.expectNoMessage(Life.SILENCE);
+    pair.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   @Test
   void acknowledgesEveryMessageExactlyOnce() {
-    Caller member = member(2);
+    FakePeer member = member(2);
     member.says(nilVote(2)); // before it is connected, and before a height
     member.connects();
     member.says(nilVote(2));
@@ -108,8 +108,8 @@ class ConsensusTest extends ActorSystemTest {
 
   @Test
   void encodesABroadcastOnlyOnce() {
-    Caller one = member(2).connects();
-    Caller other = member(3).connects();
+    FakePeer one = member(2).connects();
+    FakePeer other = member(3).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
     assertThat(one.hears(PeerMessage.class)).isSameAs(other.hears(PeerMessage.class));
   }
@@ -117,7 +117,7 @@ class ConsensusTest extends ActorSystemTest {
   @Test
   void aMemberThatConnectsAfterTheChainBeganIsAskedBeforeAnyTimerRunsOut() {
     consensus.tell(new Consensus.Start(1, FOUR));
-    Caller late = member(2).connects();
+    FakePeer late = member(2).connects();
     late.says(new PeerMessage.Ping(7));
 
     assertThat(late.next()).isInstanceOf(Peer.Send.class);
@@ -125,7 +125,7 @@ class ConsensusTest extends ActorSystemTest {
 
   @Test
   void reportsOnlyConnectedMembersAsActive() {
-    Caller member = member(2).connects();
+    FakePeer member = member(2).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
     member.says(nilVote(2));
     assertThat(standing().heard()).containsExactly(Actors.v(2));
@@ -133,7 +133,7 @@ class ConsensusTest extends ActorSystemTest {
     member.says(nilVote(2));
     member.hangsUp();
     assertThat(standing().heard()).isEmpty();
-    Caller again = member(2).connects();
+    FakePeer again = member(2).connects();
     member.hangsUp(); // the end of the old connection comes after the new one
     again.says(nilVote(2));
     assertThat(standing().heard()).containsExactly(Actors.v(2));
@@ -148,16 +148,16 @@ class ConsensusTest extends ActorSystemTest {
     consensus.tell(new Consensus.Settled(2));
     consensus.tell(new Consensus.Settled(2));
     assertThat(standing().round()).isGreaterThanOrEqualTo(-1);
-    pair.expectNoMessage(Life.SILENCE);
+    pair.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   @Test
   void fewStrangersSeeAProposalAndNoneItsBlock() {
-    List<Caller> strangers =
+    List<FakePeer> strangers =
         IntStream.rangeClosed(0, Consensus.MAX_OBSERVERS)
             .mapToObj(
                 i ->
-                    new Caller(life, "s" + i, e -> consensus.tell(new Consensus.Event(e)))
+                    new FakePeer(life, "s" + i, e -> consensus.tell(new Consensus.Event(e)))
                         .connects())
             .toList();
     Block block = Pairs.chains(PAIR).alphaBlocks.getFirst().block();
@@ -181,8 +181,8 @@ class ConsensusTest extends ActorSystemTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void evidenceIsFoundInWhateverOrderMessagesCome(long seed) {
-    Caller honest = member(2).connects();
-    Caller twice = member(3).connects();
+    FakePeer honest = member(2).connects();
+    FakePeer twice = member(3).connects();
     consensus.tell(new Consensus.Start(1, FOUR));
     Hash one = Sha256.plain(Bytes.utf8("one block"));
     List<Runnable> events = new ArrayList<>();
@@ -197,7 +197,7 @@ class ConsensusTest extends ActorSystemTest {
     events.forEach(Runnable::run);
     Consensus.EvidenceFound found = pair.expectMessageClass(Consensus.EvidenceFound.class);
     assertThat(found.evidence().offender()).isEqualTo(Actors.v(3));
-    pair.expectNoMessage(Life.SILENCE);
+    pair.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   private Consensus.Progress standing() {
@@ -207,10 +207,10 @@ class ConsensusTest extends ActorSystemTest {
   }
 
   /** Returns another validator, which is not connected yet. */
-  private Caller member(int validator) {
-    return new Caller(
+  private FakePeer member(int validator) {
+    return new FakePeer(
         life,
-        peer -> Caller.ofMember(peer, validator, PAIR),
+        peer -> FakePeer.ofMember(peer, validator, PAIR),
         event -> consensus.tell(new Consensus.Event(event)));
   }
 

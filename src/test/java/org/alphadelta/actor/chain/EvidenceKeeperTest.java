@@ -8,7 +8,7 @@ import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.Evidence;
@@ -41,12 +41,12 @@ class EvidenceKeeperTest extends RestartedActorTest {
   @BeforeEach
   @Override
   protected void live() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     node = life.probe();
     keeper =
         life.kit.spawn(
             EvidenceKeeper.create(
-                ChainKind.ALPHA, node.getRef(), Ed25519.verifier(), Life.JOURNALING),
+                ChainKind.ALPHA, node.getRef(), Ed25519.verifier(), ActorSystemRun.JOURNALING),
             "keeper");
   }
 
@@ -108,7 +108,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
       assertThat(kept()).isEqualTo(all);
       all.forEach(this::tells);
     }
-    node.expectNoMessage(Life.SILENCE);
+    node.expectNoMessage(ActorSystemRun.SILENCE);
     assertThat(life.journal(Streams.evidence(ChainKind.ALPHA)))
         .isEqualTo(all.stream().map(found -> new Offence(Optional.of(ALPHA), found)).toList());
   }
@@ -130,7 +130,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
     assertThat(kept()).hasSize(2);
     assertThat(kept()).hasSize(3);
     assertThat(kept()).hasSize(4);
-    node.expectNoMessage(Life.SILENCE);
+    node.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   static Stream<Evidence> forgeries() {
@@ -184,7 +184,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
     List<Evidence> all = kept();
     assertThat(all).hasSize(Evidence.MAX_PER_OFFENDER + 1);
     assertThat(all.get(all.size() - 1).offender()).isEqualTo(Actors.v(2));
-    node.expectNoMessage(Life.SILENCE);
+    node.expectNoMessage(ActorSystemRun.SILENCE);
     restart();
     assertThat(kept()).isEqualTo(all);
   }

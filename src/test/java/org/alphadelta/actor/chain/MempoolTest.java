@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
-import org.alphadelta.actor.Caller;
 import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.SignatureChecks;
@@ -52,7 +52,7 @@ class MempoolTest extends ActorSystemTest {
 
   @BeforeEach
   void live() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     sender = life.probe();
     agreement = life.probe();
     NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(1)));
@@ -76,12 +76,13 @@ class MempoolTest extends ActorSystemTest {
     advance(included);
   }
 
-  private Caller peer(String name) {
+  private FakePeer peer(String name) {
     return peer(name, PeerClass.PINNED);
   }
 
-  private Caller peer(String name, PeerClass peerClass) {
-    return new Caller(life, name, peerClass, event -> relay.tell(new TransactionRelay.Event(event)))
+  private FakePeer peer(String name, PeerClass peerClass) {
+    return new FakePeer(
+            life, name, peerClass, event -> relay.tell(new TransactionRelay.Event(event)))
         .connects();
   }
 
@@ -160,7 +161,7 @@ class MempoolTest extends ActorSystemTest {
     block();
     gather(0);
     assertThat(add(pay(2, 99))).as("the question is handled").isEqualTo("wrong-sequence");
-    agreement.expectNoMessage(Life.SILENCE);
+    agreement.expectNoMessage(ActorSystemRun.SILENCE);
     life.time.timePasses(INTERVAL);
     assertThat(agreement.receiveMessage().candidates()).isEmpty();
     gather(0);
@@ -179,7 +180,7 @@ class MempoolTest extends ActorSystemTest {
     mempool = life.kit.spawn(Mempool.create(environment, Duration.ofDays(1)));
     advance();
     gather(0);
-    agreement.expectNoMessage(Life.SILENCE);
+    agreement.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   /** Makes the proposer linger: a slow block had two transactions, and only one is pending. */
@@ -190,7 +191,7 @@ class MempoolTest extends ActorSystemTest {
     add(pay(2, 1));
     gather(0);
     assertThat(add(pay(2, 99))).as("the question is handled").isEqualTo("wrong-sequence");
-    agreement.expectNoMessage(Life.SILENCE);
+    agreement.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   @Test
@@ -209,7 +210,7 @@ class MempoolTest extends ActorSystemTest {
 
   @Test
   void aSingleSenderWaitsForNoTimer() {
-    Caller peer = peer("peer");
+    FakePeer peer = peer("peer");
     add(pay(2, 0));
     peer.hears(TransactionGossip.class);
     block(pay(2, 0));
@@ -228,7 +229,7 @@ class MempoolTest extends ActorSystemTest {
     gather(0);
     mempool.tell(new Mempool.SetEmptyBlockInterval(INTERVAL.multipliedBy(2)));
     life.time.timePasses(INTERVAL);
-    agreement.expectNoMessage(Life.SILENCE);
+    agreement.expectNoMessage(ActorSystemRun.SILENCE);
     mempool.tell(new Mempool.SetEmptyBlockInterval(Duration.ZERO));
     assertThat(agreement.receiveMessage().candidates()).isEmpty();
   }
@@ -236,7 +237,7 @@ class MempoolTest extends ActorSystemTest {
   /** A proposer may be waiting for the first transaction. */
   @Test
   void aTransactionAfterAPauseIsPassedOnAtOnceAndTheNextOnesTogether() {
-    Caller peer = peer("peer");
+    FakePeer peer = peer("peer");
     add(pay(2, 0));
     assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
     add(pay(2, 1));
@@ -248,8 +249,8 @@ class MempoolTest extends ActorSystemTest {
 
   @Test
   void gossipsNewTransactionsExceptToTheirSourceAndNeverRefusedOnes() {
-    Caller from = peer("from");
-    Caller other = peer("other");
+    FakePeer from = peer("from");
+    FakePeer other = peer("other");
     from.says(gossip(pay(2, 0), pay(2, 5)));
     from.says(gossip(pay(2, 1)));
     awaitWaiting(2);
@@ -266,8 +267,8 @@ class MempoolTest extends ActorSystemTest {
 
   @Test
   void gossipsOwnTransactionsToMembersButNotThoseOfOtherMembers() {
-    Caller member = peer("member", PeerClass.MEMBER);
-    Caller pinned = peer("pinned");
+    FakePeer member = peer("member", PeerClass.MEMBER);
+    FakePeer pinned = peer("pinned");
 
     peer("from", PeerClass.MEMBER).says(gossip(pay(2, 0)));
     assertThat(pinned.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
@@ -292,7 +293,7 @@ class MempoolTest extends ActorSystemTest {
     pool.expectMessageClass(Mempool.Listen.class)
         .listener()
         .tell(new Mempool.Fresh(proposals, new TransactionPool.Source("port", false), true));
-    Caller newcomer = peer("newcomer");
+    FakePeer newcomer = peer("newcomer");
     List<SignedTransaction> heard = new ArrayList<>();
     while (heard.size() < proposals.size()) {
       TransactionGossip part = newcomer.hears(TransactionGossip.class);
@@ -304,7 +305,7 @@ class MempoolTest extends ActorSystemTest {
 
   @Test
   void aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds() {
-    Caller from = peer("from");
+    FakePeer from = peer("from");
     for (int i = 0; i < 300; i += 10) {
       from.says(
           new TransactionGossip(
@@ -350,7 +351,7 @@ class MempoolTest extends ActorSystemTest {
 
   @Test
   void aForgedSignatureEndsTheConnectionThatBroughtIt() {
-    Caller from = peer("from");
+    FakePeer from = peer("from");
     SignedTransaction forged =
         new SignedTransaction(pay(2, 1).transaction(), pay(3, 0).signature());
     from.says(gossip(pay(2, 0), forged, pay(3, 0)));
@@ -371,7 +372,7 @@ class MempoolTest extends ActorSystemTest {
     int questions = 0;
     for (int left = 2 * peers; left > 0; questions++) {
       Mempool.Screen asked = busy.expectMessageClass(Mempool.Screen.class);
-      busy.expectNoMessage(Life.SILENCE);
+      busy.expectNoMessage(ActorSystemRun.SILENCE);
       int batches = asked.batches().size();
       assertThat(batches).isLessThanOrEqualTo(Limits.MAX_GOSSIPED_TRANSACTIONS);
       asked
@@ -387,7 +388,7 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void acknowledgesQueuedBatchesOfADisconnectedPeer() {
     TestProbe<Mempool.Command> busy = relayToProbe();
-    Caller gone = peer("gone");
+    FakePeer gone = peer("gone");
     gone.says(gossip(pay(2, 0))).says(gossip(pay(2, 1))).says(gossip(pay(2, 2)));
     gone.hangsUp();
     gone.isHandled(2); // all but the one that the mempool has
@@ -395,8 +396,8 @@ class MempoolTest extends ActorSystemTest {
 
   @Test
   void strangersBringTransactionsAndAreToldNone() {
-    Caller follower = peer("follower", PeerClass.STRANGER);
-    Caller member = peer("member", PeerClass.MEMBER);
+    FakePeer follower = peer("follower", PeerClass.STRANGER);
+    FakePeer member = peer("member", PeerClass.MEMBER);
 
     peer("wallet", PeerClass.STRANGER).says(gossip(pay(2, 0)));
 
@@ -406,6 +407,7 @@ class MempoolTest extends ActorSystemTest {
   }
 
   private void awaitWaiting(int transactions) {
-    agreement.awaitAssert(Life.PATIENCE, () -> assertThat(gathered(1)).hasSize(transactions));
+    agreement.awaitAssert(
+        ActorSystemRun.PATIENCE, () -> assertThat(gathered(1)).hasSize(transactions));
   }
 }

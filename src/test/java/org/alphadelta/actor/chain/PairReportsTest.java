@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
-import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.peer.Peers;
@@ -32,7 +32,7 @@ class PairReportsTest extends ActorSystemTest {
 
   @BeforeEach
   void live() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     upgrade = life.probe();
     reports =
         new PairReports(

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.Records;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
-import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.chain.ChainKind;
@@ -42,7 +42,7 @@ class SnapshotWriterTest extends ActorSystemTest {
 
   @BeforeEach
   void open() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     files = new SnapshotFiles(new FileDisk(), new HomeLayout(home));
     startWriter(10);
     chains.storeAlpha(alpha);
@@ -88,7 +88,7 @@ class SnapshotWriterTest extends ActorSystemTest {
   void deltaMayMakeManyBlocksToOneOfAlpha() {
     alphaAdvanced();
     deltaAdvances(10);
-    await().atMost(Life.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
   }
 
   @Test
@@ -102,7 +102,7 @@ class SnapshotWriterTest extends ActorSystemTest {
       alphaAdvanced(own);
       deltaAdvanced(behind);
     }
-    await().atMost(Life.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
   }
 
   /** A large state takes longer to write than some nodes keep their blocks. */
@@ -115,7 +115,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     chains.storeAlpha(alpha);
     alphaAdvanced();
     deltaAdvances(1);
-    await().atMost(Life.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
   }
 
   /** Otherwise the shutdown would wait for the whole state to be written. */
@@ -140,7 +140,7 @@ class SnapshotWriterTest extends ActorSystemTest {
       alphaAdvanced(counting);
       deltaAdvances(1);
     }
-    await().atMost(Life.PATIENCE).until(() -> begun.get() == 2);
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> begun.get() == 2);
     assertThat(files.offered(PAIR.id())).as("after the first").isEmpty();
     ended.complete(Done.getInstance());
   }
@@ -162,7 +162,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     chains.storeAlpha(alpha);
     alphaAdvanced();
     deltaAdvances(1);
-    await().atMost(Life.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
     assertThat(files.trees().outline(accounts.root().hash())).isEmpty();
   }
 }

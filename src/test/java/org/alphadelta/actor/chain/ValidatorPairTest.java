@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Caller;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
@@ -66,7 +66,7 @@ class ValidatorPairTest {
 
   @BeforeEach
   void open() throws Exception {
-    kit = Life.inRealTime(home);
+    kit = ActorSystemRun.inRealTime(home);
     node = kit.createTestProbe();
     peers = kit.createTestProbe();
     KeyPair self = Actors.pair(1);
@@ -152,7 +152,7 @@ class ValidatorPairTest {
     }
     TestProbe<Peer.Command> answers = kit.createTestProbe();
     PeerConnection hostile =
-        Records.with(Caller.ofMember(answers.getRef(), 1, PAIR), "nodeKey", Actors.v(2));
+        Records.with(FakePeer.ofMember(answers.getRef(), 1, PAIR), "nodeKey", Actors.v(2));
     List<PeerConnection.Event> events = new ArrayList<>();
     events.add(new PeerConnection.Opened(hostile));
     events.add(new PeerConnection.Opened(hostile));

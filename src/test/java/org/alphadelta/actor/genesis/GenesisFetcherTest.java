@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.TestFiles;
-import org.alphadelta.actor.Caller;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
@@ -71,7 +71,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Override
   protected void live() {
     environment = Pairs.machine(home, Pairs.pins(pinned), validator);
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     node = life.probe();
     dialer = life.probe();
     store = life.probe();
@@ -83,13 +83,13 @@ class GenesisFetcherTest extends RestartedActorTest {
                     new FollowRule(true, Optional.empty(), network -> true),
                     false,
                     true),
-                Life.JOURNALING,
+                ActorSystemRun.JOURNALING,
                 new GenesisFetcher.Links(node.getRef(), dialer.getRef(), store.getRef())),
             "genesis");
   }
 
-  private Caller peer(String name) {
-    return new Caller(life, name, event -> fetcher.tell(new GenesisFetcher.Event(event)))
+  private FakePeer peer(String name) {
+    return new FakePeer(life, name, event -> fetcher.tell(new GenesisFetcher.Event(event)))
         .connects();
   }
 
@@ -111,7 +111,7 @@ class GenesisFetcherTest extends RestartedActorTest {
     assertThat(news(GenesisFetcher.Progress.class).sentence()).isEqualTo("0 of 5 needed");
   }
 
-  private GenesisFetcher.Progress says(Caller peer, List<SignedAttestation> attestations) {
+  private GenesisFetcher.Progress says(FakePeer peer, List<SignedAttestation> attestations) {
     peer.says(new Attestations(attestations));
     return news(GenesisFetcher.Progress.class);
   }
@@ -129,18 +129,18 @@ class GenesisFetcherTest extends RestartedActorTest {
   /** The number of chunks in each test pair. */
   private static final int CHUNKS = 4;
 
-  private static void serve(Caller peer, GenesisPair pair) {
+  private static void serve(FakePeer peer, GenesisPair pair) {
     serve(peer, pair, CHUNKS);
   }
 
-  private static void serve(Caller peer, GenesisPair pair, int chunks) {
+  private static void serve(FakePeer peer, GenesisPair pair, int chunks) {
     for (int i = 0; i < chunks; i++) {
       peer.says(chunk(pair, peer.hears(GenesisChunkRequest.class)));
     }
   }
 
   /** Serves all chunks of the right pair and asserts that the node accepts it. */
-  private void verifiesFrom(Caller peer) {
+  private void verifiesFrom(FakePeer peer) {
     serve(peer, RIGHT);
     assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
   }
@@ -153,7 +153,7 @@ class GenesisFetcherTest extends RestartedActorTest {
 
   /** Connects a peer that sends the attestations of these governors and then the pair. */
   private void offers(GenesisPair pair, int first, int last) {
-    Caller peer = peer("serving");
+    FakePeer peer = peer("serving");
     says(peer, Pairs.attestations(pair, first, last));
     serve(peer, pair);
   }
@@ -179,7 +179,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void fourEqualAnswersOfSevenStayUnverifiedAndTheFifthMakesItDownload() {
     needsPeers();
-    Caller peer = peer("honest");
+    FakePeer peer = peer("honest");
     assertThat(peer.hears(AttestationsRequest.class).generation()).isZero();
     GenesisFetcher.Progress four = says(peer, Pairs.attestations(RIGHT, 1, 4));
     assertThat(four).isEqualTo(new GenesisFetcher.Progress(4, 5, "4 of 5 needed", false));
@@ -224,7 +224,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void downloadsNothingWhileACertificateIsBeingVerified() {
     needsPeers();
-    Caller peer = peer("honest");
+    FakePeer peer = peer("honest");
     peer.hears(AttestationsRequest.class);
     peer.says(new Certificates(List.of(new Samples(1).of(UpgradeCertificate.class))));
     assertThat(says(peer, Pairs.attestations(RIGHT, 1, 5)).agreed()).isTrue();
@@ -253,7 +253,7 @@ class GenesisFetcherTest extends RestartedActorTest {
       assertThat(says(peer("sybil-" + i), own))
           .isEqualTo(new GenesisFetcher.Progress(0, 5, "0 of 5 needed", false));
     }
-    Caller honest = peer("honest");
+    FakePeer honest = peer("honest");
     says(honest, Pairs.attestations(RIGHT, 3, 7));
     verifiesFrom(honest);
   }
@@ -353,7 +353,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void governorsThatContradictEachOtherAreShownWithWhatEachSideSaid() {
     needsPeers();
-    Caller peer = peer("honest");
+    FakePeer peer = peer("honest");
     says(peer, Pairs.attestations(RIGHT, 1, 3));
     String open = says(peer, Pairs.attestations(WRONG, 4, 4)).sentence();
     String over = says(peer, Pairs.attestations(WRONG, 5, 7)).sentence();
@@ -378,7 +378,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void aGovernorThatAttestsTwoPairsIsJournaledOnceAndCountsForNeitherAlsoAfterARestart() {
     needsPeers();
-    Caller peer = peer("honest");
+    FakePeer peer = peer("honest");
     says(peer, Pairs.attestations(RIGHT, 1, 4));
     GenesisFetcher.Progress three = says(peer, Pairs.attestations(WRONG, 1, 1));
     assertThat(three.sentence()).isEqualTo("3 of 5 needed");
@@ -390,7 +390,7 @@ class GenesisFetcherTest extends RestartedActorTest {
     restart();
     assertThat(accused().evidence().all()).containsExactly(twice(1));
     news(GenesisFetcher.NeedsPeers.class);
-    Caller again = peer("again");
+    FakePeer again = peer("again");
     news(GenesisFetcher.Progress.class);
     assertThat(says(again, Pairs.attestations(RIGHT, 1, 5)).sentence()).isEqualTo("4 of 5 needed");
     assertThat(says(again, Pairs.attestations(RIGHT, 6, 6)).agreed()).isTrue();
@@ -403,7 +403,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void doubleAttestationDuringTheDownloadDiscountsTheGovernor() {
     needsPeers();
-    Caller peer = peer("honest");
+    FakePeer peer = peer("honest");
     says(peer, Pairs.attestations(RIGHT, 1, 5));
     GenesisChunkRequest first = peer.hears(GenesisChunkRequest.class);
     assertThat(says(peer, Pairs.attestations(WRONG, 5, 5)).sentence()).isEqualTo("4 of 5 needed");
@@ -441,19 +441,19 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void aPeerThatSendsAWrongChunkIsLeftAndNotAskedAgainWhenItComesBack() {
     needsPeers();
-    Caller liar = peer("liar");
+    FakePeer liar = peer("liar");
     says(liar, Pairs.attestations(RIGHT, 1, 5));
     liar.says(chunk(WRONG, liar.hears(GenesisChunkRequest.class)));
     liar.isClosed(GoodbyeReason.MISBEHAVED);
     peer("liar").isClosed(GoodbyeReason.MISBEHAVED);
-    Caller honest = peer("honest");
+    FakePeer honest = peer("honest");
     verifiesFrom(honest);
   }
 
   @Test
   void aSilentPeerCostsNothingWhileAnotherAnswers() {
     needsPeers();
-    Caller silent = peer("silent");
+    FakePeer silent = peer("silent");
     says(silent, Pairs.attestations(RIGHT, 1, 5));
     silent.hears(GenesisChunkRequest.class);
     verifiesFrom(peer("other"));
@@ -463,10 +463,10 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void chunksAreTakenFromAnotherPeerWhenTheFirstHangsUp() {
     needsPeers();
-    Caller first = peer("first");
+    FakePeer first = peer("first");
     says(first, Pairs.attestations(RIGHT, 1, 5));
     serve(first, RIGHT, 1);
-    Caller second = peer("second");
+    FakePeer second = peer("second");
     first.hangsUp();
     timePasses(1);
     serve(second, RIGHT, CHUNKS - 1);
@@ -476,18 +476,20 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void afterARestartOnlyWhatIsMissingOrDamagedIsAskedFor() throws IOException {
     needsPeers();
-    Caller first = peer("first");
+    FakePeer first = peer("first");
     says(first, Pairs.attestations(RIGHT, 1, 5));
     serve(first, RIGHT, 3);
     Path chunks = environment.home().genesisChunks();
-    await().atMost(Life.PATIENCE).until(() -> environment.disk().list(chunks).size() == 3);
+    await()
+        .atMost(ActorSystemRun.PATIENCE)
+        .until(() -> environment.disk().list(chunks).size() == 3);
     restart();
     news(GenesisFetcher.NeedsPeers.class);
     news(GenesisFetcher.Progress.class);
     List<String> stored = environment.disk().list(chunks);
     assertThat(stored).hasSize(3);
     Files.write(chunks.resolve(stored.getFirst()), new byte[] {1, 2, 3});
-    Caller second = peer("second");
+    FakePeer second = peer("second");
     says(second, Pairs.attestations(RIGHT, 1, 5));
     serve(second, RIGHT, 2);
     assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
@@ -544,7 +546,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void chunksNobodyAskedForAreIgnored() {
     needsPeers();
-    Caller peer = peer("pushy");
+    FakePeer peer = peer("pushy");
     GenesisMessage unasked =
         new GenesisChunk(RIGHT.id().alpha(), ChainKind.ALPHA, CHUNKS, Bytes.utf8("x"));
     peer.says(unasked);

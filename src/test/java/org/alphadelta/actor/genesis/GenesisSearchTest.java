@@ -6,7 +6,7 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.alphadelta.actor.Caller;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -50,7 +50,7 @@ class GenesisSearchTest {
 
   private static long requestedChunks(Path home, long heapBytes) {
     TestInbox<Peer.Command> heard = TestInbox.create();
-    PeerConnection peer = Caller.connection(heard.getRef(), "peer", PeerClass.STRANGER);
+    PeerConnection peer = FakePeer.connection(heard.getRef(), "peer", PeerClass.STRANGER);
     GenesisSearch search = search(home, heapBytes);
     search.opened(peer);
     search.count(peer, Pairs.attestations(RIGHT, 1, 5), TestChains.VERIFIER);
@@ -62,7 +62,7 @@ class GenesisSearchTest {
   void backsOffFromAPeerWithoutAttestationsButKeepsAsking(@TempDir Path home) {
     TestInbox<Peer.Command> heard = TestInbox.create();
     GenesisSearch search = search(home, Long.MAX_VALUE);
-    search.opened(Caller.connection(heard.getRef(), "peer", PeerClass.STRANGER));
+    search.opened(FakePeer.connection(heard.getRef(), "peer", PeerClass.STRANGER));
     for (long passed = 0; passed < 60_000; passed += ChunkRequests.TICK_MILLIS) {
       search.tick();
     }

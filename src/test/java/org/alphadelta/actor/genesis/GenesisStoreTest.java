@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.TestFiles;
-import org.alphadelta.actor.Caller;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
@@ -82,7 +82,7 @@ class GenesisStoreTest extends RestartedActorTest {
   protected void live() {
     environment = Pairs.observer(home, HELD);
     new ChainDirectory(environment.disk(), environment.home(), HELD.id()).ensure(HELD);
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     node = life.probe();
     peers = life.probe();
     stored = life.probe();
@@ -95,8 +95,8 @@ class GenesisStoreTest extends RestartedActorTest {
     genesisStore.tell(new GenesisStore.FollowContradictions(contradictions.getRef()));
   }
 
-  private Caller peer(String name) {
-    return new Caller(life, name, event -> genesisStore.tell(new GenesisStore.Event(event)))
+  private FakePeer peer(String name) {
+    return new FakePeer(life, name, event -> genesisStore.tell(new GenesisStore.Event(event)))
         .connects();
   }
 
@@ -108,7 +108,7 @@ class GenesisStoreTest extends RestartedActorTest {
 
   /** Waits until the attestations are served, which happens after their signatures are verified. */
   private void awaitServed(List<SignedAttestation> expected) {
-    await().atMost(Life.PATIENCE).until(() -> served(HELD), expected::equals);
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> served(HELD), expected::equals);
   }
 
   private void fetch(Cid cid) {
@@ -121,8 +121,8 @@ class GenesisStoreTest extends RestartedActorTest {
 
   @Test
   void aLyingPeersParametersAreNotStoredAndAnHonestPeersAre() {
-    Caller liar = peer("liar");
-    Caller honest = peer("honest");
+    FakePeer liar = peer("liar");
+    FakePeer honest = peer("honest");
     fetch(CID);
     assertThat(liar.hears(ParametersRequest.class).cid()).isEqualTo(CID);
     assertThat(honest.hears(ParametersRequest.class).cid()).isEqualTo(CID);
@@ -134,13 +134,13 @@ class GenesisStoreTest extends RestartedActorTest {
     honest.says(new ParametersResponse(CID, FILE));
     stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
     honest.says(new ParametersResponse(CID, FILE));
-    stored.expectNoMessage(Life.SILENCE);
+    stored.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   @Test
   void aFileThatItsFolderRefusesIsFetchedAgain() throws IOException {
     Path folder = Files.createFile(environment.home().parameters());
-    Caller peer = peer("having");
+    FakePeer peer = peer("having");
     fetch(CID);
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, FILE)).isHandled(1);
@@ -156,7 +156,7 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void aFileThatTheJournalNamesIsFetchedAgainWheneverItIsGoneOrCut() throws IOException {
     Path file = environment.home().parameters(CID);
-    Caller peer = peer("having");
+    FakePeer peer = peer("having");
     genesisStore.tell(new GenesisStore.Keep(Map.of(CID, (long) FILE.length())));
     givesItBack(peer, file);
     Files.writeString(file, "{}");
@@ -174,7 +174,7 @@ class GenesisStoreTest extends RestartedActorTest {
     givesItBack(peer("having"), environment.home().parameters(CID));
   }
 
-  private void givesItBack(Caller peer, Path file) {
+  private void givesItBack(FakePeer peer, Path file) {
     life.time.timePasses(TICK);
     assertThat(peer.hears(ParametersRequest.class).cid()).isEqualTo(CID);
     peer.says(new ParametersResponse(CID, FILE));
@@ -191,7 +191,7 @@ class GenesisStoreTest extends RestartedActorTest {
 
   @Test
   void acknowledgesMessagesOfAClosedConnection() {
-    Caller gone = peer("gone");
+    FakePeer gone = peer("gone");
     gone.hangsUp();
     gone.says(new ParametersRequest(CID));
     gone.isHandled(1);
@@ -199,7 +199,7 @@ class GenesisStoreTest extends RestartedActorTest {
 
   @Test
   void repeatsParameterRequestsUntilTheFileArrives() {
-    Caller peer = peer("late");
+    FakePeer peer = peer("late");
     fetch(CID);
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, Bytes.EMPTY));
@@ -216,7 +216,7 @@ class GenesisStoreTest extends RestartedActorTest {
    * Lets a peer send a parameter file that claims {@code named} accounts, and a tree with one
    * account.
    */
-  private Bytes sendsAnAccount(Caller peer, int named) {
+  private Bytes sendsAnAccount(FakePeer peer, int named) {
     Map<StatePart, StateChunk> chunks = new LinkedHashMap<>();
     Leaf account =
         Leaf.of(
@@ -229,7 +229,7 @@ class GenesisStoreTest extends RestartedActorTest {
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(Cid.ofContent(file), file));
     assertThat(peer.hears(StateMessage.OutlineRequest.class).tree()).isEqualTo(tree);
-    stored.expectNoMessage(Life.SILENCE);
+    stored.expectNoMessage(ActorSystemRun.SILENCE);
     peer.says(new StateMessage.OutlineResponse(tree, outline.canonical()));
     Hash part = peer.hears(StateMessage.ChunkRequest.class).part();
     Bytes chunk = chunks.values().iterator().next().canonical();
@@ -246,7 +246,7 @@ class GenesisStoreTest extends RestartedActorTest {
   /** A second verification would request the deleted chunk. */
   @Test
   void verifiesInvalidAccountsOnlyOnce() {
-    Caller peer = peer("having");
+    FakePeer peer = peer("having");
     GenesisParameters named =
         GenesisParameters.CODEC.decode(sendsAnAccount(peer, 2)).toOptional().orElseThrow();
     TestProbe<StateFetcher.Fetched> checked = life.probe();
@@ -255,7 +255,7 @@ class GenesisStoreTest extends RestartedActorTest {
             new StateFetcher.Fetch(
                 named.network(), named.stored().orElseThrow(), checked.getRef())));
     assertThat(checked.receiveMessage().unusable()).isPresent();
-    stored.expectNoMessage(Life.SILENCE);
+    stored.expectNoMessage(ActorSystemRun.SILENCE);
     StateFiles state = new StateFiles(environment.disk(), environment.home().state());
     environment.disk().list(state.directory()).stream()
         .filter(name -> name.length() == 2 * Hash.LENGTH)
@@ -271,7 +271,7 @@ class GenesisStoreTest extends RestartedActorTest {
     genesisStore.tell(new GenesisStore.Pin(FILE, operator.getRef()));
     operator.expectMessage(new CommandResult.Accepted(CID.digest()));
     stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
-    Caller peer = peer("asking");
+    FakePeer peer = peer("asking");
     peer.says(new ParametersRequest(CID));
     assertThat(peer.hears(ParametersResponse.class).content()).isEqualTo(FILE);
     fetch(CID);
@@ -281,7 +281,7 @@ class GenesisStoreTest extends RestartedActorTest {
 
   @Test
   void requestsAboveTheLimitMustBeRepeated() {
-    Caller peer = peer("asked");
+    FakePeer peer = peer("asked");
     for (int i = 0; i < ParameterFetches.MAX_WANTED; i++) {
       fetch(Cid.ofContent(Bytes.utf8("other " + i)));
       peer.hears(ParametersRequest.class);
@@ -297,7 +297,7 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void asksConnectedPeersForTheCertificateThatLeadsFromAHeldPair() {
     hold(List.of());
-    Caller peer = peer("member");
+    FakePeer peer = peer("member");
     genesisStore.tell(new GenesisStore.FindSuccessor(HELD.id()));
     assertThat(peer.hears(CertificatesRequest.class))
         .isEqualTo(new CertificatesRequest(HELD.id().network(), HELD.id().generation()));
@@ -323,7 +323,7 @@ class GenesisStoreTest extends RestartedActorTest {
     peer("answering").says(new ParametersResponse(CID, FILE));
     stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
     second.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
-    stored.expectNoMessage(Life.SILENCE);
+    stored.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   @Test
@@ -337,7 +337,7 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void keepsOnlyValidAttestationsOfAHeldPairsGovernors() {
     hold(List.of());
-    Caller peer = peer("mixed");
+    FakePeer peer = peer("mixed");
     SignedAttestation good = Pairs.attestation(HELD, 2);
     peer.says(
         attestations(
@@ -353,8 +353,8 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void reportsADoubleAttestationAndGossipsBothHalvesOnceJournaled() {
     hold(Pairs.attestations(HELD, 1, 2));
-    Caller from = peer("from");
-    Caller other = peer("other");
+    FakePeer from = peer("from");
+    FakePeer other = peer("other");
     from.hears(AttestationsRequest.class);
     other.hears(AttestationsRequest.class);
     from.says(attestations(Pairs.attestation(OTHER, 1)));
@@ -368,7 +368,7 @@ class GenesisStoreTest extends RestartedActorTest {
     genesisStore.tell(new GenesisStore.Contradicted(new DoubleAttestations(List.of(found))));
     from.says(attestations(Pairs.attestation(OTHER, 1)));
     assertThat(served(HELD)).containsExactly(Pairs.attestation(HELD, 2));
-    contradictions.expectNoMessage(Life.SILENCE);
+    contradictions.expectNoMessage(ActorSystemRun.SILENCE);
     other.hearsNothing();
   }
 
@@ -376,8 +376,8 @@ class GenesisStoreTest extends RestartedActorTest {
   void gossipsANewAttestationOnceAndNotToItsSender() {
     hold(List.of());
     assertThat(served(HELD)).isEmpty();
-    Caller from = peer("from");
-    Caller other = peer("other");
+    FakePeer from = peer("from");
+    FakePeer other = peer("other");
     from.hears(AttestationsRequest.class);
     other.hears(AttestationsRequest.class);
     Attestations word = new Attestations(Pairs.attestations(HELD, 1, 1));
@@ -393,7 +393,7 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void servesOnlyAttestationsOfTheRequestedGeneration() {
     hold(Pairs.attestations(HELD, 1, 4));
-    Caller peer = peer("joiner");
+    FakePeer peer = peer("joiner");
     peer.hears(AttestationsRequest.class);
     peer.says(new AttestationsRequest(NetworkId.TESTNET, 1));
     peer.says(new AttestationsRequest(NetworkId.TESTNET, 0));
@@ -421,7 +421,7 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void servesTheChunksOfAHeldPairAndNothingOfAnother() {
     hold(List.of());
-    Caller peer = peer("joiner");
+    FakePeer peer = peer("joiner");
     List<Hash> chunks = Manifest.of(HELD.delta().canonical()).chunks();
     assertThat(chunks).hasSize(2);
     for (int i = 0; i < chunks.size(); i++) {
@@ -431,7 +431,7 @@ class GenesisStoreTest extends RestartedActorTest {
     assertThat(chunk(peer, OTHER, 0)).isEqualTo(Bytes.EMPTY);
   }
 
-  private static Bytes chunk(Caller peer, GenesisPair pair, int index) {
+  private static Bytes chunk(FakePeer peer, GenesisPair pair, int index) {
     peer.says(new GenesisChunkRequest(pair.id(), ChainKind.DELTA, index));
     return peer.reads(GenesisChunk.class).content();
   }
@@ -439,12 +439,12 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void aPeerGetsItsNextAnswerWhenTheLastOneHasLeftAndOthersDoNotWaitForIt() {
     hold(List.of());
-    Caller greedy = peer("greedy");
+    FakePeer greedy = peer("greedy");
     for (int i = 0; i < 100; i++) {
       greedy.says(new GenesisChunkRequest(HELD.id(), ChainKind.DELTA, 0));
     }
     Runnable left = greedy.takesLater(GenesisChunk.class);
-    Caller joiner = peer("joiner");
+    FakePeer joiner = peer("joiner");
     for (int i = 0; i < 2; i++) {
       assertThat(chunk(joiner, HELD, i).isEmpty()).isFalse();
     }
@@ -462,7 +462,7 @@ class GenesisStoreTest extends RestartedActorTest {
     assertThat(served(HELD)).isEmpty();
     Path file = environment.home().genesis(HELD.id());
     TestFiles.flipBit(file, Files.size(file) - 1);
-    Caller peer = peer("joiner");
+    FakePeer peer = peer("joiner");
     assertThat(chunk(peer, HELD, 0).isEmpty()).isFalse();
     assertThat(chunk(peer, HELD, 1)).isEqualTo(Bytes.EMPTY);
   }
@@ -470,7 +470,7 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void aForgedAttestationEndsTheConnection() {
     hold(List.of());
-    Caller forger = peer("forger");
+    FakePeer forger = peer("forger");
     forger.says(attestations(Pairs.forged(HELD, 3)));
     forger.isClosed(GoodbyeReason.MISBEHAVED);
     assertThat(served(HELD)).isEmpty();
@@ -482,7 +482,7 @@ class GenesisStoreTest extends RestartedActorTest {
     served(HELD);
     Files.delete(environment.home().genesis(HELD.id()));
 
-    Caller peer = peer("peer").says(new GenesisChunkRequest(HELD.id(), ChainKind.ALPHA, 0));
+    FakePeer peer = peer("peer").says(new GenesisChunkRequest(HELD.id(), ChainKind.ALPHA, 0));
 
     assertThat(peer.hears(GenesisChunk.class).content()).isEqualTo(Bytes.EMPTY);
   }

@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.Caller;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
@@ -55,7 +55,7 @@ class SuccessionJoinTest extends RestartedActorTest {
   @Override
   protected void live() {
     environment = Pairs.observer(home, FIRST);
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     node = life.probe();
     alarms = life.probe();
     ActorRef<Peers.Command> peers = life.<Peers.Command>probe().getRef();
@@ -68,7 +68,7 @@ class SuccessionJoinTest extends RestartedActorTest {
                     new FollowRule(follows, Optional.empty(), network -> true),
                     false,
                     true),
-                Life.JOURNALING,
+                ActorSystemRun.JOURNALING,
                 new GenesisFetcher.Links(node.getRef(), peers, store)),
             "genesis");
   }
@@ -78,13 +78,13 @@ class SuccessionJoinTest extends RestartedActorTest {
     next(GenesisFetcher.NeedsPeers.class);
   }
 
-  private Caller peer(String name) {
-    return new Caller(life, name, event -> fetcher.tell(new GenesisFetcher.Event(event)))
+  private FakePeer peer(String name) {
+    return new FakePeer(life, name, event -> fetcher.tell(new GenesisFetcher.Event(event)))
         .connects();
   }
 
   /** Answers the next requests about a generation, in order. */
-  private static void tells(Caller peer, GenesisPair pair, UpgradeCertificate... successors) {
+  private static void tells(FakePeer peer, GenesisPair pair, UpgradeCertificate... successors) {
     while (peer.hears(CertificatesRequest.class).generation() != pair.id().generation()) {
       // the earlier certificates are already known
     }
@@ -94,7 +94,7 @@ class SuccessionJoinTest extends RestartedActorTest {
         new Attestations(Pairs.attestations(pair, 1, pair.committee().keys(Role.GOVERNOR).size())));
   }
 
-  private static void serve(Caller peer, GenesisPair pair) {
+  private static void serve(FakePeer peer, GenesisPair pair) {
     for (int i = 0; i < 2; i++) {
       GenesisChunkRequest ask = peer.hears(GenesisChunkRequest.class);
       assertThat(ask.pair()).isEqualTo(pair.id());
@@ -121,7 +121,7 @@ class SuccessionJoinTest extends RestartedActorTest {
   @Test
   void joinsTheNewestGenerationThatCertificatesProveAndComesUpThereAgain() {
     searches();
-    Caller honest = peer("honest");
+    FakePeer honest = peer("honest");
     tells(honest, FIRST, ONE);
     tells(honest, SECOND, TWO);
     tells(honest, THIRD);
@@ -139,7 +139,7 @@ class SuccessionJoinTest extends RestartedActorTest {
   void staysOnThePinnedGenerationIfConfiguredAndKeepsTheCertificate() {
     follows = false;
     searches();
-    Caller honest = peer("honest");
+    FakePeer honest = peer("honest");
     tells(honest, FIRST, ONE);
     serve(honest, FIRST);
     assertThat(next(GenesisFetcher.Verified.class).pair()).isEqualTo(FIRST);
@@ -149,7 +149,7 @@ class SuccessionJoinTest extends RestartedActorTest {
   @Test
   void aNewerCertificateBeatsAnOlderCacheWhenItComesAndAtTheNextStart() {
     searches();
-    Caller concealing = peer("concealing");
+    FakePeer concealing = peer("concealing");
     tells(concealing, FIRST);
     serve(concealing, FIRST);
     assertThat(next(GenesisFetcher.Verified.class).pair()).isEqualTo(FIRST);
@@ -158,7 +158,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     next(GenesisFetcher.NeedsPeers.class);
     restart();
     assertThat(next(GenesisFetcher.NeedsPeers.class).why()).contains("testnet g0");
-    Caller honest = peer("honest");
+    FakePeer honest = peer("honest");
     tells(honest, SECOND);
     serve(honest, SECOND);
     assertThat(next(GenesisFetcher.Verified.class).pair()).isEqualTo(SECOND);
@@ -172,7 +172,7 @@ class SuccessionJoinTest extends RestartedActorTest {
   @Test
   void followsACertificateOnlyWhenItIsDurable() throws IOException {
     searches();
-    Caller concealing = peer("concealing");
+    FakePeer concealing = peer("concealing");
     tells(concealing, FIRST);
     serve(concealing, FIRST);
     next(GenesisFetcher.Verified.class);
@@ -199,13 +199,13 @@ class SuccessionJoinTest extends RestartedActorTest {
 
     store.tell(new GenesisStore.Certified(List.of(ONE)));
 
-    alarms.expectTerminated(store, Life.PATIENCE);
+    alarms.expectTerminated(store, ActorSystemRun.PATIENCE);
   }
 
   @Test
   void neverChoosesBetweenTwoCertificatesThatContradictEachOther() {
     searches();
-    Caller twofold = peer("twofold");
+    FakePeer twofold = peer("twofold");
     tells(twofold, FIRST, ONE, RIVAL);
     assertThat(alarms.receiveMessage())
         .isInstanceOfSatisfying(
@@ -227,7 +227,7 @@ class SuccessionJoinTest extends RestartedActorTest {
   @Test
   void anotherPairThanTheCertifiedOneIsAContradictionWhoeverAttestsIt() {
     searches();
-    Caller peer = peer("turned");
+    FakePeer peer = peer("turned");
     tells(peer, FIRST, ONE);
     tells(peer, Pairs.successor(FIRST, 3, 999));
     assertThat(next(GenesisFetcher.Contradicted.class).reason())

@@ -7,9 +7,9 @@ import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Deliveries;
-import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
@@ -44,7 +44,7 @@ class CertificateAssemblerTest extends ActorSystemTest {
 
   @BeforeEach
   void live() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     store = life.probe();
     chains = life.probe();
     upgrade = life.probe();
@@ -98,7 +98,7 @@ class CertificateAssemblerTest extends ActorSystemTest {
     held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
     upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
     life.time.timePasses(AGAIN);
-    store.expectNoMessage(Life.SILENCE);
+    store.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   @Test
@@ -117,7 +117,7 @@ class CertificateAssemblerTest extends ActorSystemTest {
   void repeatsActivateUntilTheSourceIsLeft() {
     opened();
     held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
-    upgrade.expectNoMessage(Life.SILENCE);
+    upgrade.expectNoMessage(ActorSystemRun.SILENCE);
     assembler.tell(approval());
     upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));
     assembler.tell(approval());
@@ -125,14 +125,14 @@ class CertificateAssemblerTest extends ActorSystemTest {
     assembler.tell(new CertificateAssembler.Left(SOURCE.id()));
     assembler.tell(approval());
     held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
-    upgrade.expectNoMessage(Life.SILENCE);
-    store.expectNoMessage(Life.SILENCE);
+    upgrade.expectNoMessage(ActorSystemRun.SILENCE);
+    store.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   @Test
   void anApprovalBeforeItsPairIsOpenIsTakenUpWhenItComesAgain() {
     assembler.tell(approval());
-    store.expectNoMessage(Life.SILENCE);
+    store.expectNoMessage(ActorSystemRun.SILENCE);
     opened();
     assembler.tell(approval());
     assembles(Optional.of(CERTIFICATE));

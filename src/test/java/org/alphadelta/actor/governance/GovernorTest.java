@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.Records;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Deliveries;
-import org.alphadelta.actor.Life;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
@@ -66,13 +66,13 @@ class GovernorTest extends RestartedActorTest {
 
   @Override
   protected void live() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     told = life.probe();
     governor =
         life.kit.spawn(
             Governor.create(
                 environment,
-                Life.JOURNALING,
+                ActorSystemRun.JOURNALING,
                 new Governor.Links(
                     told.getRef().narrow(),
                     told.getRef().narrow(),
@@ -247,7 +247,7 @@ class GovernorTest extends RestartedActorTest {
       observe();
       List<Object> heard =
           told.fishForMessage(
-              Life.PATIENCE,
+              ActorSystemRun.PATIENCE,
               message ->
                   message instanceof UpgradeProtocol.Prepare
                       ? FishingOutcomes.complete()
@@ -269,7 +269,7 @@ class GovernorTest extends RestartedActorTest {
     orders();
     chains.alphaTo(chains.alpha.height() + 10); // voting has ended, and nobody else voted Yes
     observe();
-    assertThat(Life.awaitMessage(told, UpgradeProtocol.Supported.class::isInstance))
+    assertThat(ActorSystemRun.awaitMessage(told, UpgradeProtocol.Supported.class::isInstance))
         .isEqualTo(new UpgradeProtocol.Supported(SOURCE.id(), List.of(), List.of()));
   }
 

@@ -6,8 +6,8 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.util.ArrayList;
 import java.util.List;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Deliveries;
-import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.core.Hash;
@@ -39,12 +39,13 @@ class RatifierTest extends RestartedActorTest {
   @BeforeEach
   @Override
   protected void live() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     node = life.probe();
     assembler = life.probe();
     ratifier =
         life.kit.spawn(
-            Ratifier.create(node.getRef(), Life.JOURNALING, assembler.getRef()), "ratifier");
+            Ratifier.create(node.getRef(), ActorSystemRun.JOURNALING, assembler.getRef()),
+            "ratifier");
     node.expectMessage(new Ratifier.Recovered());
   }
 
@@ -137,8 +138,8 @@ class RatifierTest extends RestartedActorTest {
     observe();
     restart();
     observe();
-    node.awaitAssert(Life.PATIENCE, () -> assertThat(decisions()).hasSize(1));
-    assembler.expectNoMessage(Life.SILENCE);
+    node.awaitAssert(ActorSystemRun.PATIENCE, () -> assertThat(decisions()).hasSize(1));
+    assembler.expectNoMessage(ActorSystemRun.SILENCE);
     RatifierEvent.ProposalClosed closed = (RatifierEvent.ProposalClosed) decisions().get(0);
     assertThat(closed.status()).isEqualTo(ProposalStatus.REJECTED);
     assertThat(closed.height()).isEqualTo(H);

@@ -11,8 +11,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Deliveries;
-import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -69,8 +69,10 @@ class LeavingOrderTest {
     assertThat(node.running()).contains(OLD.id());
     assertThat(marksAtStop).isEmpty();
     written.countDown();
-    await().atMost(Life.PATIENCE).until(() -> node.running().equals(Optional.of(NEW.id())));
-    await().atMost(Life.PATIENCE).until(() -> !marksAtStop.isEmpty());
+    await()
+        .atMost(ActorSystemRun.PATIENCE)
+        .until(() -> node.running().equals(Optional.of(NEW.id())));
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> !marksAtStop.isEmpty());
     assertThat(marksAtStop).containsExactly(Optional.of(LAST));
   }
 
@@ -79,7 +81,7 @@ class LeavingOrderTest {
     node.order(new UpgradeProtocol.HandOver(Sha256.tagged("proposal")));
     assertThat(node.running()).contains(OLD.id());
     assertThat(marksAtStop).isEmpty();
-    await().atMost(Life.PATIENCE).until(() -> !marksAtStop.isEmpty());
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> !marksAtStop.isEmpty());
   }
 
   @ParameterizedTest
@@ -94,7 +96,7 @@ class LeavingOrderTest {
     script.stream().map(orders::get).forEach(node::order);
 
     await()
-        .atMost(Life.PATIENCE)
+        .atMost(ActorSystemRun.PATIENCE)
         .untilAsserted(
             () -> {
               orders.forEach(node::order); // as the upgrade does until it sees their effect

@@ -7,7 +7,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
@@ -43,7 +43,7 @@ class NodeJournalTest {
   }
 
   private void endsInOrder(int endings) {
-    try (Life life = new Life(home)) {
+    try (ActorSystemRun life = new ActorSystemRun(home)) {
       TestProbe<Done> ended = life.probe();
       ActorRef<NodeJournal.Command> journal = life.kit.spawn(NodeJournal.create(setup()));
       for (int i = 0; i < endings; i++) {

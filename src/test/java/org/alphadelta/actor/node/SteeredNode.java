@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
@@ -61,7 +61,7 @@ final class SteeredNode implements AutoCloseable {
   SteeredNode(Path directory, List<GenesisPair> pairs, Disk disk, Consumer<Node.Stop> stop)
       throws IOException {
     this.directory = directory;
-    this.kit = Life.inRealTime(directory);
+    this.kit = ActorSystemRun.inRealTime(directory);
     this.told = kit.createTestProbe();
     for (GenesisPair pair : pairs) {
       prepare(directory, pair);
@@ -72,7 +72,7 @@ final class SteeredNode implements AutoCloseable {
         setup(
             directory, first, disk, this::upgrade, running -> network = Optional.of(running), stop);
     this.guardian = kit.spawn(Node.create(withPeerAndFewBlocks(setup)));
-    await().atMost(Life.PATIENCE).until(() -> running().equals(Optional.of(first.id())));
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> running().equals(Optional.of(first.id())));
   }
 
   /**
@@ -144,7 +144,7 @@ final class SteeredNode implements AutoCloseable {
         new FollowRule(true, Optional.of(SELF.publicKey()), network -> true),
         NoPeers.settings(nodeKey),
         Pairs.settings(nodeKey.publicKey()),
-        Life.JOURNALING,
+        ActorSystemRun.JOURNALING,
         upgrades,
         "test",
         "0",

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.genesis.GenesisPair;
@@ -96,7 +96,7 @@ class StopTest {
     GenesisPair pair = Pairs.testnet(1);
     SteeredNode.prepare(directory, pair);
     CompletableFuture<Node.Stop> stop = new CompletableFuture<>();
-    ActorTestKit kit = Life.inRealTime(directory);
+    ActorTestKit kit = ActorSystemRun.inRealTime(directory);
     try {
       kit.spawn(
           Node.create(
@@ -112,7 +112,7 @@ class StopTest {
                   stop::complete)),
           "node");
       await()
-          .atMost(Life.PATIENCE)
+          .atMost(ActorSystemRun.PATIENCE)
           .until(
               () -> {
                 harm.accept(kit);

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.UpgradeStep;
@@ -57,9 +57,11 @@ class UpgradeOrdersTest {
             new UpgradeProtocol.RetireSource(OLD.id(), 1_000));
     orders.forEach(node::order);
     orders.forEach(node::order);
-    await().atMost(Life.PATIENCE).until(() -> node.running().equals(Optional.of(NEW.id())));
     await()
-        .atMost(Life.PATIENCE)
+        .atMost(ActorSystemRun.PATIENCE)
+        .until(() -> node.running().equals(Optional.of(NEW.id())));
+    await()
+        .atMost(ActorSystemRun.PATIENCE)
         .until(
             () -> {
               node.order(new UpgradeProtocol.StartDelta(NEW.id()));
@@ -104,6 +106,6 @@ class UpgradeOrdersTest {
   }
 
   private void hears(UpgradeProtocol.Command expected) {
-    Life.awaitMessage(node.told, expected::equals);
+    ActorSystemRun.awaitMessage(node.told, expected::equals);
   }
 }

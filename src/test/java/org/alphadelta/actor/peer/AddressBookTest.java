@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Caller;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -229,7 +229,7 @@ class AddressBookTest {
     AddressRange range =
         AddressRange.of(InetAddress.getByAddress(new byte[] {10, 0, 0, (byte) host}));
     PeerConnection member =
-        Caller.ofMember(TestInbox.<Peer.Command>create().getRef(), validator, PAIR);
+        FakePeer.ofMember(TestInbox.<Peer.Command>create().getRef(), validator, PAIR);
     return Records.with(
         Records.with(member, "nodeKey", key(host).publicKey()),
         "standing",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.Caller;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -26,7 +26,7 @@ class MessageRouterTest {
   private static final PeerMessage DELTA = new PeerMessage.BlocksRequest(ChainKind.DELTA, 1, 1);
 
   private final PeerConnection connection =
-      Caller.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.STRANGER);
+      FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.STRANGER);
   private final TestInbox<PeerConnection.Event> alpha = TestInbox.create("alpha");
   private final TestInbox<PeerConnection.Event> delta = TestInbox.create("delta");
   private final TestInbox<PeerConnection.Event> mempool = TestInbox.create("mempool");

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -295,7 +295,7 @@ class PeerOverSocketsTest {
     successor.expectMessageClass(PeerConnection.Opened.class, ListeningNode.PATIENCE);
     assertThat(node.connections()).as("by now its peer knows the successor").hasSize(1);
     node.chain.stop();
-    Life.awaitMessage(successor, PeerConnection.Received.class::isInstance);
+    ActorSystemRun.awaitMessage(successor, PeerConnection.Received.class::isInstance);
   }
 
   @Test

@@ -7,8 +7,8 @@ import akka.actor.typed.ActorRef;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
-import org.alphadelta.actor.Life;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.KeyPair;
@@ -31,7 +31,7 @@ class PeersTest extends ActorSystemTest {
 
   @BeforeEach
   void live() {
-    life = new Life(home);
+    life = new ActorSystemRun(home);
     all = life.probe();
     KeyPair nodeKey = KeyPair.generate(new SecureRandom());
     PeerSettings settings = NoPeers.settings(nodeKey);
@@ -97,7 +97,7 @@ class PeersTest extends ActorSystemTest {
     peers.tell(new Peers.Connected(answer.getRef()));
     assertThat(answer.receiveMessage().all()).containsExactly(connection);
     hearsOf(connection);
-    all.expectNoMessage(Life.SILENCE);
+    all.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
   @Test
@@ -140,6 +140,6 @@ class PeersTest extends ActorSystemTest {
     PeerConnection connection = connection(Scope.READ_ONLY);
     peers.tell(new Peers.Established(connection));
     hearsOf(connection);
-    refused.expectNoMessage(Life.SILENCE);
+    refused.expectNoMessage(ActorSystemRun.SILENCE);
   }
 }

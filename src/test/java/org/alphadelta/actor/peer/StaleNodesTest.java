@@ -6,7 +6,7 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Caller;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.GenesisPair;
@@ -24,7 +24,7 @@ class StaleNodesTest {
   private final StaleNodes log = new StaleNodes(SELF);
 
   private static PeerConnection peer(int key, PeerClass peerClass) {
-    PeerConnection member = Caller.ofMember(TestInbox.<Peer.Command>create().getRef(), key, PAIR);
+    PeerConnection member = FakePeer.ofMember(TestInbox.<Peer.Command>create().getRef(), key, PAIR);
     return Records.with(member, "standing", new PeerClassification(peerClass, Optional.empty()));
   }
 

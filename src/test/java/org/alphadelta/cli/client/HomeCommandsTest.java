@@ -15,7 +15,7 @@ import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Hash;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.junit.jupiter.api.BeforeAll;
@@ -264,7 +264,7 @@ class HomeCommandsTest {
   }
 
   private Path home() throws IOException {
-    VictimHome.copy(template, directory);
+    Directories.copy(template, directory);
     return directory.resolve("home");
   }
 

@@ -19,7 +19,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,7 +83,7 @@ class GenesisAccountsTest {
 
   @Test
   void theAccountsGoIntoAHomeAndOutOfItWithTheGenesis() throws IOException {
-    VictimHome.copy(template, directory);
+    Directories.copy(template, directory);
     Path home = directory.resolve("home");
     create("genesis", lines(ACCOUNTS), "--account", governor + "=1000");
     Path pins = directory.resolve("genesis/pins.json");
@@ -112,7 +112,7 @@ class GenesisAccountsTest {
   /** A governor can attest only one genesis, so a bad import must not use up the attestation. */
   @Test
   void aGenesisWithWrongAccountsIsNotAttested() throws IOException {
-    VictimHome.copy(template, directory);
+    Directories.copy(template, directory);
     Path home = directory.resolve("home");
     create("wrong", lines(ACCOUNTS));
     damage(directory.resolve("wrong/state"));

@@ -28,7 +28,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -64,7 +64,7 @@ class SignerCommandTest {
 
   @BeforeEach
   void initialize() throws IOException {
-    VictimHome.copy(template, directory);
+    Directories.copy(template, directory);
     home = directory.resolve("home");
     state(ALPHA).create();
     state(DELTA).create();

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.TestFiles;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.inspect.Histories;
@@ -159,7 +159,7 @@ public class StoppedJournalTest {
     TestProbe<Long> probe = kit.createTestProbe(Long.class);
     ActorRef<Persist> actor = kit.spawn(strings());
     actor.tell(new Persist(Histories.genesis().get(0), probe.getRef()));
-    probe.expectMessageClass(Long.class, Life.PATIENCE);
+    probe.expectMessageClass(Long.class, ActorSystemRun.PATIENCE);
     kit.shutdownTestKit();
     VerificationReport report = verify(home);
     assertThat(report.findings()).extracting(Finding::kind).containsExactly(Finding.Kind.WRONG);
@@ -215,7 +215,7 @@ public class StoppedJournalTest {
           (stream, events) -> {
             ActorRef<Persist> actor = kit.spawn(stream(stream));
             events.forEach(event -> actor.tell(new Persist(event, probe.getRef())));
-            events.forEach(event -> probe.expectMessageClass(Long.class, Life.PATIENCE));
+            events.forEach(event -> probe.expectMessageClass(Long.class, ActorSystemRun.PATIENCE));
           });
     } finally {
       kit.shutdownTestKit();

@@ -16,7 +16,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Ledger;
@@ -256,7 +256,7 @@ class LevelBlockStoreTest {
   }
 
   private Path copy(String from, String to) {
-    VictimHome.copy(directory.resolve(from), directory.resolve(to));
+    Directories.copy(directory.resolve(from), directory.resolve(to));
     return directory.resolve(to);
   }
 

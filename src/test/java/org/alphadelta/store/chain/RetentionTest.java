@@ -16,7 +16,7 @@ import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.harness.VictimHome;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.TestChains;
@@ -97,7 +97,7 @@ class RetentionTest {
       for (int height = 1; height <= chains.alpha.height(); height++) {
         append(store, height);
         if (height % 7 == 0) {
-          VictimHome.copy(running, directory.resolve("killed-" + height));
+          Directories.copy(running, directory.resolve("killed-" + height));
         }
       }
       expected = kept(store);

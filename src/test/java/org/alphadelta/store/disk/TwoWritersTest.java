@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
-import org.alphadelta.actor.Life;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.genesis.Generations;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -83,7 +83,7 @@ class TwoWritersTest {
               if (operation.equals("rename")) {
                 other.start();
                 await()
-                    .atMost(Life.PATIENCE)
+                    .atMost(ActorSystemRun.PATIENCE)
                     .until(
                         other::getState,
                         List.of(Thread.State.BLOCKED, Thread.State.TERMINATED)::contains);

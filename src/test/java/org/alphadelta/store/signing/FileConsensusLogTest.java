@@ -255,11 +255,21 @@ class FileConsensusLogTest {
   /** The amount read on start must not depend on how long the node has run. */
   @Test
   @Tag("slow")
+  void manyHeightsLeaveASmallFile() throws IOException {
+    assertSmallFileAfter(50_000);
+  }
+
+  @Test
+  @Tag("full")
   void aMillionHeightsLeaveASmallFile() throws IOException {
+    assertSmallFileAfter(1_000_000);
+  }
+
+  private void assertSmallFileAfter(long heights) throws IOException {
     List<LogEntry> natural = naturalHeight();
     FileConsensusLog log = open(disk);
     long largest = 0;
-    for (long height = 1; height <= 1_000_000; height++) {
+    for (long height = 1; height <= heights; height++) {
       log.startHeight(height);
       for (LogEntry entry : natural) {
         log.append(entry);
@@ -269,7 +279,7 @@ class FileConsensusLogTest {
     }
     assertThat(largest).isLessThan(FileConsensusLog.COMPACT_BYTES + 10_000);
     FileConsensusLog again = open(disk);
-    assertThat(again.height()).isEqualTo(1_000_000);
+    assertThat(again.height()).isEqualTo(heights);
     assertThat(entries(again)).isEqualTo(natural);
   }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Ports;
@@ -20,7 +21,6 @@ import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SmallDisk;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
@@ -88,7 +88,7 @@ final class LiveCluster implements AutoCloseable {
             member.home().resolve(key),
             StandardCopyOption.COPY_ATTRIBUTES);
       }
-      VictimHome.copy(member.home(), spare(member));
+      Directories.copy(member.home(), spare(member));
       machines.add(
           new LiveMachine(
               member,

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.harness.Ports;
@@ -21,7 +22,6 @@ import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SmallDisk;
 import org.alphadelta.harness.SystemCommand;
-import org.alphadelta.harness.VictimHome;
 
 /** Injects faults into a clustered validator and removes them again. */
 final class Nemesis {
@@ -304,7 +304,7 @@ final class Nemesis {
     LiveMember first = holder.member();
     String name = first.name() + "-again" + random.nextInt(Integer.MAX_VALUE);
     Path home = first.home().resolveSibling(name);
-    VictimHome.copy(LiveCluster.spare(first), home);
+    Directories.copy(LiveCluster.spare(first), home);
     List<Integer> ports = Ports.free(2, name.hashCode());
     LiveMember again =
         LiveMember.of(name, home, ports.getFirst(), ports.getLast(), first.address());

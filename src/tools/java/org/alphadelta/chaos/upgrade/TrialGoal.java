@@ -11,9 +11,9 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.OperatorCommands;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -78,8 +78,8 @@ public abstract class TrialGoal {
       List<Bytes> blocks = new ArrayList<>();
       // A store exists once LevelDB has written CURRENT.
       if (Files.exists(files.resolve("CURRENT"))) {
-        VictimHome.delete(scratch);
-        VictimHome.copy(files, scratch);
+        Directories.delete(scratch);
+        Directories.copy(files, scratch);
         try (LevelBlockStore store = LevelBlockStore.open(scratch)) {
           for (long height = 1; height <= store.height(); height++) {
             blocks.add(store.encoded(height).orElseThrow());

@@ -11,10 +11,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -68,7 +68,7 @@ final class UpgradeTrial {
     this.node = node;
     this.goal = goal;
     this.firstHome = network.directory().resolve(node.name() + ".saved");
-    VictimHome.copy(node.home(), firstHome);
+    Directories.copy(node.home(), firstHome);
     this.file = network.directory().resolve(node.name() + ".fault");
   }
 
@@ -148,10 +148,10 @@ final class UpgradeTrial {
 
   private void begin(Path saved, List<String> options) {
     network.kill(node);
-    VictimHome.delete(node.home());
-    VictimHome.copy(saved, node.home());
-    VictimHome.delete(FaultInjector.backup(file));
-    VictimHome.delete(file);
+    Directories.delete(node.home());
+    Directories.copy(saved, node.home());
+    Directories.delete(FaultInjector.backup(file));
+    Directories.delete(file);
     goal.begin();
     // Without a launcher, so that a mainnet build which is not installed blocks no handover.
     network.start(
@@ -184,7 +184,7 @@ final class UpgradeTrial {
       resumeBesideOldChains();
       return true;
     }
-    VictimHome.delete(file);
+    Directories.delete(file);
     if (ended()) {
       requireExitCode(one.fault());
       network.start(node);
@@ -204,7 +204,7 @@ final class UpgradeTrial {
     require("archived Delta", this::hasArchivedDelta);
     OldChainFiles files = OldChainFiles.of(new HomeLayout(node.home()).pair(network.pair()));
     retry();
-    VictimHome.delete(file);
+    Directories.delete(file);
     retry();
     require("node that reaches its goal", goal::isReached);
     List<Path> changed = files.changed();

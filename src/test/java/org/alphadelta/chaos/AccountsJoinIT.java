@@ -30,7 +30,6 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.harness.GenesisPeer;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateNode;
@@ -45,13 +44,11 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.StateMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests joining, over real sockets, a network whose accounts are stored outside its genesis. */
-@Tag("slow")
-class AccountsJoinTest {
+class AccountsJoinIT {
   private static final int ACCOUNTS = 30_000;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

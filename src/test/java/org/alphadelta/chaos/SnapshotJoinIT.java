@@ -24,7 +24,6 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.harness.GenesisPeer;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -50,15 +49,13 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.StateMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests joining from a snapshot that peers offer, over real sockets. */
-@Tag("slow")
-class SnapshotJoinTest {
+class SnapshotJoinIT {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1_000);
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 

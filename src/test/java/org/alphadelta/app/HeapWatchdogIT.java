@@ -8,12 +8,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.TestJvm;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs a process whose heap is almost full and which keeps allocating. */
-@Tag("slow")
-class HeapWatchdogTest {
+class HeapWatchdogIT {
   @Test
   void aProcessThatOnlyCollectsGarbageEnds() throws IOException, InterruptedException {
     Process process = TestJvm.of(Full.class, "-Xmx48m", "-XX:+UseSerialGC").start();

@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /** Copies and deletes directory trees, such as the home of a stopped node. */
-public final class VictimHome {
-  private VictimHome() {}
+public final class Directories {
+  private Directories() {}
 
   public static void delete(Path directory) {
     if (!Files.exists(directory)) {

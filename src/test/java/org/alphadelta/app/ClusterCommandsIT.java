@@ -25,13 +25,12 @@ import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.PgBouncer;
-import org.alphadelta.harness.VictimHome;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,9 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator types to bring a validator onto several machines, on a real PostgreSQL. */
-@Tag("slow")
 @NotInMainnetBuild
-class ClusterCommandsTest extends OnPostgres {
+class ClusterCommandsIT extends OnPostgres {
 
   @TempDir private Path directory;
   private Path home;
@@ -184,7 +182,7 @@ class ClusterCommandsTest extends OnPostgres {
 
   private interface Change {
     /** Returns more options of {@code init}. */
-    List<String> make(ClusterCommandsTest test, Path home) throws IOException;
+    List<String> make(ClusterCommandsIT test, Path home) throws IOException;
   }
 
   private static Change sql(String... commands) {
@@ -341,7 +339,7 @@ class ClusterCommandsTest extends OnPostgres {
   @Test
   void aLaterMachineIsOneOfSeveralBeforeItHasRun() throws IOException {
     Path later = directory.resolve("later");
-    VictimHome.copy(home, later);
+    Directories.copy(home, later);
     init(home, "m1");
     Files.copy(
         home.resolve("keys/cluster.key"),

@@ -39,13 +39,11 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The seat and the data that it protects, on a real PostgreSQL. */
-@Tag("slow")
-class SeatTest extends OnPostgres {
+class SeatIT extends OnPostgres {
   private static final long SEED = 13;
   private static final int ROUNDS = 10;
   private static final Duration PATIENCE = Duration.ofSeconds(30);

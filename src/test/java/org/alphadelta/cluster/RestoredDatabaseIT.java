@@ -22,13 +22,11 @@ import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Recovery after a real PostgreSQL has lost committed writes. */
-@Tag("slow")
-class RestoredDatabaseTest extends OnPostgres {
+class RestoredDatabaseIT extends OnPostgres {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @TempDir private Path directory;

@@ -1,4 +1,4 @@
-package org.alphadelta.harness;
+package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisSource;
-import org.alphadelta.chaos.SocketJoiner;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
@@ -23,11 +22,11 @@ import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests joining over real sockets. The joiner pins seven governors, of whom five must agree. Each
  * genesis has two chunks.
  */
-@Tag("slow")
-class JoiningTest {
+class ByzantineGenesisIT {
   private static final GenesisPair RIGHT = Pairs.ofChunks(Actors.committee(7, 0), 1000);
   private static final GenesisPair WRONG = Pairs.ofChunks(Actors.committee(7, 0), 999);
   private static final List<SignedAttestation> ALL = Pairs.attestations(RIGHT, 1, 7);
@@ -200,11 +198,11 @@ class JoiningTest {
     GenesisPair next =
         Pairs.pair(1, Actors.committee(7, 0), 1000, java.util.Optional.of(RIGHT.id().alpha()));
     peer(attesting(GenesisPeer.honest(WRONG, ALL)));
-    GenesisPeer wrong = peer(attesting(JoiningTest::neverRight));
+    GenesisPeer wrong = peer(attesting(ByzantineGenesisIT::neverRight));
     peer(GenesisPeer.honest(WRONG, two));
     peer(GenesisPeer.honest(RIGHT, Pairs.attestations(next, 1, 7)));
-    GenesisPeer huge = peer(attesting(JoiningTest::endless));
-    peer(attesting(JoiningTest::slow));
+    GenesisPeer huge = peer(attesting(ByzantineGenesisIT::endless));
+    peer(attesting(ByzantineGenesisIT::slow));
     peer(attesting(SILENT));
     peer(SILENT);
     peer(GenesisPeer.honest(RIGHT, Pairs.attestations(RIGHT, 1, 5)));

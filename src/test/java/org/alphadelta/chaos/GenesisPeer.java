@@ -1,4 +1,4 @@
-package org.alphadelta.harness;
+package org.alphadelta.chaos;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +19,7 @@ import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;

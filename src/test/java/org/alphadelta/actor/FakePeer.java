@@ -27,22 +27,23 @@ import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
 
 /** A fake peer that the test controls. */
-public final class Caller {
+public final class FakePeer {
   public final PeerConnection connection;
   private final TestProbe<Peer.Command> heard;
   private final Consumer<PeerConnection.Event> to;
   private int handled;
 
-  public Caller(Life life, String name, Consumer<PeerConnection.Event> to) {
+  public FakePeer(ActorSystemRun life, String name, Consumer<PeerConnection.Event> to) {
     this(life, name, PeerClass.STRANGER, to);
   }
 
-  public Caller(Life life, String name, PeerClass peerClass, Consumer<PeerConnection.Event> to) {
+  public FakePeer(
+      ActorSystemRun life, String name, PeerClass peerClass, Consumer<PeerConnection.Event> to) {
     this(life, peer -> connection(peer, name, peerClass), to);
   }
 
-  public Caller(
-      Life life,
+  public FakePeer(
+      ActorSystemRun life,
       Function<ActorRef<Peer.Command>, PeerConnection> connect,
       Consumer<PeerConnection.Event> to) {
     this.heard = life.probe();
@@ -83,7 +84,7 @@ public final class Caller {
     return heard.receiveMessage();
   }
 
-  public Caller connects() {
+  public FakePeer connects() {
     to.accept(new PeerConnection.Opened(connection));
     return this;
   }
@@ -92,7 +93,7 @@ public final class Caller {
     to.accept(new PeerConnection.Closed(connection));
   }
 
-  public Caller says(PeerMessage message) {
+  public FakePeer says(PeerMessage message) {
     to.accept(new PeerConnection.Received(connection, message, 0));
     return this;
   }
@@ -163,7 +164,7 @@ public final class Caller {
     assertThatThrownBy(
             () ->
                 heard.fishForMessage(
-                    Life.SILENCE,
+                    ActorSystemRun.SILENCE,
                     command -> {
                       if (command instanceof Peer.Handled) {
                         handled++;

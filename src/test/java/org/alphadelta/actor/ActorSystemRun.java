@@ -30,7 +30,7 @@ import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.disk.FileDisk;
 
 /** One run of a node's actor system, with production settings, a real journal and manual timers. */
-public final class Life implements AutoCloseable {
+public final class ActorSystemRun implements AutoCloseable {
   public static final EventCodecs CODECS = NodeEvents.codecs();
   public static final Journaling JOURNALING =
       new Journaling(CODECS, InstantSource.system(), position -> {}, new StreamStates());
@@ -45,7 +45,7 @@ public final class Life implements AutoCloseable {
   public final ActorTestKit kit;
   public final ManualTime time;
 
-  public Life(Path home) {
+  public ActorSystemRun(Path home) {
     kit = system(home, ManualTime.config());
     time = ManualTime.get(kit.system());
   }
