@@ -849,6 +849,8 @@
             <configuration>
               <groups>slow</groups>
               <excludedGroups>heap, full</excludedGroups>
+              <!-- These check many signatures and run long enough for the optimizing compiler to pay off. -->
+              <argLine>@{adn.test.agent} ${adn.test.jvm} ${adn.test.heap}</argLine>
               <skip>${adn.test.slow.skip}</skip>
             </configuration>
           </execution>

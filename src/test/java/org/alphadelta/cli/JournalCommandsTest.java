@@ -15,6 +15,7 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the journal commands on an intact journal, a damaged journal and an export. */
+@Tag("slow")
 class JournalCommandsTest {
   private static final int OK = 0;
   private static final int NO = 3;

@@ -10,20 +10,22 @@ import org.junit.jupiter.api.BeforeAll;
 
 /** Tests that share a real PostgreSQL; they are skipped where none is installed. */
 public abstract class OnPostgres {
-  private static Optional<Postgres> server = Optional.empty();
+  /** Test classes run side by side, each on one thread, and each needs its own server. */
+  private static final ThreadLocal<Postgres> SERVER = new InheritableThreadLocal<>();
 
   @BeforeAll
   protected static void startServer() throws IOException {
+    SERVER.remove();
     assumeTrue(Postgres.programs().isPresent(), "no PostgreSQL is installed");
-    server = Optional.of(Postgres.start());
+    SERVER.set(Postgres.start());
   }
 
   @AfterAll
   protected static void stopServer() {
-    server.ifPresent(Postgres::close);
+    Optional.ofNullable(SERVER.get()).ifPresent(Postgres::close);
   }
 
   protected static Postgres server() {
-    return server.orElseThrow();
+    return SERVER.get();
   }
 }

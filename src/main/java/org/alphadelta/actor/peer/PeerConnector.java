@@ -36,21 +36,18 @@ final class PeerConnector {
   private final PeerSettings settings;
   private final ServedPairs served;
   private final KnownHosts hosts;
-  private final Dialing dialing;
 
   PeerConnector(
       ActorContext<Peers.Command> context,
       PeerSettings settings,
       NodeEnvironment environment,
       ServedPairs served,
-      KnownHosts hosts,
-      Dialing dialing) {
+      KnownHosts hosts) {
     this.context = context;
     this.settings = settings;
     this.environment = environment;
     this.served = served;
     this.hosts = hosts;
-    this.dialing = dialing;
     this.handshakes = new Handshakes<>(settings.ticks().millis());
     this.budgets =
         new PeerBudgets(
@@ -135,7 +132,7 @@ final class PeerConnector {
     }
   }
 
-  void dial(Dialing.Attempt attempt) {
+  void dial(Dialing.Attempt attempt, Dialing dialing) {
     ConnectionOrigin origin =
         new ConnectionOrigin.Dialed(
             attempt,

@@ -156,7 +156,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.gossip = new AddressGossip(book, environment.checks());
     this.plan = new DialPlan(settings, environment, served, book, dialing);
     this.slots = new ConnectionSlots(settings.nodeKey(), settings.maxPeers());
-    this.connector = new PeerConnector(context, settings, environment, served, hosts, dialing);
+    this.connector = new PeerConnector(context, settings, environment, served, hosts);
     this.stale = new StaleNodes(settings.nodeKey());
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
     timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
@@ -208,7 +208,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
             .forEach(
                 peer ->
                     peer.close(GoodbyeReason.PLACE_NEEDED, "trying other peers for the genesis"));
-        plan.due(connections.values(), now()).forEach(connector::dial);
+        plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
       }
     }
     return this;
@@ -232,7 +232,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         .filter(connection -> connection.pair().equals(Optional.of(serve.pair())))
         .forEach(connection -> introduce(connection, fresh));
     // Dial immediately: after a failover the validator misses votes until it is connected.
-    plan.due(connections.values(), now()).forEach(connector::dial);
+    plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
   }
 
   /** Notifies new recipients of a connection before any of its messages is routed to them. */

@@ -17,7 +17,6 @@ import org.eclipse.jetty.io.CyclicTimeout;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.util.BufferUtil;
-import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,19 +69,14 @@ final class ClientConnection extends SocketChannelEndPoint {
   private int unchargedBytes;
 
   ClientConnection(
-      SocketChannel channel,
-      ManagedSelector selector,
-      SelectionKey key,
-      Scheduler scheduler,
-      HttpGateway gateway,
-      Deadlines deadlines) {
-    super(channel, selector, key, scheduler);
+      SocketChannel channel, ManagedSelector selector, SelectionKey key, SlotConnector connector) {
+    super(channel, selector, key, connector.getScheduler());
     this.client = channel.socket().getInetAddress();
-    this.gateway = gateway;
-    this.deadlines = deadlines;
+    this.gateway = connector.gateway;
+    this.deadlines = connector.deadlines;
     this.slot = new Slot(AddressRange.of(client), false, Activity.AWAITING_CLIENT, CLOCK.nanos());
     this.timeout =
-        new CyclicTimeout(scheduler) {
+        new CyclicTimeout(connector.getScheduler()) {
           @Override
           public void onTimeoutExpired() {
             expire();

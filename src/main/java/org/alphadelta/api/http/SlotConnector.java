@@ -38,9 +38,9 @@ final class SlotConnector extends ServerConnector {
   /** When descriptors run out, a client that has been silent this long loses its connection. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
-  private final HttpGateway gateway;
+  final HttpGateway gateway;
   private final ConnectionEviction eviction;
-  private final Deadlines deadlines;
+  final Deadlines deadlines;
   private final MonotonicClock clock = MonotonicClock.system();
   private final RateLimitedLog acceptFailures = new RateLimitedLog(clock);
   private final Semaphore admitted = new Semaphore(0);
@@ -123,7 +123,7 @@ final class SlotConnector extends ServerConnector {
   @Override
   protected SocketChannelEndPoint newEndPoint(
       SocketChannel channel, ManagedSelector selector, SelectionKey key) {
-    return new ClientConnection(channel, selector, key, getScheduler(), gateway, deadlines);
+    return new ClientConnection(channel, selector, key, this);
   }
 
   @Override
